@@ -1,4 +1,5 @@
-//! The steps, the stories and the reasons of runs in which the facts are known.
+//! Tests the explanations of runs whose facts are known: the captioned steps of an account, the
+//! stories of failures, and the reason for the outcome.
 
 mod pbft;
 
@@ -21,20 +22,21 @@ fn linked(query: &str) -> Scenario {
     link::open(query).expect(query).0
 }
 
-/// The steps of a run's account. The last is its point.
+/// Returns the steps of a run's account. The last step is the account's point.
 fn steps(scenario: &Scenario) -> Vec<AccountStep> {
     let told = finish(account::build(scenario, Focus::default()));
     told.lead.into_iter().chain([told.point]).collect()
 }
 
-/// Those steps, each on a line that begins with its time.
+/// Returns the steps of a run's account, each on a line that begins with its time.
 fn told(scenario: &Scenario) -> String {
     let all = steps(scenario).into_iter();
     all.map(|step| format!("{}: {}\n", step.at, step.sentence))
         .collect()
 }
 
-/// The beats of a run's stories, each on a line.
+/// Returns the beats of a run's stories, each on a line. A beat is one stage of a failure, such as
+/// its detection.
 fn beats(scenario: &Scenario) -> String {
     let stories = finish(story::stories_of(scenario));
     let all = stories.iter().flat_map(|story| &story.beats);

@@ -1,4 +1,5 @@
-//! Titles, descriptions, notes and node names: they are kept and shown, and never change a run.
+//! Tests that titles, descriptions, notes and node names are kept and shown, and never change a
+//! run.
 
 mod exports;
 mod sentences;
@@ -25,7 +26,7 @@ const AWKWARD: [&str; 9] = [
     "WWWWWWWWWWWWWWWWWWWWWWWW",
 ];
 
-/// The scenario with `AWKWARD` texts as its title, description, notes and node names.
+/// Returns the scenario with `AWKWARD` texts as its title, description, notes and node names.
 fn annotated(scenario: &Scenario) -> Scenario {
     let mut document = scenario.to_value();
     let count = AWKWARD.len().min(scenario.total_nodes().into());
@@ -39,7 +40,7 @@ fn annotated(scenario: &Scenario) -> Scenario {
     read(&document)
 }
 
-/// The run until an instant, or for some thousand steps if that is shorter.
+/// Runs a scenario until an instant, or for some thousand steps if that is shorter.
 fn beginning(scenario: &Scenario, until: Time) -> Box<dyn World> {
     let mut world = open(scenario);
     world.record(true);
@@ -109,7 +110,13 @@ fn a_scenario_owns_its_commentary() {
     let plain = scenario.unannotated();
     assert!(!scenario.commentary.is_empty() && plain.commentary.is_empty());
     assert_eq!([scenario.title(), scenario.description()], ["Größe", "🦀"]);
-    assert!(scenario.notes().iter().map(|it| &it.text).eq(["一", "two"]));
+    assert!(
+        scenario
+            .notes()
+            .iter()
+            .map(|note| &note.text)
+            .eq(["一", "two"])
+    );
     assert!(scenario.note_times().eq([Time(1000), Time(2000)]));
 }
 

@@ -1,4 +1,5 @@
-//! The settings n, f and behaviour set up attacks that act, and idle traitors are reported.
+//! Tests that the settings n, f and behaviour set up attacks that take effect, and that idle
+//! traitors are reported.
 
 use quorumscope_engine::analysis::no_effect::warnings;
 use quorumscope_engine::base::time::{Span, Time};
@@ -18,12 +19,12 @@ use quorumscope_tests::assertions::guarantee;
 use quorumscope_tests::{broken, finish, read, run};
 use serde_json::{Value, json};
 
-/// The built-in systems, without those that other tests add.
+/// Returns the built-in systems, without those that other tests add.
 fn listed() -> impl Iterator<Item = &'static Spec> {
     systems::ALL.iter().map(|system| system.spec)
 }
 
-/// The scenario that the page opens for a system, without its traitors.
+/// Returns the scenario that the page opens for a system, without its traitors.
 pub(crate) fn opening(spec: &'static Spec) -> Scenario {
     let preset = registry::system(spec.name)
         .opening()
@@ -33,7 +34,7 @@ pub(crate) fn opening(spec: &'static Spec) -> Scenario {
     with_traitors(&scenario, 0, "")
 }
 
-/// The behaviours in a system's menu.
+/// Returns the behaviours in a system's menu.
 fn menu(spec: &Spec) -> impl Iterator<Item = &'static str> + use<> {
     let all = spec.behaviours.iter();
     all.filter(|behaviour| behaviour.by != NodeFilter::Requesting)
@@ -48,11 +49,15 @@ fn pbft(n: u16, f: usize, behaviour: &str) -> Scenario {
     with_traitors(&with_servers(&Scenario::default(), n), f, behaviour)
 }
 
-/// How many of the traitors, whose actions begin the script, have deviated.
+/// Counts the traitors that have deviated from the protocol. Their actions must come first in the
+/// script.
 fn acting(world: &dyn World) -> usize {
     let all = traitors(world.scenario());
     let idle = warnings(world);
-    all - idle.iter().filter(|it| (it.0 as usize) < all).count()
+    all - idle
+        .iter()
+        .filter(|warning| (warning.0 as usize) < all)
+        .count()
 }
 
 #[test]
@@ -88,7 +93,11 @@ fn declarations_name_behaviours_of_their_system() {
             .flat_map(|occasion| occasion.behaviours);
         let needs = attacks.needs.iter().map(|(name, _)| name);
         for name in leading(spec).iter().chain(occasions).chain(needs) {
-            assert!(menu(spec).any(|it| it == *name), "{}: {name}", spec.name);
+            assert!(
+                menu(spec).any(|offered| offered == *name),
+                "{}: {name}",
+                spec.name
+            );
         }
         assert_eq!(leading(spec).is_empty(), spec.behaviours.is_empty());
         assert!(!leading(spec).contains(&"puppet"));
@@ -201,7 +210,7 @@ fn two_real_requests_conflict_and_are_both_executed_from_the_overlap_on() {
 
 #[test]
 fn within_the_bound_no_occasion_voids_a_guarantee_or_stalls() {
-    for behaviour in menu(Scenario::default().spec).filter(|it| *it != "puppet") {
+    for behaviour in menu(Scenario::default().spec).filter(|name| *name != "puppet") {
         for (n, f) in [(4, 1), (7, 1), (7, 2), (10, 3)] {
             let world = run(&pbft(n, f, behaviour));
             let which = format!("{behaviour}, n = {n}, f = {f}");
@@ -211,7 +220,7 @@ fn within_the_bound_no_occasion_voids_a_guarantee_or_stalls() {
                 assert!(given.is_guaranteed(), "{which}: {given:?}");
             }
             let mut asked = world.event_log().requests.iter().flatten();
-            assert!(asked.all(|it| it.response.is_some()), "{which}");
+            assert!(asked.all(|request| request.response.is_some()), "{which}");
         }
     }
 }
@@ -232,13 +241,14 @@ fn occasions_come_at_every_latency() {
     }
 }
 
-/// The reasons under `no_effect` in the report on a run with these fields and one traitor.
+/// Runs a scenario with these fields and one traitor, and returns the reasons that its report lists
+/// under `no_effect`.
 fn reasons(mut document: Value, node: u16, behaviour: &str) -> Vec<String> {
     document["script"] = json!([{ "do": "corrupt", "node": node, "behaviour": behaviour }]);
     let listed = report(run(&read(&document)).as_ref())["no_effect"].take();
     let listed = listed.as_array().into_iter().flatten();
     listed
-        .map(|it| it["reason"].as_str().expect("a sentence").to_owned())
+        .map(|entry| entry["reason"].as_str().expect("a sentence").to_owned())
         .collect()
 }
 
@@ -284,8 +294,7 @@ fn a_traitor_that_never_deviates_is_reported_with_what_it_needs() {
 
 #[test]
 fn each_corrupt_action_is_judged_by_its_own_time() {
-    let corrupt =
-        |at_ms, it| json!({ "do": "corrupt", "node": 3, "behaviour": it, "at_ms": at_ms });
+    let corrupt = |at_ms, behaviour| json!({ "do": "corrupt", "node": 3, "behaviour": behaviour, "at_ms": at_ms });
     let script = [
         corrupt(0, "equivocate"),
         corrupt(500, "silent"),

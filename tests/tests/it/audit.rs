@@ -1,4 +1,5 @@
-//! The audit of every system that offers it, over the scenarios of its soak.
+//! Tests the audit of every system that offers one, on the random scenarios of the system's soak
+//! test.
 
 mod judge;
 
@@ -42,7 +43,7 @@ fn status(world: &dyn World, name: &str) -> Option<(bool, bool)> {
     found.map(|status| (status.checked, status.holds()))
 }
 
-/// A statement with what a report says of it, and nothing about who holds it.
+/// Returns a statement as a report describes it, without saying who holds it.
 fn written(audit: &Audit<'_>, statement: &Statement) -> Value {
     let kind = audit.kind(statement);
     let mut all = audit.details(statement);
@@ -54,7 +55,8 @@ fn written(audit: &Audit<'_>, statement: &Statement) -> Value {
     all
 }
 
-/// Checks the guarantees and every proof; counts the forks and each offence.
+/// Checks the audit's guarantees and every proof in `count` scenarios. Returns the number of forks
+/// and of each offence.
 fn soak(count: u64) -> BTreeMap<String, u64> {
     let mut seen = BTreeMap::new();
     for scenario in scenarios(count) {

@@ -1,4 +1,4 @@
-//! The measured map of the bound agrees with theory.
+//! Tests that the measured map of outcomes by n and f agrees with the theoretical bound.
 
 use quorumscope_engine::base::quorum::Quorums;
 use quorumscope_engine::declarations::meaning::Meaning;
@@ -13,7 +13,8 @@ fn map_of(document: &str) -> BoundMap {
     BoundMap::new(&Scenario::parse(document).expect("a valid scenario"))
 }
 
-/// The worst outcome of each chosen cell, measured as a worker does; `None` if it is unknown.
+/// Measures the chosen cells as a worker does, and returns the worst outcome of each, or `None` if
+/// it is unknown.
 fn measured(map: &BoundMap, chosen: impl Fn(Cell) -> bool) -> Vec<(Cell, Option<OutcomeKind>)> {
     let task = BoundMap::from_value(&map.to_value())
         .expect("a valid job")
@@ -38,7 +39,7 @@ fn measured(map: &BoundMap, chosen: impl Fn(Cell) -> bool) -> Vec<(Cell, Option<
     cells.into_iter().map(outcome).collect()
 }
 
-/// The outcome of a cell in which nothing goes wrong.
+/// Returns the outcome of a cell in which nothing goes wrong.
 fn success(cell: Cell) -> OutcomeKind {
     if cell.f == 0 { Normal } else { Tolerated }
 }
@@ -83,7 +84,7 @@ fn a_fixed_quorum_is_safe_only_while_two_quorums_share_a_correct_replica() {
 #[test]
 fn a_latency_above_the_timeout_leaves_no_cell_tolerated() {
     let map = map_of(r#"{ "latency": { "model": "constant", "ms": 500 } }"#);
-    for (cell, kind) in measured(&map, |it| it.n == 4 && it.f <= 1) {
+    for (cell, kind) in measured(&map, |cell| cell.n == 4 && cell.f <= 1) {
         assert_eq!(kind, Some(TimeoutTooShort), "{cell:?}");
     }
 }
@@ -91,7 +92,7 @@ fn a_latency_above_the_timeout_leaves_no_cell_tolerated() {
 #[test]
 fn oral_messages_need_3f_plus_1_generals() {
     let map = map_of(r#"{ "protocol": "generals" }"#);
-    for (cell @ Cell { n, f }, kind) in measured(&map, |it| it.f <= 3 && it.n <= 11) {
+    for (cell @ Cell { n, f }, kind) in measured(&map, |cell| cell.f <= 3 && cell.n <= 11) {
         // With one loyal general, nobody is left to disagree with.
         let expected = if n > 3 * f {
             success(cell)
@@ -123,7 +124,7 @@ fn signed_messages_need_only_f_plus_2_generals() {
 fn a_cell_above_the_limit_on_oral_messages_is_not_run_and_says_why() {
     let map = map_of(r#"{ "protocol": "generals" }"#);
     let cell = Cell { n: 16, f: 5 };
-    assert_eq!(measured(&map, |it| it == cell), [(cell, None)]);
+    assert_eq!(measured(&map, |other| other == cell), [(cell, None)]);
     let problem = map.scenario_of(map.attempts()[map.runs_of(cell).start]);
     assert!(problem.unwrap_err().to_string().contains("above the limit"));
 }

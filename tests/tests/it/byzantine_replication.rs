@@ -1,4 +1,5 @@
-//! The quorums of pBFT's successors, what a crash costs them, and the lies that one of their checks defeats.
+//! Tests pBFT's successors: their quorums, what a crash costs them, and the lies that their checks
+//! defeat.
 
 use quorumscope_engine::world::World;
 use quorumscope_export::link;

@@ -21,13 +21,15 @@ fn systems() -> Vec<&'static str> {
     all
 }
 
-/// Visits each case with its name, its audit and that of its lookalike.
+/// Calls `visit` for each case, with its number and name, its audit, and the audit of its lookalike
+/// if it has one.
 fn each_case(
     system: &str,
     mut visit: impl FnMut((u32, &str), &Case, Audit<'_>, Option<Audit<'_>>),
 ) {
     for number in 1..=CASES {
-        let case = deal(system, number).unwrap_or_else(|it| panic!("{system} {number}: {it}"));
+        let case =
+            deal(system, number).unwrap_or_else(|error| panic!("{system} {number}: {error}"));
         let name = format!("{system} {number}: {}", case.scenario.to_value());
         let run = |scenario| finished(scenario, 100_000).expect(&name);
         let real = run(&case.scenario);
@@ -44,10 +46,10 @@ fn each_case(
 
 macro_rules! declarations {
     ($($system:ident,)*) => {
-        /// A system's statements and offences.
+        /// Returns a system's declaration of its statements and offences.
         fn accountability(name: &str) -> &'static audit::Accountability {
             let all = [$(quorumscope_systems::$system::SYSTEM.accountability),*];
-            let row = registry::listed_names().iter().position(|it| *it == name);
+            let row = registry::listed_names().iter().position(|listed| *listed == name);
             row.and_then(|row| all[row]).expect("a system with cases has the audit")
         }
     };
@@ -88,12 +90,12 @@ fn the_logs_convict_every_traitor_or_fit_a_run_in_which_he_is_correct() {
                         audit
                             .transcript(node)
                             .into_iter()
-                            .map(|it| (it.statement, it.at)),
+                            .map(|line| (line.statement, line.at)),
                     )
                 };
                 let mut claimed = lines(real);
                 let honest = lines(other);
-                claimed.retain(|it| !knowing.contains(node) || honest.contains(it));
+                claimed.retain(|line| !knowing.contains(node) || honest.contains(line));
                 assert!(!honest.is_empty() && claimed == honest, "{name}");
             }
         });
@@ -155,9 +157,9 @@ fn no_lazy_strategy_solves_half_of_any_level() {
                 *score += u32::from(judge(&real, case.witnesses, accused) == Ruling::Solved);
             }
         });
-        let levels = Vec::from_iter((1..=CASES).map(|it| level(system, it)));
+        let levels = Vec::from_iter((1..=CASES).map(|number| level(system, number)));
         for (level, scores) in scores.iter().enumerate() {
-            let each = levels.iter().filter(|it| **it == level).count() as u32;
+            let each = levels.iter().filter(|other| **other == level).count() as u32;
             for (score, (name, _)) in scores.iter().zip(strategies) {
                 assert!(
                     2 * score < each,
@@ -209,19 +211,19 @@ fn the_cases_cover_every_offence_and_every_kind_of_doubt() {
             "knowledge",
         ];
         assert!(
-            kinds.iter().all(|it| seen.contains(it)),
+            kinds.iter().all(|kind| seen.contains(kind)),
             "{system}: {seen:?}"
         );
         let offences = accountability(system).offences;
         assert!(
-            offences.iter().all(|it| seen.contains(it.name)),
+            offences.iter().all(|offence| seen.contains(offence.name)),
             "{system}: {seen:?}"
         );
         assert!(culprits.len() >= 4, "{system}");
         assert!(
             hands
                 .chunks(3)
-                .all(|it| it.contains(&true) && it.contains(&false)),
+                .all(|hand| hand.contains(&true) && hand.contains(&false)),
             "{system}"
         );
     }
@@ -230,10 +232,13 @@ fn the_cases_cover_every_offence_and_every_kind_of_doubt() {
 #[test]
 fn each_round_plays_all_its_cases_from_easy_to_hard() {
     for system in systems() {
-        let order = std::iter::successors(Some(1), |it| Some(next(system, *it)));
+        let order = std::iter::successors(Some(1), |number| Some(next(system, *number)));
         let mut order = Vec::from_iter(order.take(CASES as usize));
         for round in order.chunks(3 * registry::system(system).cases().levels.len()) {
-            assert!(round.is_sorted_by_key(|it| level(system, *it)), "{round:?}");
+            assert!(
+                round.is_sorted_by_key(|number| level(system, *number)),
+                "{round:?}"
+            );
         }
         order.sort_unstable();
         assert!(order.into_iter().eq(1..=CASES), "{system}");

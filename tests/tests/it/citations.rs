@@ -52,7 +52,7 @@ const WORKS: &[Work] = &[
     },
 ];
 
-/// The error in a citation, if any: an unknown work or section.
+/// Returns the error in a citation, if it names an unknown work or section.
 fn citation_error(source: &str) -> Option<String> {
     let known = WORKS.iter().find_map(|work| {
         let rest = work

@@ -1,7 +1,8 @@
-//! Wherever a sweep draws a closed form, runs agree with it.
+//! Tests that runs agree with every closed-form curve that a sweep draws.
 //!
-//! Each system with formulas has `tests/closed-forms.json`: scenarios within their assumptions. These
-//! are then changed in one field at a time, which leaves many of them outside.
+//! Each system with formulas has a file `tests/closed-forms.json`, with scenarios that meet the
+//! formulas' assumptions. The test also changes those scenarios in one field at a time, which takes
+//! many of them outside the assumptions.
 
 use quorumscope_engine::model::parameter::ParameterType;
 use quorumscope_engine::model::spec::Spec;
@@ -22,7 +23,7 @@ struct Case {
     tolerance: f64,
 }
 
-/// The value of the line that a sweep draws for a metric.
+/// Returns the value of the theoretical line that a sweep draws for a metric, if it draws one.
 fn drawn(scenario: &Scenario, name: &str) -> Option<f64> {
     let vary = json!([{ "field": "until_ms", "values": scenario.until.ms().to_string() }]);
     let plan = json!({ "vary": vary, "seeds": 1, "metrics": [name] });
@@ -32,7 +33,7 @@ fn drawn(scenario: &Scenario, name: &str) -> Option<f64> {
     results.points(sweep.metrics()[0])[0].theory
 }
 
-/// New values of single fields, by their JSON pointers.
+/// Returns new values to try for single fields, by their JSON pointers.
 fn changes(base: &Scenario) -> Vec<(String, Value)> {
     let mut script = base.to_value()["script"].take();
     let crash = json!({ "at_ms": 15, "do": "crash", "node": 0 });
@@ -93,7 +94,7 @@ fn metrics(spec: &Spec) -> BTreeSet<&'static str> {
         .collect()
 }
 
-/// The metrics whose line the runs of a scenario miss.
+/// Returns the metrics whose theoretical line the runs of a scenario miss.
 fn misses(scenario: &Scenario, case: &Case) -> Vec<String> {
     let with_seed = |seed| {
         run(&Scenario {

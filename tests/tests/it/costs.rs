@@ -1,4 +1,4 @@
-//! What messages cost: processing time, bandwidth, sizes, and several requests in flight.
+//! Tests what messages cost: processing time, bandwidth, sizes, and several requests in flight.
 
 mod concurrency;
 mod rates;
@@ -22,25 +22,25 @@ use quorumscope_tests::sample;
 use quorumscope_tests::{read, report_on, run};
 use serde_json::json;
 
-/// The systems whose messages have sizes.
+/// Returns the systems whose messages have sizes.
 fn sized() -> Vec<&'static Spec> {
-    let all = Vec::from_iter(known().into_iter().filter(|it| has_sizes(it.workload)));
+    let all = Vec::from_iter(known().into_iter().filter(|spec| has_sizes(spec.workload)));
     assert_eq!(all.len(), 4);
     all
 }
 
-/// The scenario of a link's query.
+/// Returns the scenario that a link's query describes.
 fn linked(query: &str) -> Scenario {
     let (scenario, notices) = link::read_query(&link::query_of(&format!("?{query}")));
     assert_eq!(notices, [], "{query}");
     scenario
 }
 
-/// The guaranteed properties that a run violates.
+/// Returns the guaranteed properties that a run violates.
 fn false_alarms(world: &dyn World) -> Vec<&'static str> {
     let all = world.properties().iter().zip(verdicts(world));
     let wrong = all.filter(|(status, verdict)| !status.holds() && verdict.given.is_guaranteed());
-    wrong.map(|it| it.0.promise.name).collect()
+    wrong.map(|pair| pair.0.promise.name).collect()
 }
 
 #[test]
@@ -72,13 +72,17 @@ fn every_server_of_every_system_handles_one_message_at_a_time() {
             );
             assert_eq!(waits.processing, time, "{}", spec.name);
         }
-        assert!(last.iter().any(|it| *it > Time::ZERO), "{}", spec.name);
+        assert!(
+            last.iter().any(|instant| *instant > Time::ZERO),
+            "{}",
+            spec.name
+        );
     }
 }
 
 #[test]
 fn the_fields_survive_a_file_or_are_refused_with_the_systems_that_have_them() {
-    let names = Vec::from_iter(sized().iter().map(|it| it.name)).join(", ");
+    let names = Vec::from_iter(sized().iter().map(|spec| spec.name)).join(", ");
     for spec in known() {
         for (name, value) in [
             ("processing_ms", "0.25"),
@@ -255,7 +259,7 @@ fn queues_violate_no_guaranteed_property_of_any_preset() {
             alarms.extend(
                 false_alarms(&*world)
                     .iter()
-                    .map(|it| format!("{} {time} {it}", preset.name)),
+                    .map(|property| format!("{} {time} {property}", preset.name)),
             );
         }
     }

@@ -85,7 +85,7 @@ fn no_correct_protocol_has_a_counterexample_within_its_fault_model() {
         // Only later trials have clock faults and membership changes.
         for number in (0..6).chain((65..85).step_by(2)) {
             let finding = Trial::new(&search, number).finish(RUNS_PER_TRIAL, &mut coverage);
-            assert_eq!(finding.map(|it| it.scenario.canonical()), None);
+            assert_eq!(finding.map(|found| found.scenario.canonical()), None);
         }
         assert_eq!(coverage.runs, 16 * RUNS_PER_TRIAL);
         for (class, runs) in FaultClass::ALL.iter().zip(&coverage.faults) {
@@ -101,7 +101,8 @@ fn no_correct_protocol_has_a_counterexample_within_its_fault_model() {
 fn the_default_model_is_what_the_system_tolerates() {
     let limits = |document: Value| {
         let model = FaultModel::tolerated(&read(&document));
-        [FaultClass::Crashes, FaultClass::Byzantine, FaultClass::Loss].map(|it| model.limit(it))
+        [FaultClass::Crashes, FaultClass::Byzantine, FaultClass::Loss]
+            .map(|class| model.limit(class))
     };
     assert_eq!(limits(json!({ "nodes": 7 })), [2, 2, 1]);
     assert_eq!(limits(json!({ "protocol": "raft" })), [2, 0, 1]);
@@ -141,7 +142,7 @@ fn crashes_include_those_in_the_middle_of_a_multicast() {
     search.faults = FaultModel::default();
     search.faults.set(FaultClass::Crashes, 1);
     let small = explore(&search, 20).unwrap().scenario;
-    assert!(small.script.iter().any(|it| it.fault.name == "cut"));
+    assert!(small.script.iter().any(|action| action.fault.name == "cut"));
     assert_eq!(FaultModel::needed(&small), search.faults);
 }
 
@@ -157,7 +158,7 @@ fn a_run_of_any_size_can_be_searched() {
             let mut document = scenario.canonical();
             document["until_ms"] = until.into();
             if let Ok(search) = Search::from_value(&json!({ "scenario": document })) {
-                let reason = explore(&search, 3).ok().map(|it| it.reason);
+                let reason = explore(&search, 3).ok().map(|example| example.reason);
                 assert_ne!(reason, Some(None), "{document}");
             }
         }
@@ -259,7 +260,7 @@ fn every_rule_is_found_from_the_default_scenario() {
             assert!(violates(&example.scenario, &example), "{name}");
             assert!(!violates(&correct, &example), "{name}");
             let complex = expected(system.name).rules_with_complex_faults;
-            let is_complex = complex.iter().any(|it| it == name);
+            let is_complex = complex.iter().any(|listed| listed == name);
             assert_ne!(has_only_simple_faults(&correct), is_complex, "{name}");
         }
     }

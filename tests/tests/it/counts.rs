@@ -1,4 +1,5 @@
-//! One count of voters in the headline and the reason, and assumptions that follow what acted.
+//! Tests that the headline and the outcome's reason count the same voters, and that fault
+//! assumptions follow only the faults that had an effect.
 
 use quorumscope_engine::analysis::voters::{best_roll, lacks_quorum};
 use quorumscope_engine::base::time::Time;
@@ -11,7 +12,7 @@ use quorumscope_testkit::{broken, read, report_on, run};
 use serde_json::{Value, json};
 
 fn defaults() -> impl Iterator<Item = Scenario> {
-    let specs = systems::ALL.iter().map(|it| it.spec);
+    let specs = systems::ALL.iter().map(|system| system.spec);
     specs
         .filter(|spec| !spec.is_programmable())
         .map(Scenario::of)
@@ -30,10 +31,10 @@ fn offers(scenario: &Scenario, behaviour: &str) -> bool {
         .spec
         .behaviours
         .iter()
-        .any(|it| it.name == behaviour)
+        .any(|offered| offered.name == behaviour)
 }
 
-/// The first "3 of 7" in a text.
+/// Returns the two numbers of the first phrase like "3 of 7" in a text.
 fn count(text: &str) -> Option<(u32, u32)> {
     let words = Vec::from_iter(text.split(' '));
     let mut counts = words.windows(3).filter(|pair| pair[1] == "of");
@@ -46,7 +47,7 @@ fn the_headline_and_the_reason_count_the_same_voters() {
     let mut differing = Vec::new();
     for scenario in defaults() {
         let voters = scenario.membership.count(0);
-        let crashes = (voters / 2..voters).map(|it| json!({"do": "crash", "node": it}));
+        let crashes = (voters / 2..voters).map(|node| json!({"do": "crash", "node": node}));
         let isolate = |node: u16| json!({"do": "isolate", "node": node});
         let mut others = vec![
             None,
@@ -55,7 +56,7 @@ fn the_headline_and_the_reason_count_the_same_voters() {
         ];
         let behaviours = ["silent", "delay"]
             .into_iter()
-            .filter(|it| offers(&scenario, it));
+            .filter(|behaviour| offers(&scenario, behaviour));
         others.extend(behaviours.map(|behaviour| Some(traitor(0, behaviour))));
         for other in others {
             let document = scripted(&scenario, &Vec::from_iter(crashes.clone().chain(other)));
@@ -81,8 +82,10 @@ fn the_headline_and_the_reason_count_the_same_voters() {
 
 #[test]
 fn traitors_that_vote_do_not_stall_a_run() {
-    for scenario in defaults().filter(|it| it.quorums().is_some() && offers(it, "replay")) {
-        let script = Vec::from_iter((1..scenario.servers()).map(|it| traitor(it, "replay")));
+    for scenario in
+        defaults().filter(|scenario| scenario.quorums().is_some() && offers(scenario, "replay"))
+    {
+        let script = Vec::from_iter((1..scenario.servers()).map(|node| traitor(node, "replay")));
         let world = run(&read(&scripted(&scenario, &script)));
         assert_eq!(
             world.visuals().headline().alert,
@@ -95,7 +98,7 @@ fn traitors_that_vote_do_not_stall_a_run() {
 
 #[test]
 fn a_traitor_is_no_message_loss() {
-    for scenario in defaults().filter(|it| offers(it, "silent")) {
+    for scenario in defaults().filter(|scenario| offers(scenario, "silent")) {
         let world = run(&read(&scripted(&scenario, &[traitor(0, "silent")])));
         let faults = FaultAssumptions::of(&*world);
         assert!(
@@ -110,10 +113,13 @@ fn a_traitor_is_no_message_loss() {
 fn an_idle_fault_changes_no_guarantee() {
     let idle = [json!({"do": "omit", "node": 0, "per_mille": 1, "at_ms": 5990})];
     for scenario in defaults() {
-        let [with, without] = [&idle[..], &[]].map(|it| run(&read(&scripted(&scenario, it))));
-        let faults = [&with, &without].map(|it| FaultAssumptions::of(&**it));
+        let [with, without] =
+            [&idle[..], &[]].map(|script| run(&read(&scripted(&scenario, script))));
+        let faults = [&with, &without].map(|world| FaultAssumptions::of(&**world));
         for status in with.properties() {
-            let [one, other] = faults.each_ref().map(|it| it.guarantee(status.promise));
+            let [one, other] = faults
+                .each_ref()
+                .map(|assumptions| assumptions.guarantee(status.promise));
             assert_eq!(one, other, "{}", scenario.spec.name);
         }
     }
@@ -139,7 +145,7 @@ fn a_healed_cut_of_one_message_kind_hides_no_later_partition() {
 
 #[test]
 fn the_majority_of_a_large_cluster_is_found_however_it_is_numbered() {
-    let (few, many): (Vec<u16>, Vec<u16>) = (0..40).partition(|it| it % 3 == 0);
+    let (few, many): (Vec<u16>, Vec<u16>) = (0..40).partition(|node| node % 3 == 0);
     let script = [json!({"do": "partition", "groups": [few, many]})];
     let world = run(&read(
         &json!({"nodes": 40, "until_ms": 1, "script": script}),
@@ -147,7 +153,7 @@ fn the_majority_of_a_large_cluster_is_found_however_it_is_numbered() {
     let all = Vec::from_iter((0..40).map(NodeId));
     assert!(!lacks_quorum(&*world, &all, 26) && lacks_quorum(&*world, &all, 27));
     let roll = best_roll(&*world, vec![(all, 26)], None, false);
-    assert_eq!(roll.map(|it| it.answering()), Some(26));
+    assert_eq!(roll.map(|roll| roll.answering()), Some(26));
 }
 
 #[test]
@@ -167,9 +173,9 @@ fn traitors_added_to_a_live_run_are_checked_as_in_its_replay() {
                 continue;
             };
             let live = before.fork(attacked.script).expect("a fork");
-            let [replay, live] = [open(live.scenario()), live].map(|mut it: Box<dyn World>| {
-                it.run_until(Time(3_000_000), u64::MAX);
-                (broken(&*it), it.trace_hash())
+            let [replay, live] = [open(live.scenario()), live].map(|mut world: Box<dyn World>| {
+                world.run_until(Time(3_000_000), u64::MAX);
+                (broken(&*world), world.trace_hash())
             });
             assert_eq!(live, replay, "{document}");
             false_replies += usize::from(live.0.contains(&"answer"));

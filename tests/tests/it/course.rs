@@ -26,11 +26,11 @@ fn retired() -> Lesson {
     Lesson::parse(include_str!("../../../course/retired.md")).expect("it is a lesson")
 }
 
-/// The name of a chapter's file in `course/`.
+/// Returns the name of a chapter's file in `course/`.
 fn file_of(chapter: &Lesson) -> String {
     let folder = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../course"));
-    let file = folder.expect("the folder exists").flatten().find(|it| {
-        std::fs::read_to_string(it.path()).ok().as_deref() == library::source(&chapter.id)
+    let file = folder.expect("the folder exists").flatten().find(|entry| {
+        std::fs::read_to_string(entry.path()).ok().as_deref() == library::source(&chapter.id)
     });
     let name = file.expect("the chapter has a file").file_name();
     name.to_string_lossy().into()
@@ -98,7 +98,7 @@ fn chapters_are_read_by_topic_and_keep_their_numbers() {
     let numbers = course
         .reading_order()
         .into_iter()
-        .map(|it| course.reading_number(it));
+        .map(|index| course.reading_number(index));
     assert!(numbers.eq(1..=course.lessons.len()));
     let after = |name| course.after(course.find(name).unwrap()).map(id);
     assert_eq!(
@@ -188,7 +188,8 @@ fn neither_place_nor_length_gives_the_correct_option_away() {
         let correct = options.iter().position(|option| option.correct).unwrap();
         let length = |index: usize| options[index].text.plain(&Figures::default()).len();
         places[correct] += 1;
-        longest += u32::from((0..3).all(|it| it == correct || length(it) < length(correct)));
+        longest +=
+            u32::from((0..3).all(|index| index == correct || length(index) < length(correct)));
     }
     let all: u32 = places.iter().sum();
     assert!(places.iter().all(|count| count * 4 >= all), "{places:?}");
@@ -200,7 +201,7 @@ fn a_step_fits_its_panel_and_each_topic_has_one_chapter() {
     for step in steps() {
         let counts = [words(&step.question), words(&step.explanation)];
         assert!(
-            counts.iter().all(|it| (3..=130).contains(it)),
+            counts.iter().all(|count| (3..=130).contains(count)),
             "{}: {counts:?}",
             step.name
         );

@@ -24,7 +24,7 @@ fn encoded(link: &str) -> String {
     link.chars().map(escape).collect()
 }
 
-/// What surrounds a link, or changes it without breaking its lines.
+/// Returns forms of a link with other text around it, or with changes that do not break its lines.
 fn surrounded(link: &str) -> Vec<String> {
     vec![
         format!("{link}."),
@@ -42,7 +42,7 @@ fn surrounded(link: &str) -> Vec<String> {
     ]
 }
 
-/// The same, and what only a checksum can undo.
+/// Returns the forms from [`surrounded`], and further damage that only a checksum can undo.
 fn damaged(link: &str) -> Vec<String> {
     let mut forms = surrounded(link);
     forms.extend([
@@ -67,8 +67,10 @@ fn opened(text: &str) -> Result<Scenario, String> {
     } else {
         source::link_in(text)
     };
-    let found = found.map_err(|it| it.to_string())?.ok_or("no link")?;
-    Ok(link::open(&found).map_err(|it| it.to_string())?.0)
+    let found = found
+        .map_err(|problem| problem.to_string())?
+        .ok_or("no link")?;
+    Ok(link::open(&found).map_err(|problem| problem.to_string())?.0)
 }
 
 fn fragment(scenario: &Scenario, has_checksum: bool) -> String {
@@ -81,7 +83,7 @@ fn fragment(scenario: &Scenario, has_checksum: bool) -> String {
 
 #[test]
 fn a_link_to_a_run_of_any_system_is_repaired() {
-    for spec in systems::ALL.iter().map(|it| it.spec) {
+    for spec in systems::ALL.iter().map(|system| system.spec) {
         let scenario = Scenario::of(spec);
         for text in damaged(&format!("{PAGE}{}", fragment(&scenario, true))) {
             assert_eq!(opened(&text).as_ref(), Ok(&scenario), "{text}");
@@ -211,7 +213,10 @@ fn a_link_that_lost_characters_is_never_another_run() {
         for end in [start + 1, start + 4, code.len()] {
             let rest = code.get(end..).unwrap_or_default();
             let text = format!("Open {PAGE}{} {rest}.", &code[..start]);
-            assert!(opened(&text).ok().is_none_or(|it| it == scenario), "{text}");
+            assert!(
+                opened(&text).ok().is_none_or(|found| found == scenario),
+                "{text}"
+            );
         }
     }
 }
@@ -238,7 +243,10 @@ fn what_is_uncertain_is_refused() {
         assert!(error.contains(words), "{text}: {error}");
     }
     let joined = opened(&format!("> {PAGE}&n=7&se\n> ed=5"));
-    assert_eq!(joined.map(|it| (it.servers(), it.seed)), Ok((7, 5)));
+    assert_eq!(
+        joined.map(|scenario| (scenario.servers(), scenario.seed)),
+        Ok((7, 5))
+    );
 }
 
 #[test]
@@ -259,6 +267,10 @@ fn the_address_of_another_site_is_no_link() {
         "sim?protocol=raft&n=12",
     ] {
         let found = opened(&format!("Open https://school.example/{address} today."));
-        assert_eq!(found.map(|it| it.servers()), Ok(12), "{address}");
+        assert_eq!(
+            found.map(|scenario| scenario.servers()),
+            Ok(12),
+            "{address}"
+        );
     }
 }

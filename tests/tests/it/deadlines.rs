@@ -7,7 +7,8 @@ use quorumscope_tests::assertions::guarantee;
 use quorumscope_tests::{finish, read};
 use serde_json::{Value, json};
 
-/// A timeout, the milliseconds that the awaited message takes, and the scenario.
+/// The cases of a message that arrives at its deadline. Each has a timeout's name, the milliseconds
+/// that the awaited message takes, and the scenario.
 const TIES: &[(&str, u32, &str)] = &[
     (
         "timeout_ms",
@@ -86,7 +87,8 @@ const TIES: &[(&str, u32, &str)] = &[
     ("ack_ms", 20, r#"{ "protocol": "hadoop" }"#),
 ];
 
-/// A timeout, the least value with which a property is guaranteed, that property, and the scenario.
+/// The cases of a stated bound. Each has a timeout's name, the least value with which a property is
+/// guaranteed, that property, and the scenario.
 const BOUNDS: &[(&str, u32, &str, &str)] = &[
     ("dawn_ms", 40, "agreement", r#"{ "protocol": "armies" }"#),
     (
@@ -153,7 +155,7 @@ const BOUNDS: &[(&str, u32, &str, &str)] = &[
     ),
 ];
 
-/// The recorded run with this timeout, in which every message takes 10 ms.
+/// Runs and records a scenario with this timeout, and with every message taking 10 ms.
 fn run_with(scenario: &str, setting: &str, ms: f64) -> Box<dyn World> {
     let mut document: Value = serde_json::from_str(scenario).expect("JSON");
     document["latency"] = json!({ "model": "constant", "ms": 10 });
@@ -165,7 +167,8 @@ fn run_with(scenario: &str, setting: &str, ms: f64) -> Box<dyn World> {
     world
 }
 
-/// How many messages of each kind were sent, how many rules fired, and how many requests failed.
+/// Counts the messages of each kind that were sent, the rules that fired, and the requests that
+/// failed.
 fn counts(world: &dyn World) -> (Vec<u64>, usize, usize) {
     let log = world.event_log();
     let rules = log
@@ -176,7 +179,7 @@ fn counts(world: &dyn World) -> (Vec<u64>, usize, usize) {
         .requests
         .iter()
         .flat_map(|request| request.iter())
-        .filter(|it| it.failed.is_some());
+        .filter(|request| request.failed.is_some());
     (world.stats().sent.to_vec(), rules.count(), failed.count())
 }
 

@@ -45,7 +45,7 @@ fn decision_costs_match_their_formulas() {
     }
 }
 
-/// The cost of a failed leader in the system with this name.
+/// Returns the cost of a failed leader in the system with this name.
 fn failover(system: &str, nodes: u16) -> Option<FailoverCost> {
     let finish = |scenario: &Scenario| finished(scenario, 1_000_000).ok_or(());
     let cost = registry::system(system)
@@ -61,7 +61,12 @@ fn a_failover_takes_at_least_a_timeout_and_every_family_member_has_one() {
         let is_declared = registry::system(spec.name).failover().is_some();
         assert_eq!(cost.is_some(), is_declared, "{}", spec.name);
         assert!(is_declared || family(spec.name).is_empty(), "{}", spec.name);
-        let is_plausible = |it: &FailoverCost| it.timeouts.iter().any(|(_, span)| *span <= it.time);
+        let is_plausible = |failover: &FailoverCost| {
+            failover
+                .timeouts
+                .iter()
+                .any(|(_, span)| *span <= failover.time)
+        };
         assert!(
             cost.as_ref().is_none_or(is_plausible),
             "{}: {cost:?}",
@@ -100,7 +105,7 @@ fn a_dead_first_leader_costs_what_the_closed_forms_say() {
     }
 }
 
-/// The measured curves in a system's chart of messages against n.
+/// Returns the measured curves in a system's chart of messages against n.
 fn curves(system: &str) -> Vec<Key> {
     let (ChartSource::Sweep(sweep), Some(spec)) = (COST.plot, find(system)) else {
         panic!("no chart for {system}");
@@ -112,7 +117,7 @@ fn curves(system: &str) -> Vec<Key> {
         .curves
         .iter()
         .filter(|curve| curve.stroke != Stroke::Theory);
-    measured.map(|it| it.key).collect()
+    measured.map(|curve| curve.key).collect()
 }
 
 #[test]

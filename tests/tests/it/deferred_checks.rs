@@ -1,4 +1,5 @@
-//! A checker that cannot decide a case at once returns to it, or does not say that it holds.
+//! Tests that a checker which cannot decide a case at once either returns to it later, or does not
+//! claim that the property holds.
 
 use quorumscope_tests::report_on;
 use quorumscope_tests::short_runs::{act, verdict};
@@ -9,7 +10,8 @@ fn status(mut document: Value, property: &str) -> String {
     verdict(&report_on(&document), property).0.into()
 }
 
-/// Two sides of a partition that each have a quorum. That of server 2 is a term ahead.
+/// Returns a Raft scenario with a partition whose sides each have a quorum. The side of server 2 is
+/// a term ahead.
 fn split_raft(actions: &[Value]) -> Value {
     let partition = json!({ "do": "partition", "groups": [[0, 1], [2, 3, 4]] });
     let script = [&[partition], actions].concat();

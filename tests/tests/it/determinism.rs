@@ -13,17 +13,17 @@ use quorumscope_tests::sample;
 use quorumscope_tests::{finish, replicas, run};
 use serde_json::json;
 
-/// A random pBFT scenario from the soak, with any fault, behaviour and latency model.
+/// Returns a random pBFT scenario from the soak test, with any fault, behaviour and latency model.
 fn scenario(seed: u64) -> Scenario {
     soak::scenario(Plan::Safety, &[], seed)
 }
 
-/// Random times within the duration of a soak scenario.
+/// Generates random times within the duration of a soak scenario.
 fn instants(count: usize) -> impl Strategy<Value = Vec<Time>> {
     vec((0..8_500_000u64).prop_map(Time), 1..count)
 }
 
-/// The run of a scenario with every event recorded.
+/// Runs a scenario to its end, and records every event.
 fn recorded(scenario: &Scenario) -> Box<dyn World> {
     let mut world = open(scenario);
     world.record(true);
@@ -44,7 +44,7 @@ fn assert_same(one: &dyn World, other: &dyn World) -> Result<(), TestCaseError> 
     Ok(())
 }
 
-/// One of several actions that are valid for any cluster size.
+/// Returns the action that `pick` selects, among several that are valid for any cluster size.
 fn action(pick: usize, of: &Scenario) -> FaultInjection {
     let last = of.servers() - 1;
     let actions = [

@@ -1,4 +1,4 @@
-//! What the export formats show of particular systems.
+//! Tests what the export formats show of particular systems.
 
 mod critical_path;
 mod diagrams;

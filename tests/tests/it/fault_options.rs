@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 fn reason(scenario: &Scenario) -> String {
     outcome::explain_blocking(&*run(scenario))
-        .map(|it| it.text())
+        .map(|outcome| outcome.text())
         .unwrap_or_default()
 }
 
@@ -26,7 +26,7 @@ fn corruption_without_a_checksum_is_delivered_or_else_called_loss() {
         let is_loss = run(&with).trace_hash() == run(&without).trace_hash();
         let is_warned = ignored::inputs(&without)
             .iter()
-            .any(|it| it.path == "script[0].checksum");
+            .any(|input| input.path == "script[0].checksum");
         assert_eq!(is_loss, is_warned, "{}", spec.name);
         if is_loss {
             assert_eq!(reason(&with), reason(&without), "{}", spec.name);

@@ -12,7 +12,7 @@ use quorumscope_tests::expected::{configurations, expected};
 use quorumscope_tests::{read, run, systems};
 use serde_json::{Value, json};
 
-/// The deliveries of a run in their order, each as `message@ms`.
+/// Returns the deliveries of a run in order, each as `message@ms`.
 fn arrivals(document: &Value) -> String {
     let world = recorded(&read(document));
     let all = world
@@ -47,7 +47,7 @@ fn expect(faults: &[Value], expected: &str) {
     assert_eq!(arrivals(&three_messages(faults)), expected);
 }
 
-/// Slows the first of the three messages.
+/// Returns an action that slows the first of the three messages.
 fn slow(ms: u64) -> Value {
     json!({ "do": "slow", "from": 0, "extra_ms": ms, "until_ms": 1 })
 }

@@ -40,7 +40,7 @@ fn every_term_is_defined_and_leads_to_what_exists() {
 
 #[test]
 fn examples_are_small() {
-    // These presets demonstrate non-termination or slow progress, so they must be long.
+    // A preset that demonstrates non-termination or slow progress has to be long.
     const LONG: [&str; 3] = ["four-slow-links", "patience-that-grows", "paxos-duel"];
     for name in terms()
         .filter_map(|term| term.preset)

@@ -1,9 +1,10 @@
-//! What pBFT tells of read-only requests, lies, null requests and censorship.
+//! Tests how pBFT's explanations describe read-only requests, lies, null requests and censorship.
 
 use super::{assert_in_order, linked, reason, scenario, steps, told};
 use quorumscope_engine::scenario::Scenario;
 
-/// A run with a latency of 40 ms, these further fields, and only the requests of its script.
+/// Returns a scenario with a latency of 40 ms, these further fields, and only the requests of its
+/// script.
 fn scripted(fields: &str, script: &[&str]) -> Scenario {
     let script = script.join(", ");
     scenario(&format!(

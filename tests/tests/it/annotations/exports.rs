@@ -20,12 +20,12 @@ fn written(format: &str, scenario: &Scenario) -> String {
     part(format, scenario, Time::ZERO)
 }
 
-/// An annotated run of each system.
+/// Returns an annotated scenario of each system.
 fn scenarios() -> impl Iterator<Item = Scenario> {
     (systems().into_iter()).map(|spec| annotated(&Scenario::of(spec)))
 }
 
-/// The formats with this file name extension that support a scenario.
+/// Returns the formats with this file name extension that support a scenario.
 fn formats(extension: &str, scenario: &Scenario) -> Vec<&'static str> {
     let all = export::ALL.iter().filter(|one| one.extension == extension);
     let names = all.map(|format| format.name);

@@ -52,7 +52,7 @@ fn a_name_is_not_translated() {
     assert_eq!(text, "Anführer leader");
 }
 
-/// The cards, charts, witnesses and script sentences of a run.
+/// Returns the text of a run's cards, charts, witnesses and script sentences.
 fn texts(world: &dyn World) -> String {
     let scenario = world.scenario();
     let visuals = world.visuals();

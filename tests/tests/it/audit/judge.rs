@@ -1,5 +1,7 @@
-//! A second auditor, written from the table of offences in `docs/reference/audit.md`. It reads statements as
-//! JSON, knows the size of a quorum, and shares no code with the first.
+//! A second, independent auditor, written from the table of offences in `docs/reference/audit.md`.
+//!
+//! This auditor reads statements as JSON, knows the size of a quorum, and shares no code with the
+//! real auditor.
 
 mod blocks;
 
@@ -27,7 +29,8 @@ fn list(value: &Value) -> &[Value] {
     value.as_array().unwrap()
 }
 
-/// The offence that exactly these statements show; amnesia, unless there is a polka.
+/// Returns the offence that exactly these statements show. A change of vote is reported as amnesia,
+/// although a polka would excuse it.
 pub(super) fn offence(statements: &[Value], scenario: &Scenario) -> Option<&'static str> {
     let (one, other) = match statements {
         [only] if only["kind"] == "new-view" => {
@@ -62,26 +65,34 @@ fn changes_vote(precommit: &Value, prevote: &Value) -> bool {
         && precommit["sequence"] == prevote["sequence"]
         && precommit["view"].as_i64() < prevote["view"].as_i64()
         && precommit["digest"] != prevote["digest"]
-        && [precommit, prevote].iter().all(|it| it["value"] != "nil")
+        && [precommit, prevote]
+            .iter()
+            .all(|vote| vote["value"] != "nil")
 }
 
-/// The signers of a change of vote that no polka among these statements allows.
+/// Returns the signers of a change of vote that no polka among these statements allows.
 pub(super) fn amnesiacs(statements: &[Value], scenario: &Scenario) -> Servers {
-    let vote = |it: &Value, view: u64| (number(&it["sequence"]), view, it["digest"].to_string());
+    let vote = |statement: &Value, view: u64| {
+        (
+            number(&statement["sequence"]),
+            view,
+            statement["digest"].to_string(),
+        )
+    };
     let mut voters: BTreeMap<_, BTreeSet<u64>> = BTreeMap::new();
     let mut by_height: BTreeMap<_, BTreeMap<String, &Value>> = BTreeMap::new();
-    for it in statements
+    for ballot in statements
         .iter()
         .filter(|statement| statement["kind"] == "prevote" || statement["kind"] == "precommit")
     {
-        let signer = number(&it["signer"]);
+        let signer = number(&ballot["signer"]);
         let own = by_height
-            .entry((signer, number(&it["sequence"])))
+            .entry((signer, number(&ballot["sequence"])))
             .or_default();
-        own.insert(it.to_string(), it);
-        if it["kind"] == "prevote" {
+        own.insert(ballot.to_string(), ballot);
+        if ballot["kind"] == "prevote" {
             voters
-                .entry(vote(it, number(&it["view"])))
+                .entry(vote(ballot, number(&ballot["view"])))
                 .or_default()
                 .insert(signer);
         }
@@ -108,13 +119,13 @@ fn hides(commit: &Value, change: &Value) -> bool {
         && !list(&change["certificates"]).iter().any(covers)
 }
 
-/// Whether a NEW-VIEW has a quorum of VIEW-CHANGEs, and proposes what they prescribe.
+/// Returns whether a NEW-VIEW has a quorum of VIEW-CHANGEs, and proposes what they prescribe.
 fn follows(new: &Value, scenario: &Scenario) -> bool {
     let changes = list(&new["view_changes"]);
     let for_view = changes
         .iter()
         .filter(|change| change["view"] == new["view"]);
-    let signers: BTreeSet<_> = for_view.map(|it| number(&it["signer"])).collect();
+    let signers: BTreeSet<_> = for_view.map(|change| number(&change["signer"])).collect();
     let low = changes
         .iter()
         .map(|change| number(&change["checkpoint"]))
@@ -134,7 +145,7 @@ fn follows(new: &Value, scenario: &Scenario) -> bool {
         let rivals = rivals.filter(|rival| rival["sequence"] == proposal["sequence"]);
         match rivals.clone().map(|rival| number(&rival["view"])).max() {
             None => proposal["value"] == "null",
-            // Of several in the newest view, the first counts.
+            // If the newest view has several proposals, the first counts.
             Some(view) => {
                 let mut newest = rivals.filter(|rival| rival["view"] == view);
                 newest.next().unwrap()["digest"] == proposal["digest"]
@@ -149,7 +160,8 @@ fn follows(new: &Value, scenario: &Scenario) -> bool {
         && proposals.iter().all(is_prescribed)
 }
 
-/// The signers of all other offences among these statements, by trying every one and every pair.
+/// Returns the signers of all other offences among these statements, by trying every statement and
+/// every pair.
 pub(super) fn offenders(statements: impl Iterator<Item = Value>, scenario: &Scenario) -> Servers {
     let mut by_signer: BTreeMap<u64, BTreeMap<String, Value>> = BTreeMap::new();
     for statement in statements {

@@ -1,4 +1,4 @@
-//! Several requests in flight, each under its own client identity.
+//! Tests clients with several requests in flight, each under its own client identity.
 
 use super::{linked, sized};
 use quorumscope_engine::declarations::metric::{issued_requests, latencies};
@@ -31,7 +31,7 @@ fn every_request_is_answered_once_despite_losses_and_restarts() {
         { "at_ms": 2000, "do": "restart", "node": 0 }] });
     for (spec, seed) in sized()
         .into_iter()
-        .flat_map(|it| (1..6).map(move |seed| (it, seed)))
+        .flat_map(|spec| (1..6).map(move |seed| (spec, seed)))
     {
         let load = "n=4&clients=2&concurrency=5&requests=20&reads_per_mille=300&until=120000";
         let scenario = linked(&format!("protocol={}&seed={seed}&{load}", spec.name));
@@ -45,11 +45,11 @@ fn every_request_is_answered_once_despite_losses_and_restarts() {
         let all = Vec::from_iter(issued_requests(&*world).take(20));
         let open = |at| {
             all.iter()
-                .filter(|it| it.at <= at && at < it.response.unwrap().0)
+                .filter(|request| request.at <= at && at < request.response.unwrap().0)
                 .count()
         };
         assert_eq!(
-            all.iter().map(|it| open(it.at)).max(),
+            all.iter().map(|request| open(request.at)).max(),
             Some(5),
             "{}",
             spec.name

@@ -1,4 +1,5 @@
-//! Saturated rates against closed forms, and against a published experiment.
+//! Compares the request rates of saturated systems with closed forms, and with a published
+//! experiment.
 
 use super::linked;
 use quorumscope_engine::declarations::metric::issued_requests;
@@ -7,7 +8,7 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_explain::outcome::timeouts::scaled;
 use quorumscope_tests::{broken, run};
 
-/// Responses per second, between two responses by their number.
+/// Returns the responses per second between the responses with the numbers `from` and `to`.
 fn rate(scenario: &Scenario, from: usize, to: usize) -> f64 {
     let world = run(scenario);
     assert_eq!(broken(&*world), [""; 0]);
@@ -17,7 +18,8 @@ fn rate(scenario: &Scenario, from: usize, to: usize) -> f64 {
     (to - from) as f64 * 1000.0 / times[to].since(times[from]).ms()
 }
 
-/// Asserts that each query's steady rate is within 3 % of one request in so many milliseconds.
+/// Asserts that each query's steady rate is within 3 % of one request per the given number of
+/// milliseconds.
 fn assert_rates(costs: &str, cases: &[(&str, f64)]) {
     let mut wrong = Vec::new();
     for (query, time) in cases {
@@ -79,7 +81,7 @@ fn bandwidth_allows_one_request_for_the_bytes_that_the_leader_sends() {
     }
 }
 
-/// Without and with aggregation: the operations per second in Berger, Ben Toumia and Reiser (2024).
+/// The operations per second in Berger, Ben Toumia and Reiser (2024), without and with aggregation.
 const PUBLISHED: [(bool, f64); 2] = [(false, 494.0), (true, 707.0)];
 
 fn assert_near_published(changes: &str, per_block: usize) {

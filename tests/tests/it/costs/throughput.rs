@@ -17,20 +17,20 @@ fn report(query: &str) -> Value {
     report_on(&linked(query).canonical())
 }
 
-/// The throughput and the utilization of the busiest processor.
+/// Returns the throughput, and the utilisation of the busiest processor.
 fn measured(scenario: &Scenario) -> [f64; 2] {
     let world = run(scenario);
-    [THROUGHPUT, PROCESSOR_UTILIZATION].map(|it| (it.measure)(&*world).unwrap_or(0.0))
+    [THROUGHPUT, PROCESSOR_UTILIZATION].map(|metric| (metric.measure)(&*world).unwrap_or(0.0))
 }
 
 #[test]
 fn no_rate_depends_on_the_time_limit() {
     let mut checked = 0;
-    for spec in known().into_iter().filter(|it| !it.is_programmable()) {
+    for spec in known().into_iter().filter(|spec| !spec.is_programmable()) {
         let short = linked(&format!("protocol={}&processing_ms=0.1", spec.name));
         let long = longer(&short, 2);
-        let responses = |it| {
-            issued_requests(&*run(it))
+        let responses = |scenario| {
+            issued_requests(&*run(scenario))
                 .filter(|request| request.response.is_some())
                 .count()
         };
@@ -46,8 +46,8 @@ fn no_rate_depends_on_the_time_limit() {
 fn a_longer_load_has_the_same_rates() {
     for spec in sized() {
         let query = |requests| format!("protocol={}&{LOAD}&requests={requests}", spec.name);
-        let [short, long] = [80, 400].map(|it| measured(&linked(&query(it))));
-        let is_near = (0..2).all(|it| (short[it] / long[it] - 1.0).abs() < 0.08);
+        let [short, long] = [80, 400].map(|requests| measured(&linked(&query(requests))));
+        let is_near = (0..2).all(|index| (short[index] / long[index] - 1.0).abs() < 0.08);
         assert!(is_near, "{}: {short:?} {long:?}", spec.name);
     }
 }

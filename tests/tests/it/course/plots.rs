@@ -6,7 +6,8 @@ use quorumscope_engine::registry;
 use quorumscope_exploration::sweep::Results;
 use quorumscope_systems::FrontEndFields;
 
-/// How far a median may be from its closed form: a share, and a whole number of rounds.
+/// How far a median may be from its closed form: first as a share, and then as a whole number of
+/// rounds.
 const TOLERANCES: [f64; 2] = [0.03, 1.0];
 
 #[test]

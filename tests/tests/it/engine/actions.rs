@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 /// actions.
 fn after(script: &[Value]) -> (Network, Vec<NodeAction>) {
     let scenario = Scenario::default();
-    let mut network = Network::new(1, 4, 5);
+    let mut network = Network::new(1);
     let mut actions = Vec::new();
     for (index, entry) in script.iter().enumerate() {
         let entry = action_from_value(entry, &scenario, "").unwrap();

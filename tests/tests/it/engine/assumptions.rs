@@ -7,7 +7,7 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::open;
 use serde_json::{Value, json};
 
-/// The fault assumptions of a scenario's run at time `ms`.
+/// Returns the fault assumptions of a scenario's run at time `ms`.
 fn assumptions(document: &Value, ms: u64) -> FaultAssumptions {
     let scenario = Scenario::parse(&document.to_string()).expect("a scenario");
     let mut world = open(&scenario);

@@ -1,4 +1,5 @@
-//! Liars bound safety, and all who do not answer bound progress.
+//! Tests the fault bounds: safety depends on the number of lying servers, and progress on the
+//! number of all servers that do not answer.
 
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::declarations::overview::Bound;
@@ -8,7 +9,7 @@ use quorumscope_systems::bound_map::traitor_bound;
 use quorumscope_tests::{read, report_on, run, systems};
 use serde_json::{Value, json};
 
-/// A run in which the last servers have these faults or behaviours, one each.
+/// Returns a scenario in which the last servers have these faults or behaviours, one each.
 fn document(system: &str, n: u16, faults: &[&str]) -> Value {
     let action = |(node, name): (u16, &&str)| match *name {
         "crash" | "silence" | "isolate" => json!({ "do": name, "node": node }),
@@ -25,10 +26,12 @@ fn bound(document: &Value) -> Bound {
 #[test]
 fn the_bound_holds_exactly_where_safety_and_progress_are_guaranteed() {
     let all = systems().into_iter().map(Scenario::of);
-    for scenario in all.filter(|it| it.quorums().is_some() && traitor_bound(it).is_some()) {
+    for scenario in
+        all.filter(|scenario| scenario.quorums().is_some() && traitor_bound(scenario).is_some())
+    {
         for absence in ["crash", "silence", "isolate", "silent"] {
             for n in 3..=10 {
-                for (liars, absent) in (0..16).map(|it| (it / 4, it % 4)) {
+                for (liars, absent) in (0..16).map(|case| (case / 4, case % 4)) {
                     let faults = [vec!["double-vote"; liars], vec![absence; absent]].concat();
                     let mut document = document(scenario.spec.name, n, &faults);
                     document["until_ms"] = json!(1);

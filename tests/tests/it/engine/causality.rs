@@ -7,7 +7,7 @@ use quorumscope_engine::trace::Event;
 use quorumscope_engine::trace::EventKind;
 use quorumscope_engine::world::open;
 
-/// Whether a node takes part in the event.
+/// Returns whether a node takes part in the event.
 fn at_node(what: &EventKind) -> bool {
     use EventKind::{ActionEnded, ActionStarted, Dropped, Violated};
     !matches!(
@@ -16,7 +16,7 @@ fn at_node(what: &EventKind) -> bool {
     )
 }
 
-/// The vector clock of each event: how many events of each node it knows of.
+/// Returns the vector clock of each event, which counts how many events of each node it knows of.
 fn vectors(events: &[Event], nodes: usize) -> Vec<Vec<usize>> {
     let mut now = vec![vec![0; nodes]; nodes];
     let mut all: Vec<Vec<usize>> = Vec::new();

@@ -7,7 +7,8 @@ use quorumscope_tests::sample;
 use quorumscope_tests::{broken, read, run};
 use serde_json::{Value, json};
 
-/// What breaks only because some servers are called traitors, although they delay nothing.
+/// Returns the properties that break only because some servers are labelled as traitors, although
+/// those servers delay nothing.
 fn broken_by_labels(scenario: &Scenario) -> Vec<String> {
     let n = scenario.servers();
     if scenario.spec.behaviour("delay").is_none()
@@ -42,8 +43,8 @@ fn broken_by_labels(scenario: &Scenario) -> Vec<String> {
         }));
         let new = broken(&*run(&labelled))
             .into_iter()
-            .filter(|it| !usual.contains(it));
-        found.extend(new.map(|it| format!("{it} with {nodes:?} from {at_ms} ms")));
+            .filter(|property| !usual.contains(property));
+        found.extend(new.map(|property| format!("{property} with {nodes:?} from {at_ms} ms")));
     }
     found
 }
@@ -53,14 +54,14 @@ fn broken_by_labels(scenario: &Scenario) -> Vec<String> {
 fn traitors_that_do_not_deviate_break_nothing() {
     let defaults = systems::ALL
         .iter()
-        .map(|it| (it.spec.name, Scenario::of(it.spec)));
+        .map(|system| (system.spec.name, Scenario::of(system.spec)));
     let presets = sample::presets()
         .into_iter()
         .map(|preset| (preset.name, preset.scenario()));
     let all = defaults
         .chain(presets)
-        .map(|(name, it)| (name, broken_by_labels(&it)));
-    let found = Vec::from_iter(all.filter(|it| !it.1.is_empty()));
+        .map(|(name, scenario)| (name, broken_by_labels(&scenario)));
+    let found = Vec::from_iter(all.filter(|result| !result.1.is_empty()));
     assert!(found.is_empty(), "{found:?}");
 }
 

@@ -1,4 +1,4 @@
-//! The event log under eviction, snapshots and forks together.
+//! Tests the event log when eviction, snapshots and forks occur together.
 
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::scenario::Scenario;

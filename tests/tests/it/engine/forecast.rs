@@ -9,7 +9,7 @@ fn read(document: &serde_json::Value) -> Scenario {
     Scenario::from_value(document).expect("a sound scenario")
 }
 
-/// The measured size of a run.
+/// Runs a scenario, and measures its real size.
 fn size(scenario: &Scenario) -> Forecast {
     let mut world = open(scenario);
     let mut peak = 0;
@@ -22,7 +22,7 @@ fn size(scenario: &Scenario) -> Forecast {
     }
 }
 
-/// Whether an estimate is within about 50 % of the real value.
+/// Returns whether an estimate is within about 50 % of the real value.
 fn near(estimate: u64, real: u64) -> bool {
     estimate * 2 >= real && estimate <= real * 3 / 2 + 100
 }

@@ -23,7 +23,7 @@ fn derived_timestamps_match_those_of_the_nodes() {
     let world = run(&find("vector-tells").expect("a preset").scenario());
     let events = &world.event_log().events;
     let mut stamps = LogicalTime::default();
-    // Incrementally, as in a growing run.
+    // Update the timestamps in two parts, as in a growing run.
     stamps.update(&events[..20], world.nodes());
     stamps.update(events, world.nodes());
     for node in (0..world.nodes() as u16).map(NodeId) {

@@ -32,7 +32,8 @@ fn metrics_cover_the_run_so_far() {
     assert_eq!(value(world.as_ref(), &ANSWERED), Some(0.0));
     world.run_until(Time::NEVER, u64::MAX);
     assert_eq!(value(world.as_ref(), &ANSWERED), Some(5.0));
-    // One request, three proposals, nine PREPAREs, twelve COMMITs, four replies.
+    // The 29 messages are one request, three proposals, nine PREPAREs, twelve COMMITs and four
+    // replies.
     assert_eq!(value(world.as_ref(), &MESSAGES_PER_ANSWER), Some(29.0));
     let p50 = value(world.as_ref(), &LATENCY_P50);
     assert!(

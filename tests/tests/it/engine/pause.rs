@@ -12,7 +12,8 @@ use quorumscope_testkit::channels::{preset, recorded, with};
 use quorumscope_testkit::{broken, read};
 use serde_json::{Value, json};
 
-/// The two ways to stop a node for a while: held messages with a stopped clock, and the action.
+/// Returns two scripts that stop a node for a while: one holds its messages and stops its clock,
+/// and the other uses the action `pause`.
 fn stops(node: &Value, from_ms: u64, until_ms: u64) -> [Value; 2] {
     let base = json!({ "node": node, "at_ms": from_ms, "until_ms": until_ms });
     let action = |fields| with(base.clone(), &fields);
@@ -162,7 +163,8 @@ fn a_timer_expires_when_its_own_clock_has_run_for_its_length() {
     }
 }
 
-/// Each system's default run, with each node that takes steps, and the time of its middle step.
+/// Returns each system's default scenario, once for each node that takes steps, with that node and
+/// the time of its middle step.
 fn busy_nodes() -> Vec<(Scenario, NodeId, Time)> {
     let mut all = Vec::new();
     for spec in systems::known() {

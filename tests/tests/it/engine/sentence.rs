@@ -290,7 +290,7 @@ fn changes_to_one_message() -> Changes {
     ]
 }
 
-/// The sentence for an action in the first system that accepts it.
+/// Returns the sentence for an action in the first system that accepts it.
 fn describe_in_any_system(action: &Json) -> String {
     let mut systems = quorumscope_systems::known().into_iter().map(Scenario::of);
     let found = systems.find_map(|scenario| {

@@ -37,7 +37,7 @@ fn a_multicast_can_be_paused_and_restored_after_each_copy() {
     assert!(steps > 150, "{steps}");
 }
 
-/// A scenario of pBFT with one request.
+/// Returns a pBFT scenario with one request.
 fn one_request(nodes: u16, more: &str) -> Scenario {
     let text = format!(r#"{{"nodes":{nodes},"workload":{{"requests":1}},"until_ms":300{more}}}"#);
     Scenario::parse(&text).expect("a valid scenario")

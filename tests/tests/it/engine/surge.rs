@@ -6,7 +6,7 @@ use quorumscope_systems as systems;
 use quorumscope_testkit::{read, run};
 use serde_json::{Value, json};
 
-/// The times of a run's requests, in microseconds.
+/// Returns the times of a run's requests, in microseconds.
 fn arrivals(document: &Value, script: Value) -> Vec<u64> {
     let mut document = document.clone();
     document["script"] = script;
@@ -19,13 +19,15 @@ fn surge(per_mille: u64) -> Value {
     json!({ "at_ms": 1000, "until_ms": 3000, "do": "surge", "per_mille": per_mille })
 }
 
-/// A document for each system that takes this workload.
+/// Returns a document for each system that accepts this workload.
 fn documents(workload: &Value) -> Vec<Value> {
-    let all = systems::ALL.iter().filter(|it| !it.spec.is_programmable());
-    let all = all.map(|it| {
-        json!({ "protocol": it.spec.name, "workload": workload, "until_ms": 60_000, "script": [surge(0)] })
+    let all = systems::ALL
+        .iter()
+        .filter(|system| !system.spec.is_programmable());
+    let all = all.map(|system| {
+        json!({ "protocol": system.spec.name, "workload": workload, "until_ms": 60_000, "script": [surge(0)] })
     });
-    let valid = Vec::from_iter(all.filter(|it| Scenario::from_value(it).is_ok()));
+    let valid = Vec::from_iter(all.filter(|document| Scenario::from_value(document).is_ok()));
     assert!(valid.len() >= 7, "{workload}");
     valid
 }

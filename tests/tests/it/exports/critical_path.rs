@@ -1,4 +1,5 @@
-//! Critical paths: worked examples, and that the segments of any response cover its latency.
+//! Tests critical paths with worked examples, and checks that the segments of any response cover
+//! its latency.
 
 mod quorums;
 mod waits;
@@ -19,14 +20,16 @@ use serde_json::{Value, json};
 
 const FORMAT: &str = "critical-path-csv";
 
-/// One request for each client, and messages of 10 ms, unless the document says otherwise.
+/// Runs a document. Unless the document says otherwise, each client makes one request and messages
+/// take 10 ms.
 fn run(document: &Value) -> Box<dyn World> {
     let base = json!({ "latency": { "model": "constant", "ms": 10 }, "clients": 1,
         "workload": { "requests": 1 }, "until_ms": 10_000 });
     recorded(&Scenario::from_value(&with(base, document)).expect("a scenario"))
 }
 
-/// The exported segments of a request: kind, milliseconds, subject, nodes, and who was not awaited.
+/// Returns the exported segments of a request, each with its kind, milliseconds, subject, nodes,
+/// and the nodes that were not awaited.
 fn path(document: &Value, request: &str) -> Vec<String> {
     path_in(&*run(document), request)
 }
@@ -34,10 +37,10 @@ fn path(document: &Value, request: &str) -> Vec<String> {
 fn path_in(world: &dyn World, request: &str) -> Vec<String> {
     let table = whole(FORMAT, world);
     let rows = table.lines().map(|line| Vec::from_iter(line.split(',')));
-    let line = |it: Vec<&str>| {
+    let line = |cells: Vec<&str>| {
         format!(
             "{} {} {} {}>{} {}",
-            it[1], it[4], it[5], it[6], it[7], it[12]
+            cells[1], cells[4], cells[5], cells[6], cells[7], cells[12]
         )
     };
     let own = rows.filter(|row| row[0] == request);
@@ -47,25 +50,25 @@ fn path_in(world: &dyn World, request: &str) -> Vec<String> {
 /// Asserts that a request's path has these segments in a row, with both sides of each quorum.
 #[track_caller]
 fn assert_passes(world: &dyn World, request: &str, expected: &[&str]) {
-    let record = issued_requests(world).find(|it| it.op.to_string() == request);
+    let record = issued_requests(world).find(|record| record.op.to_string() == request);
     let path = Paths::between(world, Time::ZERO, Time::NEVER).of(record.expect("a request"));
-    let line = |it: &Segment| {
-        let quorum = it.quorum.iter().map(|it| {
-            let [heard, not] =
-                [&it.heard, &it.not_awaited].map(|it| Vec::from_iter(it.iter().map(|it| it.0)));
+    let line = |segment: &Segment| {
+        let quorum = segment.quorum.iter().map(|quorum| {
+            let [heard, not] = [&quorum.heard, &quorum.not_awaited]
+                .map(|nodes| Vec::from_iter(nodes.iter().map(|node| node.0)));
             format!(" heard {heard:?} not {not:?}")
         });
-        let kind = it.kind.name();
-        let ms = it.span().ms();
-        let [from, to] = it.nodes;
-        let subject = subject(world, it);
+        let kind = segment.kind.name();
+        let ms = segment.span().ms();
+        let [from, to] = segment.nodes;
+        let subject = subject(world, segment);
         let quorum = String::from_iter(quorum);
         format!("{kind} {ms} {subject} {from}>{to}{quorum}")
     };
     let lines = Vec::from_iter(path.expect("a response").segments.iter().map(line));
     let mut parts = lines.windows(expected.len());
     assert!(
-        parts.any(|it| it == expected),
+        parts.any(|part| part == expected),
         "{expected:#?} is not in {lines:#?}"
     );
 }
@@ -218,11 +221,11 @@ fn the_second_copy_of_a_proposal_waits_for_the_uplink() {
         .of(record)
         .unwrap();
     // A copy takes 50 ms, and a little more for its header.
-    let outline = |it: &Segment| {
+    let outline = |segment: &Segment| {
         (
-            it.kind.name(),
-            it.span().0 / 1000,
-            it.nodes.map(|node| node.0),
+            segment.kind.name(),
+            segment.span().0 / 1000,
+            segment.nodes.map(|node| node.0),
         )
     };
     let proposal = Vec::from_iter(path.segments[1..3].iter().map(outline));
@@ -258,7 +261,8 @@ fn eviction_removes_a_path_or_leaves_it_unchanged() {
     assert_eq!(refusal.unwrap_err().path, "span");
 }
 
-/// Whether the log has the event that ends a segment, and the segment lies within what it names.
+/// Returns whether the log has the event that ends a segment, and the segment lies within what it
+/// names.
 fn is_recorded(world: &dyn World, segment: &Segment) -> bool {
     let log = world.event_log();
     let later = log.events[log.events.partition_point(|event| event.at < segment.to)..].iter();
@@ -296,7 +300,7 @@ fn assert_covered(scenario: &Scenario) -> usize {
         let path = paths.of(record);
         let context = || format!("{}: {path:#?} in {}", record.op, scenario.to_value());
         let mut end = record.at;
-        for segment in path.iter().flat_map(|it| &it.segments) {
+        for segment in path.iter().flat_map(|path| &path.segments) {
             assert!(segment.from == end && end < segment.to, "{}", context());
             assert!(
                 is_recorded(&*world, segment),
@@ -320,7 +324,7 @@ fn assert_covered(scenario: &Scenario) -> usize {
 fn segments_cover_every_latency_exactly() {
     for spec in systems::known()
         .into_iter()
-        .filter(|it| export::supports(it, FORMAT))
+        .filter(|spec| export::supports(spec, FORMAT))
     {
         let (presets, seeds) = if spec.is_programmable() {
             (2, 2)
@@ -330,7 +334,7 @@ fn segments_cover_every_latency_exactly() {
         let presets = registry::system(spec.name).presets().iter().take(presets);
         let random = (0..seeds).map(|seed| soak::scenario(Plan::Given, &[spec], seed));
         let all = presets.map(|preset| preset.scenario()).chain(random);
-        let paths: usize = all.map(|it| assert_covered(&it)).sum();
+        let paths: usize = all.map(|scenario| assert_covered(&scenario)).sum();
         assert!(paths >= 10, "{}: {paths} paths", spec.name);
     }
 }
@@ -340,7 +344,7 @@ fn segments_cover_the_latencies_of_concurrent_requests_with_costs() {
     let mut paths = 0;
     for spec in systems::known()
         .into_iter()
-        .filter(|it| it.quorums.is_some())
+        .filter(|spec| spec.quorums.is_some())
     {
         for seed in 0..12 {
             let loss = json!({ "do": "omit", "node": 1, "direction": "receive", "per_mille": 1 + 40 * seed });

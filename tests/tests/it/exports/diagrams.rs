@@ -1,4 +1,5 @@
-//! What diagrams show of particular systems: cuts, deliveries, bars and the labels of messages.
+//! Tests what diagrams show of particular systems: cuts, deliveries, bars and the labels of
+//! messages.
 
 use quorumscope_engine::analysis::cuts::{Crossing, Cuts};
 use quorumscope_engine::scenario::Scenario;
@@ -43,7 +44,7 @@ fn the_diagram_draws_the_cut_and_highlights_the_transfers_that_cross_it() {
             );
         }
         assert_eq!(
-            ["class=\"cut\"", "class=\"crossing\""].map(|it| svg.matches(it).count()),
+            ["class=\"cut\"", "class=\"crossing\""].map(|class| svg.matches(class).count()),
             [cuts.all.len(), forward + backward],
             "{name}"
         );

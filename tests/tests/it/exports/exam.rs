@@ -14,7 +14,8 @@ fn run(document: &Value) -> Box<dyn World> {
     recorded(&read(document))
 }
 
-/// Three processes; one message is overtaken, one is lost, and one event has no name.
+/// Returns a run of three processes, in which one message is overtaken, one is lost, and one event
+/// has no name.
 fn exam() -> Box<dyn World> {
     let mut exam = document(&json!([
         { "at_ms": 5, "do": "event", "node": 0, "name": "a", "to": 2, "message_name": "m1",
@@ -76,7 +77,7 @@ fn the_solution_is_the_blank_sheet_with_the_timestamps_added() {
     }
 }
 
-/// The first four numbers of each element of a kind in the diagram.
+/// Returns the first four numbers of each element with this tag in the diagram.
 fn shapes(svg: &str, tag: &str) -> Vec<[f64; 4]> {
     let lines = svg.lines().skip_while(|line| *line != "<g id=\"diagram\">");
     let lines = lines.take_while(|line| *line != "</g>");

@@ -12,7 +12,8 @@ use quorumscope_tests::read;
 use quorumscope_tests::scripted_events::{eleven_events, events, scripted};
 use serde_json::{Value, json};
 
-/// Runs with presets, generated events, and faults that change how messages leave and arrive.
+/// Returns runs with presets, generated events, and faults that change how messages leave and
+/// arrive.
 fn runs() -> Vec<Box<dyn World>> {
     let preset = |name| recorded(&find(name).expect("a preset").scenario());
     let mut all = vec![

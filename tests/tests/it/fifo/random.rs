@@ -16,7 +16,7 @@ use std::collections::BTreeMap;
 
 type Deliveries = BTreeMap<(NodeId, NodeId), Vec<(MessageId, Time)>>;
 
-/// The deliveries on each channel, in their order.
+/// Returns the deliveries on each channel, in order.
 fn deliveries(world: &dyn World) -> Deliveries {
     let mut all = Deliveries::new();
     for event in &world.event_log().events {
@@ -28,7 +28,8 @@ fn deliveries(world: &dyn World) -> Deliveries {
     all
 }
 
-/// Three nodes that send only scripted messages, so runs with and without FIFO send the same ones.
+/// Returns a scenario of three nodes that send only scripted messages, so that runs with and
+/// without FIFO send the same messages.
 fn transfers(seed: u64, fault_types: u64) -> Value {
     let mut rng = SimpleRng(seed);
     let mut script = rng.faults(3, &["transfer", "marker"], fault_types, 8);
@@ -87,8 +88,8 @@ fn a_saved_run_continues_as_the_original_did() {
 
 const HEALED_MS: u64 = 1500;
 
-/// The scenario on FIFO channels, with its script compressed into the first second, extra faults,
-/// and a final heal.
+/// Returns the scenario on FIFO channels, with its script compressed into the first second, extra
+/// faults, and a final heal.
 fn crowded(scenario: &Scenario, seed: u64) -> Scenario {
     let mut document = with(
         scenario.to_value(),

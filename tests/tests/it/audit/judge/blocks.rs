@@ -8,13 +8,14 @@ pub(super) fn is_about_block(statement: &Value) -> bool {
     statement.get("parent_view").is_some()
 }
 
-/// Whether its block's parent is older than the view before, as it must be to be older than a lock.
+/// Returns whether the parent of the statement's block is older than the previous view. Only such a
+/// parent can be older than a lock.
 pub(super) fn follows_gap(statement: &Value) -> bool {
     let parent = statement["parent_view"].as_u64();
     parent.is_some_and(|parent| parent + 1 < number(&statement["view"]))
 }
 
-/// The offence that two statements of one signer show.
+/// Returns the offence that two statements of one signer show, if any.
 pub(super) fn offence(one: &Value, other: &Value, scenario: &Scenario) -> Option<&'static str> {
     let kind = one["kind"].as_str()?;
     if one["view"] == other["view"] && other["kind"] == kind && one["digest"] != other["digest"] {
@@ -26,7 +27,7 @@ pub(super) fn offence(one: &Value, other: &Value, scenario: &Scenario) -> Option
         });
     }
     let lock = match (kind, other["kind"].as_str()?) {
-        // A vote for a made-up digest is for no block.
+        // A vote for a made-up digest does not belong to any block.
         _ if one["parent_view"].is_null() => return None,
         ("commit-vote", "prepare-vote") => &one["view"],
         ("vote", "vote") if scenario.settings.number("phases") == Some(2) => &one["parent_view"],
