@@ -13,7 +13,8 @@ use quorumscope_tests::transcript::transcript;
 use quorumscope_tests::{finish, read, run};
 use serde_json::{Value, json};
 
-/// Each message takes 10 ms, so that one can count delays.
+/// Compares the transcript of a run with its golden file. Each message takes 10 ms, so that a
+/// reader can count delays.
 fn check(name: &str, about: &str, mut document: Value) {
     document["latency"] = json!({ "model": "constant", "ms": 10 });
     let mut world = open(&read(&document));
@@ -40,7 +41,8 @@ fn preset_trace_hashes_are_unchanged() {
     );
 }
 
-/// No preset covers all of these, and the service draws from the random bits that an argument changes.
+/// No preset covers all of these cases, and the service draws from the random bits that an argument
+/// changes.
 #[test]
 fn runs_with_arguments_or_concurrency_are_unchanged() {
     let call = |at_ms: u32, value: u32| json!({ "at_ms": at_ms, "do": "write", "value": value });

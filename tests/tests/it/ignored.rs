@@ -25,12 +25,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 const MAX_STEPS: u64 = 2_500;
 const RANDOM_SCENARIOS: u64 = 24;
-/// How many pairs of runs each of the later documents gets.
+/// The number of pairs of runs that each of the later documents gets.
 const PAIRS: usize = 3;
-/// In how many scenarios a warning is checked to be true.
+/// The number of scenarios in which a warning is checked to be true.
 const WARNED_RUNS: usize = 3;
 
-/// Documents in which many things happen, without a removed rule.
+/// Returns documents in which many things happen, and in which no rule is removed.
 fn bases(spec: &'static Spec) -> Vec<Value> {
     let rules = registry::system(spec.name).removable().iter();
     let stored = rules.map(|rule| serde_json::from_str(rule.counterexample).unwrap());
@@ -43,16 +43,16 @@ fn bases(spec: &'static Spec) -> Vec<Value> {
     let busy = Scenario::from_value(&named(busy)).ok();
     let parsed = written
         .chain(stored)
-        .map(|it| Scenario::from_value(&it).unwrap());
+        .map(|document| Scenario::from_value(&document).unwrap());
     let all = busy
         .into_iter()
         .chain(parsed)
         .chain(presets.map(|preset| preset.scenario()))
         .chain(random);
-    let small = all.filter(|it| it.total_nodes() <= 32);
-    let intact = |mut it: Scenario| {
-        it.settings = spec.with(&it.settings, "broken", None);
-        it.unannotated().canonical()
+    let small = all.filter(|scenario| scenario.total_nodes() <= 32);
+    let intact = |mut scenario: Scenario| {
+        scenario.settings = spec.with(&scenario.settings, "broken", None);
+        scenario.unannotated().canonical()
     };
     small.map(intact).collect()
 }
@@ -63,13 +63,14 @@ fn run(scenario: &Scenario) -> Box<dyn World> {
     world
 }
 
-/// Whether two runs differ. An added action is an event itself, so it must change more than that.
+/// Returns whether two runs differ. An added action is an event itself, so it must change more than
+/// that.
 fn differ(one: &dyn World, other: &dyn World, is_added: bool) -> bool {
     let visible = |world: &dyn World| {
         let mut report = without_outcome(world);
         let roles = world.scenario().spec.roles.iter();
         let nodes = roles.flat_map(|role| report[role.plural].as_array().unwrap().clone());
-        let states: Value = nodes.map(|mut it| it["state"].take()).collect();
+        let states: Value = nodes.map(|mut node| node["state"].take()).collect();
         let verdicts = world
             .properties()
             .iter()
@@ -92,12 +93,12 @@ fn differ(one: &dyn World, other: &dyn World, is_added: bool) -> bool {
 
 #[derive(Debug, Default)]
 struct Findings {
-    /// Accepted without a warning, in some scenario.
+    /// Whether some scenario accepted the input without a warning.
     is_accepted: bool,
     /// The values that were accepted without a warning.
     values: BTreeSet<String>,
     has_effect: bool,
-    /// A scenario in which it has an effect despite a warning.
+    /// A scenario in which the input has an effect despite a warning.
     false_warning: Option<Value>,
 }
 
@@ -105,7 +106,8 @@ struct Findings {
 fn try_input(input: &Input, documents: &[Value]) -> Findings {
     let mut found = Findings::default();
     let mut warned = 0;
-    // The first documents get all values, nodes and times; each later one a few, in turn.
+    // The first documents get all values, nodes and times. Each later document gets a few of them,
+    // in turn.
     let some = |(index, document)| {
         let all = input.pairs(document);
         let stride = if index < 2 {
@@ -149,7 +151,8 @@ fn try_input(input: &Input, documents: &[Value]) -> Findings {
     found
 }
 
-/// What breaks the contract in a system, and how many pairs of input and variant were tried.
+/// Returns the breaches of the contract in a system, and the number of pairs of input and variant
+/// that were tried.
 fn breaches(spec: &'static Spec) -> (Vec<String>, usize) {
     let bases = bases(spec);
     let unseen = expected(spec.name).inputs_without_trace;
@@ -175,11 +178,11 @@ fn breaches(spec: &'static Spec) -> (Vec<String>, usize) {
         let warnings = first.iter().flat_map(ignored::inputs);
         let is_idle = warnings
             .map(|warning| warning.path)
-            .any(|it| it == format!("settings.{setting}"));
+            .any(|path| path == format!("settings.{setting}"));
         if is_idle || unseen.contains_key(setting) {
             continue;
         }
-        for input in inputs.iter().filter(|it| it.is_tried_under(setting)) {
+        for input in inputs.iter().filter(|input| input.is_tried_under(setting)) {
             let name = input.name();
             if unseen.contains_key(&name) || unseen.contains_key(&format!("{name} under {setting}"))
             {
@@ -192,9 +195,9 @@ fn breaches(spec: &'static Spec) -> (Vec<String>, usize) {
             }
             if found.is_accepted && !found.has_effect {
                 // Some inputs act only in rare runs, which the stored settings bring about.
-                let pinned = |it: &Value| match setting {
-                    "" => it.clone(),
-                    _ => with(it.clone(), &json!({ "settings": { setting: value } })),
+                let pinned = |document: &Value| match setting {
+                    "" => document.clone(),
+                    _ => with(document.clone(), &json!({ "settings": { setting: value } })),
                 };
                 let whole: Vec<_> = bases.iter().map(pinned).collect();
                 if !input.is_rule() || !try_input(input, &whole).has_effect {
@@ -209,7 +212,9 @@ fn breaches(spec: &'static Spec) -> (Vec<String>, usize) {
     let silent = silent.into_iter();
     faults
         .extend(silent.map(|(name, under)| format!("{name} is ignored under {}", under.join(" "))));
-    let named = faults.into_iter().map(|it| format!("{}: {it}", spec.name));
+    let named = faults
+        .into_iter()
+        .map(|fault| format!("{}: {fault}", spec.name));
     let named: Vec<_> = named.collect();
     println!("{}: {tried} inputs tried, {named:?}", spec.name);
     (named, tried)
@@ -219,10 +224,10 @@ fn breaches(spec: &'static Spec) -> (Vec<String>, usize) {
 #[ignore = "slow tier"]
 fn every_input_is_refused_or_gets_a_warning_or_has_an_effect() {
     let only = std::env::var("SYSTEMS").ok();
-    let mut specs: Vec<_> = systems::ALL.iter().map(|it| it.spec).collect();
+    let mut specs: Vec<_> = systems::ALL.iter().map(|system| system.spec).collect();
     specs.retain(|spec| {
         only.as_ref()
-            .is_none_or(|it| it.split(',').any(|part| part == spec.name))
+            .is_none_or(|names| names.split(',').any(|part| part == spec.name))
     });
     let queue = std::sync::Mutex::new(specs);
     let work = || {
@@ -233,8 +238,8 @@ fn every_input_is_refused_or_gets_a_warning_or_has_an_effect() {
         let other = scope.spawn(work);
         [work(), other.join().unwrap()].concat()
     });
-    let tried: usize = all.iter().map(|it| it.1).sum();
-    let faults: Vec<_> = all.into_iter().flat_map(|it| it.0).collect();
+    let tried: usize = all.iter().map(|result| result.1).sum();
+    let faults: Vec<_> = all.into_iter().flat_map(|result| result.0).collect();
     println!("{tried} pairs of an input and a variant");
     assert!(faults.is_empty(), "{}", faults.join("\n"));
 }
@@ -242,7 +247,7 @@ fn every_input_is_refused_or_gets_a_warning_or_has_an_effect() {
 #[test]
 fn no_preset_or_counterexample_states_what_is_ignored() {
     let mut faults = Vec::new();
-    for spec in systems::ALL.iter().map(|it| it.spec) {
+    for spec in systems::ALL.iter().map(|system| system.spec) {
         let presets = registry::system(spec.name).presets().iter();
         let rules = registry::system(spec.name).removable().iter();
         let stored = rules.map(|rule| (rule.name, Scenario::parse(rule.counterexample).unwrap()));
@@ -251,7 +256,7 @@ fn no_preset_or_counterexample_states_what_is_ignored() {
             .chain(stored)
         {
             let each = ignored::inputs(&scenario).into_iter();
-            faults.extend(each.map(|it| format!("{name}: {}: {}", it.path, it.reason)));
+            faults.extend(each.map(|input| format!("{name}: {}: {}", input.path, input.reason)));
         }
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));
@@ -261,7 +266,7 @@ fn no_preset_or_counterexample_states_what_is_ignored() {
 #[ignore = "slow tier"]
 fn a_search_injects_each_allowed_class_of_faults_or_says_that_it_cannot() {
     let mut faults = Vec::new();
-    for spec in systems::ALL.iter().map(|it| it.spec) {
+    for spec in systems::ALL.iter().map(|system| system.spec) {
         for (index, &class) in FaultClass::ALL.iter().enumerate() {
             let mut document = Search::new(&Scenario::of(spec)).to_value();
             for other in FaultClass::ALL {

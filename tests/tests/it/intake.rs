@@ -21,8 +21,8 @@ const CLASS: [&str; 4] = [
     "s103|Chen Wei|Chen Wei",
 ];
 
-/// The result codes (exported progress) of Ada Brook, Jörg Müßig and Chen Wei, with the `#r=`
-/// prefix.
+/// Returns the result codes (exported progress) of Ada Brook, Jörg Müßig and Chen Wei, with the
+/// `#r=` prefix.
 fn codes() -> [String; 3] {
     let text = files::read("tests/compat/codes-0.3.0.txt");
     let mut lines = text.lines();
@@ -31,13 +31,14 @@ fn codes() -> [String; 3] {
 
 /// Formats a submission as `id|name|content`. For a result code, `content` is the student name in
 /// it.
-fn brief(it: &Submission) -> String {
-    let content = match &it.content {
+fn brief(submission: &Submission) -> String {
+    let content = match &submission.content {
         Content::Code(progress, _) => progress.who.as_str(),
         Content::Unreadable(cause) => cause,
         _ => "missing",
     };
-    let [id, name] = [&it.id, &it.name].map(|it| it.as_deref().unwrap_or_default());
+    let [id, name] =
+        [&submission.id, &submission.name].map(|field| field.as_deref().unwrap_or_default());
     format!("{id}|{name}|{content}")
 }
 
@@ -66,7 +67,7 @@ fn zipped(files: &[(&str, &[u8])]) -> Vec<u8> {
     zip.finish().expect("memory").into_inner()
 }
 
-/// The rows of [`CLASS`], separated by commas: first name, last name, id and code.
+/// Returns the rows of [`CLASS`], separated by commas: first name, last name, id and code.
 fn class() -> String {
     let [a, b, c] = codes();
     format!("Ada,Brook,s101,{a}\nJörg,Müßig,s102,{b}\nDee,Fox,s104,-\nChen,Wei,s103,{c}\n")

@@ -17,12 +17,12 @@ use std::rc::Rc;
 const ECHO: &str = "const node = require('quorumscope');
 node.on('echo', (msg) => node.reply(msg, { echo: msg.body.echo }));";
 const STOPS: &str = "setTimeout(() => { throw new Error('late'); }, 500);";
-/// Stops n1 when it starts for the second time.
+/// A program that stops n1 when that node starts for the second time.
 const FEARS_RESTART: &str = "setTimeout(() => {
   if (node.id === 'n1' && node.disk.get('started')) throw new Error('again');
   node.disk.set('started', true);
 }, 100);";
-/// It tells each peer once, so one lost message breaks it.
+/// A program that tells each peer only once, so that a single lost message breaks it.
 const SENDS_ONCE: &str = "const node = require('quorumscope');
 const seen = new Set();
 node.on('tell', (msg) => seen.add(msg.body.message));
@@ -33,7 +33,8 @@ node.on('broadcast', (msg) => {
   node.reply(msg, {});
 });";
 
-/// A lab with a run `first`, a hidden run for each of the `tests`, and these fields of its task.
+/// Returns a lab with a run `first`, a hidden run for each of the `tests`, and these fields in its
+/// task.
 fn lab(workload: &str, tests: &[&str], task: &str) -> Rc<Step> {
     let hidden =
         |fields: &&str| ["```run\nlike: first\nhidden: true\n", fields, "\n```\n"].concat();
@@ -73,7 +74,7 @@ fn task_of(kind: &str, step: &Rc<Step>, programs: &[&str]) -> Task {
     lab_task::read(kind, &document.parse().expect("JSON")).expect("a valid task")
 }
 
-/// All reports of the tests that a learner watches.
+/// Tests a program, and returns all reports that a watching learner would get.
 fn feedback(step: &Rc<Step>, program: &str) -> Vec<Report> {
     let task = task_of(FEEDBACK, step, &[program]);
     let mut reports = Vec::<Report>::new();
@@ -83,7 +84,7 @@ fn feedback(step: &Rc<Step>, program: &str) -> Vec<Report> {
     reports
 }
 
-/// The first and the last failing run of some reports, each with its outcome.
+/// Returns the first and the last failing run of some reports, each with its outcome.
 fn failures(reports: &[Report]) -> [(&Scenario, &Outcome); 2] {
     let mut all = reports.iter().filter_map(|report| {
         let outcome = report.result.as_ref()?.as_ref().ok()?;
@@ -92,7 +93,8 @@ fn failures(reports: &[Report]) -> [(&Scenario, &Outcome); 2] {
             _ => None,
         }
     });
-    [all.next(), all.next_back()].map(|it| it.expect("a failure, and later reports on it"))
+    [all.next(), all.next_back()]
+        .map(|failure| failure.expect("a failure, and later reports on it"))
 }
 
 fn first_violation(scenario: &Scenario) -> Option<Time> {
@@ -276,7 +278,7 @@ fn the_deadline_is_named_only_if_the_update_arrives_late() {
             .iter()
             .find(|clue| clue.1.contains("settle_ms"));
         assert_eq!(late.is_some(), is_late, "{:?}", outcome.clues);
-        assert!(late.is_none_or(|it| (Time(11_000_000)..run.until).contains(&it.0)));
+        assert!(late.is_none_or(|clue| (Time(11_000_000)..run.until).contains(&clue.0)));
         assert!(!outcome.failure.as_ref().unwrap().contains("settle_ms"));
     }
 }

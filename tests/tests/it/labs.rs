@@ -25,7 +25,7 @@ fn lab(name: &str) -> Rc<Step> {
     library::step(&format!("lab-{name}.program")).expect(name)
 }
 
-/// The lab's first run, with `program` in the first file that is not given.
+/// Returns the lab's first run, with `program` in the first file that is not given.
 fn attempt(step: &Step, program: &str) -> Scenario {
     let first = &step.scenarios().expect("the lab has runs")[0];
     let starter = first.code().expect("code");
@@ -37,7 +37,7 @@ fn attempt(step: &Step, program: &str) -> Scenario {
     first.with_code(&code).expect("a valid program")
 }
 
-/// What marking finds for a result code that claims to pass with this run.
+/// Returns what marking finds for a result code that claims to pass with this run.
 fn mark(step: &Step, mut run: Scenario) -> Finding {
     // No property can be violated in so short a run.
     run.until = Time(1000);
@@ -104,7 +104,7 @@ fn each_starter_runs_but_fails_for_the_reason_that_its_lab_teaches() {
     }
 }
 
-/// A lab with one run, which has these further fields, and no search.
+/// Returns a lab with one run, which has these further fields, and no search.
 fn short_lab(fields: &str, goal: &str) -> Lesson {
     let task = format!("goal: {goal}\nallow: code\nsearch: 0");
     let text =
@@ -114,7 +114,7 @@ fn short_lab(fields: &str, goal: &str) -> Lesson {
 
 fn errors(lesson: &Lesson) -> String {
     let found = check::lesson(lesson, 0);
-    let errors = found.iter().filter(|it| it.is_error);
+    let errors = found.iter().filter(|diagnostic| diagnostic.is_error);
     errors.map(check::Diagnostic::message).collect()
 }
 

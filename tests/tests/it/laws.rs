@@ -1,8 +1,11 @@
-//! Every sentence of a reason, a story or a cell of the failure table is a copy, or has a law.
+//! Tests that the sentences which explain a run are true.
 //!
-//! The templates are read from the source. Each sentence that a run gets is traced back to its
-//! template, whose law then tests it against the raw trace or a replay. A law shares no code with the
-//! inference. `LAW_SEEDS=200` tries more random runs, and `LAW_PRINT=1` shows their reasons.
+//! The sentences of an outcome's reason, of a failure's story and of the failure table come from
+//! templates, which this test reads from the source. Each template must either only copy a known
+//! fact, or have a law: a predicate that tests the sentence against the raw trace or a replay. A
+//! law shares no code with the inference that produced the sentence.
+//!
+//! `LAW_SEEDS=200` tries more random runs, and `LAW_PRINT=1` shows their reasons.
 
 mod accounts;
 mod causes;
@@ -105,10 +108,10 @@ const COPIES: &[&str] = &[
     "no guarantee",
 ];
 
-/// A preset with more events than this takes too long to read.
+/// The maximum number of events in a preset that is checked. A longer run takes too long to read.
 const MAX_EVENTS: u64 = 30_000;
 
-/// The templates, and what has become of their laws so far.
+/// Checks sentences against their laws, and records which laws were tried and which were broken.
 struct Court {
     templates: Vec<Template>,
     /// The first words of each law that has been tried.
@@ -116,7 +119,7 @@ struct Court {
     breaches: Mutex<Vec<String>>,
 }
 
-/// The templates that some words stand for: the one that they are, or else all that have them.
+/// Returns the template that equals `words`, or else all templates that contain them.
 fn matching<'a>(templates: &'a [Template], words: &str) -> Vec<&'a str> {
     let texts = templates.iter().map(|template| template.text.as_str());
     match texts.clone().find(|text| *text == words) {
@@ -170,7 +173,7 @@ impl Court {
         })
     }
 
-    /// Whether a sentence is true by the law of its template, or a quotation.
+    /// Returns whether a sentence is true by the law of its template, or is a quotation.
     fn holds(&self, statement: &Statement<'_>) -> bool {
         // A witness may have the words of a cue.
         let is_reason = matches!(statement.place, Place::Reason(_));
@@ -221,7 +224,7 @@ impl Court {
         }
     }
 
-    /// Returns the run, unless it is too long to read.
+    /// Checks the reason for a run's outcome. Returns the run, unless it is too long to read.
     fn hear_reason(&self, scenario: &Scenario) -> Option<Run> {
         outcome::finished(scenario, MAX_EVENTS)?;
         let run = Run::of(scenario);
@@ -241,7 +244,7 @@ impl Court {
     fn hear_stories(&self, run: &Run) {
         let stories = finish(story::stories_of(run.scenario()));
         for story in &stories {
-            // Of random crashes only the first has a story, but each ends the one before.
+            // Only the first random crash has a story, but each crash ends the story before it.
             let later = stories
                 .iter()
                 .map(story::Story::start)
@@ -297,7 +300,8 @@ impl Court {
     }
 }
 
-/// Whether an ending is a short list that begins with a short result. A checker's witness may be longer.
+/// Returns whether an ending is a short list that begins with a short result. A checker's witness
+/// may be longer.
 fn is_short(run: &Run, outcome: &Outcome) -> bool {
     const MAX_SENTENCES: usize = 12;
     const MAX_RESULT_WORDS: usize = 15;
@@ -309,7 +313,8 @@ fn is_short(run: &Run, outcome: &Outcome) -> bool {
     all.len() <= MAX_SENTENCES && (is_witness || all[0].split(' ').count() <= MAX_RESULT_WORDS)
 }
 
-/// Whether a title names the violated property, unless that is the agreement of a consensus protocol.
+/// Returns whether a title names the violated property. The agreement of a consensus protocol is
+/// exempt.
 fn has_its_title(run: &Run, outcome: &Outcome) -> bool {
     let Some(index) = outcome
         .property()
@@ -328,7 +333,8 @@ fn has_its_title(run: &Run, outcome: &Outcome) -> bool {
     }
 }
 
-/// Whether a failed row's story does not end in a recovery, and a replaced leader's tells that.
+/// Returns whether a cell's story matches its mark. A failed row's story must not end in a
+/// recovery, and a replaced leader's story must tell of the replacement.
 fn ends_as_marked(cell: &Cell) -> bool {
     let title = |part: BeatRole| format!("{}: ", t(part.title()));
     let last = sentences(&cell.story)

@@ -14,7 +14,7 @@ mod withholding;
 use quorumscope_course::lesson::{Lesson, Step, check};
 use std::rc::Rc;
 
-/// A lesson of one step, whose heading is on line 2 and whose body begins on line 3.
+/// Returns a lesson of one step, whose heading is on line 2 and whose body begins on line 3.
 fn text(body: &str) -> String {
     format!("# Test\n## Step\n{body}")
 }
@@ -24,12 +24,12 @@ fn step(body: &str) -> Rc<Step> {
     Rc::clone(&lesson.steps[0])
 }
 
-/// A step with one run and a task block.
+/// Returns a step with one run and a task block.
 fn task(run: &str, task: &str) -> Rc<Step> {
     step(&format!("```run\n{run}\n```\n```task\n{task}\n```\n"))
 }
 
-/// The lesson checker's diagnostics for a step, each as `line severity message`.
+/// Returns the lesson checker's diagnostics for a step, each as `line severity message`.
 fn checked(step: &Rc<Step>) -> Vec<String> {
     let described = |found: &check::Diagnostic| {
         let line = found.error.position.map_or(0, |at| at.line);

@@ -11,13 +11,15 @@ use serde_json::json;
 use std::ops::Range;
 
 fn with_sizes() -> impl Iterator<Item = &'static Spec> {
-    known().into_iter().filter(|it| has_sizes(it.workload))
+    known().into_iter().filter(|spec| has_sizes(spec.workload))
 }
 
 fn assert_served(seeds: Range<u64>) {
     let drawn = seeds.flat_map(|seed| with_sizes().map(move |spec| scenario(spec, seed)));
     let failures =
-        Vec::from_iter(drawn.filter_map(|it| Some(format!("{}\t{}", check(&it)?, it.canonical()))));
+        Vec::from_iter(drawn.filter_map(|scenario| {
+            Some(format!("{}\t{}", check(&scenario)?, scenario.canonical()))
+        }));
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 

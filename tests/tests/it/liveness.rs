@@ -19,34 +19,38 @@ struct Cluster {
     property: Option<String>,
 }
 
-/// The systems that declare quorums, in two sizes.
+/// Returns a document for each system that declares quorums, in two cluster sizes.
 fn replicated() -> impl Iterator<Item = Value> {
-    let all = systems::ALL.iter().filter(|it| it.spec.quorums.is_some());
-    all.flat_map(|it| {
-        [5, 7]
-            .map(|n| json!({ "protocol": it.spec.name, "nodes": n, "workload": { "requests": 8 } }))
+    let all = systems::ALL
+        .iter()
+        .filter(|system| system.spec.quorums.is_some());
+    all.flat_map(|system| {
+        [5, 7].map(
+            |n| json!({ "protocol": system.spec.name, "nodes": n, "workload": { "requests": 8 } }),
+        )
     })
 }
 
-/// Those, and the clusters in a system's `tests/quorums.json`, whose quorums depend on a role or a
-/// mode. Any `spare` neighbours among the first `members` nodes may fail.
+/// Returns the clusters from [`replicated`], and those in a system's `tests/quorums.json`, whose
+/// quorums depend on a role or a mode. In the latter, any `spare` neighbours among the first
+/// `members` nodes may fail.
 fn clusters() -> Vec<Cluster> {
     let declared = replicated().map(|document| {
         let sizes = read(&document).votes();
         json!({ "scenario": document, "members": sizes.n, "spare": sizes.f, "property": "progress" })
     });
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../core/systems");
-    let files = systems::ALL
-        .iter()
-        .filter_map(|it| fs::read(folder.join(it.spec.name).join("tests/quorums.json")).ok());
+    let files = systems::ALL.iter().filter_map(|system| {
+        fs::read(folder.join(system.spec.name).join("tests/quorums.json")).ok()
+    });
     let listed = Vec::from_iter(
         files.flat_map(|file| serde_json::from_slice::<Vec<Value>>(&file).expect("a list")),
     );
     assert!(!listed.is_empty());
     let cluster = |mut entry: Value| {
         let [members, spare] =
-            ["members", "spare"].map(|it| entry[it].as_u64().expect("a count") as u16);
-        let from = |first| (first..first + spare).map(|it| it % members).collect();
+            ["members", "spare"].map(|key| entry[key].as_u64().expect("a count") as u16);
+        let from = |first| (first..first + spare).map(|node| node % members).collect();
         Cluster {
             document: entry["scenario"].take(),
             minorities: (0..members).map(from).collect(),
@@ -56,10 +60,10 @@ fn clusters() -> Vec<Cluster> {
     declared.chain(listed).map(cluster).collect()
 }
 
-/// The ways in which some servers can fail from an instant to the end. Clients reach both sides of
-/// the partition.
+/// Returns the ways in which some servers can fail from an instant to the end. Clients reach both
+/// sides of the partition.
 fn failures(minority: &[u16], servers: u16, at_ms: u64) -> [(&'static str, Vec<Value>); 5] {
-    let rest = Vec::from_iter((0..servers).filter(|it| !minority.contains(it)));
+    let rest = Vec::from_iter((0..servers).filter(|node| !minority.contains(node)));
     let each = |action, at_ms| {
         minority
             .iter()
@@ -81,28 +85,30 @@ fn failures(minority: &[u16], servers: u16, at_ms: u64) -> [(&'static str, Vec<V
     ]
 }
 
-/// The status of a property, and whether it is guaranteed.
+/// Returns the status of a property, and whether it is guaranteed.
 fn verdict(world: &dyn World, name: &str) -> (Value, bool) {
     let report = without_outcome(world);
     let mut all = report["properties"].as_array().into_iter().flatten();
-    let found = all.find(|it| it["name"] == name).expect("a property");
+    let found = all
+        .find(|property| property["name"] == name)
+        .expect("a property");
     (
         found["status"].clone(),
         found["why_not_guaranteed"].is_null(),
     )
 }
 
-/// Whether no request is left waiting, and each client still had updates answered in the last third
-/// of its requests. An old primary answers reads, and a client that does not retry loses single
-/// requests to a restarting one.
+/// Returns whether no request is left waiting, and each client still had updates answered in the
+/// last third of its requests. The test is worded that way because an old primary answers reads,
+/// and a client that does not retry loses single requests to a restarting primary.
 fn is_served(world: &dyn World) -> bool {
     let clients = (world.scenario().servers()..world.scenario().total_nodes()).map(NodeId);
     let mut histories = clients.map(|client| &world.event_log().requests[client.index()]);
     histories.all(|all| {
         let mut last = all[all.len() * 2 / 3..].iter();
         all.iter()
-            .all(|it| it.response.is_some() || it.failed.is_some())
-            && last.any(|it| !it.op.read && it.response.is_some())
+            .all(|request| request.response.is_some() || request.failed.is_some())
+            && last.any(|request| !request.op.read && request.response.is_some())
     })
 }
 
@@ -130,7 +136,7 @@ fn assert_served(seeds: std::ops::Range<u64>) {
                 if !is_served
                     || found
                         .as_ref()
-                        .is_some_and(|it| *it != (json!("holds"), true))
+                        .is_some_and(|verdict| *verdict != (json!("holds"), true))
                 {
                     wrong.push(format!(
                         "{document}, {name} of {minority:?}, seed {seed}: {is_served}, {found:?}"
@@ -194,7 +200,10 @@ fn no_response_is_due_without_such_a_quorum_and_client() {
 
 #[test]
 fn the_time_bound_allows_for_many_faulty_leaders_in_a_row() {
-    for system in systems::ALL.iter().filter(|it| it.spec.quorums.is_some()) {
+    for system in systems::ALL
+        .iter()
+        .filter(|system| system.spec.quorums.is_some())
+    {
         let script = Vec::from_iter((0..12).map(|node| json!({ "do": "crash", "node": node })));
         let mut document = json!({ "protocol": system.spec.name, "nodes": 37, "script": script,
             "latency": { "model": "constant", "ms": 1 }, "workload": { "requests": 1 }, "until_ms": 30_000 });

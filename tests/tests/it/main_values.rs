@@ -1,4 +1,5 @@
-//! The main values of all systems with cards, which are all that small nodes show.
+//! Tests the main values of all systems with cards. A node's main value is all that the stage shows
+//! when the node is drawn small.
 
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::drawing::stage::{Card, MainValue, Row};
@@ -13,18 +14,19 @@ use std::collections::BTreeSet;
 
 const MAX_SHORT: usize = 7;
 
-/// The main values at equal intervals over four seconds, and the run after them.
+/// Returns the main values at equal intervals over four seconds, and the run after that time.
 fn watch(scenario: &Scenario, every_ms: usize) -> (Vec<Vec<MainValue>>, Box<dyn World>) {
     let mut world = open(scenario);
     let frames = Vec::from_iter((0..4000).step_by(every_ms).map(|ms| {
         world.run_until(Time(ms * 1000), 2000);
         let visuals = world.visuals();
-        Vec::from_iter((0..scenario.total_nodes()).map(|it| visuals.main_value(NodeId(it))))
+        Vec::from_iter((0..scenario.total_nodes()).map(|node| visuals.main_value(NodeId(node))))
     }));
     (frames, world)
 }
 
-/// Whether a card has a cell in the value's colour, or else its text or its figures.
+/// Returns whether a card shows a value: as a cell in the value's colour, or else by its text or
+/// its figures.
 fn is_on(card: &Card, value: &MainValue) -> bool {
     let has_colour = |row: &Row| match row {
         Row::Cells(row) => row.cells.iter().any(|cell| Some(cell.hue) == value.hue),
@@ -38,7 +40,7 @@ fn is_on(card: &Card, value: &MainValue) -> bool {
         || !figures.is_empty() && spoken.contains(figures)
         || MainValue::of_card(card.clone())
             .hand
-            .is_some_and(|it| Some(it) == value.hand)
+            .is_some_and(|hand| Some(hand) == value.hand)
 }
 
 #[test]
@@ -59,7 +61,7 @@ fn ten_nodes_show_short_values_that_change_and_are_on_their_cards() {
         if (0..frames[0].len()).filter(changes).count() < usize::from(nodes / 2) {
             report("fewer than half of the nodes change".into());
         }
-        for text in frames.iter().flatten().map(|it| &it.text) {
+        for text in frames.iter().flatten().map(|value| &value.text) {
             let short = if text.short.is_empty() {
                 &text.full
             } else {

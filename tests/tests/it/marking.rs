@@ -9,12 +9,13 @@ use quorumscope_course::progress::Progress;
 use quorumscope_course::{code, intake};
 use std::collections::BTreeMap;
 
-/// The identifiers of the lessons. The steps of the second also begin with that of the first.
+/// The identifiers of the lessons. The names of the second lesson's steps also begin with the first
+/// lesson's identifier.
 const WEEKS: [&str; 3] = ["week", "week.2", "last"];
 const QUESTIONS: usize = 3;
 const STUDENTS: usize = 4;
 
-/// One row of an export.
+/// A row of an LMS export.
 #[derive(Clone, Debug)]
 struct HandIn {
     student: usize,
@@ -23,7 +24,7 @@ struct HandIn {
     is_damaged: bool,
 }
 
-/// The points by a student's identifier and a lesson's.
+/// The points, by the identifiers of a student and a lesson.
 type Points = BTreeMap<(String, String), usize>;
 
 fn lesson(id: &str) -> Curriculum {
@@ -68,7 +69,7 @@ fn mark(files: &[Vec<HandIn>], weeks: &[&str]) -> Gradebook {
     marking.finish()
 }
 
-/// The points of each student who has a step in the lesson that gives them.
+/// Returns the points of each student in each lesson in which they have a step.
 fn points(book: &Gradebook) -> Points {
     let mut points = Points::new();
     for student in &book.students {
@@ -87,7 +88,8 @@ fn points(book: &Gradebook) -> Points {
     points
 }
 
-/// The most right answers that an intact code of each student has in each lesson.
+/// Returns the highest number of right answers that an intact code of each student has in each
+/// lesson.
 fn best_answers(files: &[Vec<HandIn>]) -> Points {
     let mut best = Points::new();
     for hand_in in files.iter().flatten().filter(|row| !row.is_damaged) {
@@ -102,7 +104,7 @@ fn best_answers(files: &[Vec<HandIn>]) -> Points {
     best
 }
 
-/// Some exports, and the same exports in another order.
+/// Generates some exports, and the same exports in another order.
 fn exports() -> impl Strategy<Value = (Vec<Vec<HandIn>>, Vec<Vec<HandIn>>)> {
     let work = vec(option::of(vec(any::<bool>(), 1..=QUESTIONS)), WEEKS.len());
     let parts = (0..STUDENTS, work, proptest::bool::weighted(0.1));

@@ -27,7 +27,11 @@ fn every_stored_counterexample_has_the_step_and_pauses_there() {
             missing.push(rule.name);
             continue;
         };
-        assert!(example.steps.is_sorted_by_key(|it| it.at), "{}", rule.name);
+        assert!(
+            example.steps.is_sorted_by_key(|step| step.at),
+            "{}",
+            rule.name
+        );
         let mut world = open(&example.scenario);
         world.record(true);
         world.run_until(Time::NEVER, u64::MAX);
@@ -45,7 +49,8 @@ fn every_stored_counterexample_has_the_step_and_pauses_there() {
     assert_eq!(missing, [""; 0]);
 }
 
-/// The narration of the step at which a removed rule is skipped, in its stored counterexample.
+/// Returns the narration of the step at which a removed rule is skipped, in the rule's stored
+/// counterexample.
 fn omission(name: &str) -> String {
     let rule = rules().find(|rule| rule.name == name).expect("a rule");
     let example = Counterexample::stored(rule).expect("a stored run");

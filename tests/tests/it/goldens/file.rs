@@ -3,7 +3,8 @@
 use std::fs;
 use std::path::Path;
 
-/// How a text differs from its golden, if it does. With `UPDATE_GOLDENS` set, it becomes the golden.
+/// Describes how a text differs from its golden file, if it does. With `UPDATE_GOLDENS` set, writes
+/// the text to that file instead.
 pub(crate) fn difference(name: &str, actual: &str) -> Option<String> {
     let mut folders = Path::new(env!("CARGO_MANIFEST_DIR"))
         .ancestors()
@@ -22,22 +23,22 @@ pub(crate) fn difference(name: &str, actual: &str) -> Option<String> {
     })
 }
 
-/// The removed and the added lines, below the `#` heading that they belong to.
+/// Returns the removed and the added lines, below the `#` heading that they belong to.
 fn diff(old: &str, new: &str) -> Vec<String> {
-    let [old, new] = [old, new].map(|it| Vec::from_iter(it.split('\n')));
+    let [old, new] = [old, new].map(|text| Vec::from_iter(text.split('\n')));
     let mut old = &old[..];
     let mut new = &new[..];
     let mut lines = Vec::new();
     let mut heading = None;
     loop {
-        // The nearest pair of equal lines.
-        let mut pairs =
-            (0..old.len() + new.len()).flat_map(|sum| (0..=sum).map(move |it| (it, sum - it)));
+        // Find the nearest pair of equal lines.
+        let mut pairs = (0..old.len() + new.len())
+            .flat_map(|sum| (0..=sum).map(move |skipped| (skipped, sum - skipped)));
         let common = pairs.find(|&(i, j)| i < old.len() && old.get(i) == new.get(j));
         let (removed, added) = common.unwrap_or((old.len(), new.len()));
         lines.extend(heading.take_if(|_| removed + added > 0));
-        lines.extend(old[..removed].iter().map(|it| format!("-{it}")));
-        lines.extend(new[..added].iter().map(|it| format!("+{it}")));
+        lines.extend(old[..removed].iter().map(|line| format!("-{line}")));
+        lines.extend(new[..added].iter().map(|line| format!("+{line}")));
         match old.get(removed) {
             None => return lines,
             Some(line) if line.starts_with('#') => heading = Some(format!(" {line}")),

@@ -1,4 +1,4 @@
-//! What users are told about each preset, in one file for each system.
+//! Keeps what users are told about each preset in golden files, one for each system.
 
 use super::file::difference;
 use quorumscope_engine::base::time::Span;
@@ -14,15 +14,17 @@ use quorumscope_tests::broken;
 use quorumscope_tests::channels::recorded;
 use std::cmp::Reverse;
 
-/// The lines about one aspect of a recorded run. The first is their heading.
+/// A function that returns the lines about one aspect of a recorded run. The first line is their
+/// heading.
 type Section = fn(&dyn World) -> Vec<String>;
 
 const SECTIONS: &[Section] = &[verdict, reason, slowest_path];
 
-/// Of a path with more segments than this, only the [`LONGEST`] are listed, and the rest summed up.
+/// The maximum number of segments to list in full. Of a longer path, only the [`LONGEST`] are
+/// listed, and the rest are summed up.
 const MAX_SEGMENTS: usize = 55;
 const LONGEST: usize = 10;
-/// More nodes than this are only counted.
+/// The maximum number of nodes to name. If there are more, they are only counted.
 const MAX_NAMES: usize = 8;
 
 fn verdict(world: &dyn World) -> Vec<String> {
@@ -36,7 +38,10 @@ fn reason(world: &dyn World) -> Vec<String> {
     let outcome = outcome::explain_blocking(world).expect("an ended run has an outcome");
     let mut lines = vec![format!("reason: {}", outcome.title())];
     let says = outcome.text();
-    lines.extend(says.split_inclusive(". ").map(|it| it.trim().into()));
+    lines.extend(
+        says.split_inclusive(". ")
+            .map(|sentence| sentence.trim().into()),
+    );
     lines
 }
 
@@ -44,7 +49,7 @@ fn slowest_path(world: &dyn World) -> Vec<String> {
     let has_paths = export::supports(world.scenario().spec, "critical-path-csv");
     let answered =
         issued_requests(world).filter_map(|request| Some((request, request.response?.0)));
-    let slowest = answered.min_by_key(|(it, end)| Reverse(end.since(it.at)));
+    let slowest = answered.min_by_key(|(request, end)| Reverse(end.since(request.at)));
     let Some((record, end)) = slowest.filter(|_| has_paths) else {
         return Vec::new();
     };
@@ -78,7 +83,7 @@ fn summary(segments: &[Segment]) -> String {
     };
     let kinds = SegmentKind::ALL
         .into_iter()
-        .filter(|it| total(Some(*it)) > 0.0);
+        .filter(|kind| total(Some(*kind)) > 0.0);
     let kinds = Vec::from_iter(kinds.map(|kind| format!("{} {}", kind.name(), total(Some(kind)))));
     format!(
         "{:9.3} in {} segments: {}",
@@ -88,7 +93,7 @@ fn summary(segments: &[Segment]) -> String {
     )
 }
 
-/// The name of what a segment is about.
+/// Returns the name of what a segment is about.
 pub(crate) fn subject(world: &dyn World, segment: &Segment) -> &'static str {
     match segment.subject {
         SegmentSubject::Message(transit, _) => world.kinds()[usize::from(transit.kind)].name,
@@ -125,7 +130,7 @@ fn segment(world: &dyn World, segment: &Segment) -> String {
 
 fn entry(preset: &Preset) -> String {
     let world = recorded(&preset.scenario());
-    let mut sections = Vec::from_iter(SECTIONS.iter().map(|it| it(&*world).join("\n  ")));
+    let mut sections = Vec::from_iter(SECTIONS.iter().map(|section| section(&*world).join("\n  ")));
     sections.retain(|section| !section.is_empty());
     format!("# {}\n{}\n", preset.name, sections.join("\n"))
 }

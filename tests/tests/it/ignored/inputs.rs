@@ -1,4 +1,4 @@
-//! Everything that a scenario can state, from the registry, with values to try.
+//! Lists everything that a scenario can state, as the registry declares it, with values to try.
 
 use quorumscope_engine::declarations::demo;
 use quorumscope_engine::fault::{Behaviour, Family, Fault, actions};
@@ -9,14 +9,14 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_testkit::expected::expected;
 use serde_json::{Value, json};
 
-/// When an added action begins.
+/// The times at which an added action begins, in milliseconds.
 const TIMES_MS: [u64; 3] = [0, 130, 1300];
 
-/// One thing that a scenario can state.
+/// A single thing that a scenario can state, such as a setting or an action's argument.
 pub(super) struct Input {
     spec: &'static Spec,
     place: Place,
-    /// `None` for a behaviour as a whole.
+    /// The parameter, or `None` for a behaviour as a whole.
     parameter: Option<&'static Parameter>,
     /// For the setting that removes a rule, that rule.
     choice: Option<&'static str>,
@@ -28,7 +28,7 @@ enum Place {
     Action(&'static Fault, Option<&'static Behaviour>),
 }
 
-/// The default settings, and then each other value of each choice and flag.
+/// Returns the default settings, and then each other value of each choice and flag.
 pub(super) fn variants_of(spec: &'static Spec) -> Vec<(&'static str, Value)> {
     let mut all = vec![("", Value::Null)];
     let defaults = Scenario::of(spec).to_value();
@@ -65,7 +65,7 @@ pub(super) fn inputs_of(spec: &'static Spec) -> Vec<Input> {
         }));
     };
     for (section, parameters) in [("settings", spec.parameters), ("workload", spec.workload)] {
-        // A demo acts on the page, whose tests hold it to that.
+        // A demo only affects the page, whose own tests check that.
         for parameter in parameters
             .iter()
             .filter(|parameter| parameter.name != demo::SETTING)
@@ -82,7 +82,8 @@ pub(super) fn inputs_of(spec: &'static Spec) -> Vec<Input> {
             for &behaviour in spec.behaviours {
                 let place = Place::Action(fault, Some(behaviour));
                 add(place, None);
-                // These select among a node's messages, and the run warns if none is left.
+                // Some arguments only select among a node's messages, and the run warns if no
+                // message is left.
                 let arguments = behaviour
                     .parameters
                     .iter()
@@ -102,8 +103,9 @@ pub(super) fn inputs_of(spec: &'static Spec) -> Vec<Input> {
     all
 }
 
-/// The arguments of the other actions shape the network and the clocks, alike for all systems. The
-/// run warns of such a fault if it affects no message.
+/// Returns whether a fault's effect depends on the system. The arguments of all other actions shape
+/// the network and the clocks in the same way for every system. The run warns of such a fault if it
+/// affects no message.
 fn is_up_to_the_system(fault: &Fault, spec: &Spec) -> bool {
     spec.owns(fault)
         || fault.family == Family::Control
@@ -111,19 +113,29 @@ fn is_up_to_the_system(fault: &Fault, spec: &Spec) -> bool {
 }
 
 impl Input {
-    /// Its name, as a need writes it.
+    /// Returns the input's name, as a system's declaration of needs writes it.
     pub(super) fn name(&self) -> String {
         let owner = match self.place {
             Place::Section(_) => String::new(),
             Place::Action(fault, behaviour) => {
-                format!("{}.", behaviour.map_or(fault.name, |it| it.name))
+                format!(
+                    "{}.",
+                    behaviour.map_or(fault.name, |behaviour| behaviour.name)
+                )
             }
         };
-        let choice = self.choice.map(|it| format!("={it}")).unwrap_or_default();
-        format!("{owner}{}{choice}", self.parameter.map_or("", |it| it.name))
+        let choice = self
+            .choice
+            .map(|rule| format!("={rule}"))
+            .unwrap_or_default();
+        format!(
+            "{owner}{}{choice}",
+            self.parameter.map_or("", |parameter| parameter.name)
+        )
     }
 
-    /// Its value in the last action, if it is a choice there.
+    /// Returns the input's value in the scenario's last action, if the input is a choice of that
+    /// action.
     pub(super) fn choice_in(&self, scenario: &Scenario) -> Option<String> {
         let parameter = self.parameter.filter(|_| self.is_of_action())?;
         let is_choice = matches!(
@@ -143,7 +155,8 @@ impl Input {
         matches!(self.place, Place::Action(..))
     }
 
-    /// Whether the scenario without it has one action less.
+    /// Returns whether the input is a whole action, so that the scenario without it has one action
+    /// less.
     pub(super) const fn adds_action(&self) -> bool {
         self.parameter.is_none()
     }
@@ -156,7 +169,7 @@ impl Input {
         }
     }
 
-    /// The paths under which a warning may name it.
+    /// Returns the paths under which a warning may name the input.
     pub(super) fn path(&self, scenario: &Scenario) -> Vec<String> {
         let name = self
             .parameter
@@ -167,7 +180,7 @@ impl Input {
         }
     }
 
-    /// Documents without it and with it.
+    /// Returns pairs of documents, one without the input and one with it.
     pub(super) fn pairs(&self, base: &Value) -> Vec<(Value, Value)> {
         let Ok(scenario) = Scenario::from_value(base) else {
             return Vec::new();
@@ -191,7 +204,7 @@ impl Input {
             without
                 .as_object_mut()
                 .unwrap()
-                .retain(|_, it| !it.is_null());
+                .retain(|_, field| !field.is_null());
             for value in values {
                 let mut with = without.clone();
                 with[section][name] = value;
@@ -219,7 +232,7 @@ impl Input {
         all
     }
 
-    /// The action with its required arguments, at several nodes and times.
+    /// Returns the action with its required arguments, at several nodes and times.
     fn actions(&self, fault: &Fault, behaviour: Option<&Behaviour>, of: &Scenario) -> Vec<Value> {
         let own = behaviour.map_or(&[][..], |behaviour| behaviour.parameters);
         let mut all = Vec::new();
@@ -249,13 +262,18 @@ impl Input {
     fn samples(&self, parameter: &Parameter, of: &Scenario) -> Vec<Value> {
         let servers = i64::from(of.servers());
         let within = |min: i64, max: i64| {
-            let mut all = Vec::from([2, 1, 0, 3, 40, 500, 5000].map(|it: i64| it.clamp(min, max)));
+            let mut all =
+                Vec::from([2, 1, 0, 3, 40, 500, 5000].map(|number: i64| number.clamp(min, max)));
             all.dedup();
             all
         };
         match parameter.value_type {
             ParameterType::Node(among) => {
-                let all: Vec<_> = of.membership.matching(among).map(|it| json!(it)).collect();
+                let all: Vec<_> = of
+                    .membership
+                    .matching(among)
+                    .map(|node| json!(node))
+                    .collect();
                 let some = [all.first(), all.get(all.len() / 2), all.last(), all.get(1)];
                 some.into_iter().flatten().cloned().collect()
             }
@@ -284,7 +302,7 @@ impl Input {
             ParameterType::Numbers { min, max } => {
                 let each = |step: i64| {
                     (0..servers)
-                        .map(|it| (min + (servers - it) * step).min(max))
+                        .map(|server| (min + (servers - server) * step).min(max))
                         .collect()
                 };
                 let single = within(min, max).into_iter().map(Value::from);
@@ -299,7 +317,7 @@ impl Input {
                 .kinds
                 .iter()
                 .take(4)
-                .map(|it| json!([it.name]))
+                .map(|kind| json!([kind.name]))
                 .collect(),
             ParameterType::TEXT => {
                 let own = expected(self.spec.name).text_samples.remove(parameter.name);

@@ -1,4 +1,4 @@
-//! The warnings of reports, on inputs that looked as if they had been carried out.
+//! Tests that reports warn about inputs which would otherwise look as if they had been carried out.
 
 use quorumscope_testkit::report_on;
 use serde_json::{Value, json};
@@ -16,7 +16,7 @@ fn dictated(protocol: &str, kinds: &[&str], choice: &str) -> Value {
 fn a_dictated_lie_that_the_node_cannot_tell_has_no_effect() {
     let idle = |report: Value| {
         let mut all = report["no_effect"].as_array().unwrap().iter();
-        all.any(|it| it["action"] == 1)
+        all.any(|entry| entry["action"] == 1)
     };
     assert!(idle(dictated("pbft", &["pre-prepare"], "other-request")));
     for choice in ["null-proposal", "genuine", "withhold"] {

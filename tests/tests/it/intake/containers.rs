@@ -40,7 +40,7 @@ fn a_document_keeps_its_columns_and_links_but_not_its_comments() {
 #[test]
 fn deep_or_wide_xml_is_refused() {
     let nested = |open: &str| open.repeat(200) + &"</row>".repeat(200);
-    let attributes: Vec<_> = (0..500).map(|it| format!("a{it}=''")).collect();
+    let attributes: Vec<_> = (0..500).map(|index| format!("a{index}=''")).collect();
     for sheet in [
         nested("<row>"),
         nested("<row a='/>'>"),

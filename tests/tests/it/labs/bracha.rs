@@ -1,4 +1,5 @@
-//! The search that follows the fixed tests of Byzantine reliable broadcast, and the lab's formats.
+//! Tests the lab on Byzantine reliable broadcast: the search that follows its fixed tests, and its
+//! formats.
 
 use super::{attempt, failure, lab};
 use quorumscope_course::code::{Finding, Marker};
@@ -15,7 +16,7 @@ use std::rc::Rc;
 const LESSON: &str = include_str!("../../../../course/lab-bracha.md");
 const BRACHA: &str = include_str!("bracha.js");
 
-/// The lab without the fixed runs that have a traitor.
+/// Returns the lab without the fixed runs that have a traitor.
 fn search_alone(servers: u16, runs: &str) -> Rc<Step> {
     let (first, _) = LESSON.split_once("```run\nlike:").expect("further runs");
     let first = first.replace("nodes: 4", &format!("nodes: {servers}"));
@@ -48,14 +49,15 @@ fn the_search_finds_bugs_without_a_listed_attack() {
     }
 }
 
-/// Searches a correct program with this many servers; the variable `RUNS` makes it longer.
+/// Asserts that the search finds no fault in a correct program with this many servers. The variable
+/// `RUNS` makes the search longer.
 fn assert_no_alarm(servers: u16, runs: &str) {
     let step = search_alone(
         servers,
         &std::env::var("RUNS").unwrap_or_else(|_| runs.into()),
     );
     let evaluation = Evaluation::of_attempt(&step, &attempt(&step, BRACHA));
-    let outcome = evaluation.and_then(|mut it| it.finish());
+    let outcome = evaluation.and_then(|mut evaluation| evaluation.finish());
     assert_eq!(outcome.expect("the tests run").failure, None);
 }
 

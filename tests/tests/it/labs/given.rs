@@ -15,7 +15,7 @@ const TRAITOR: &str = include_str!("traitor.js");
 const SELFISH: &str = "const node = require('quorumscope');
     node.on('propose', (msg) => node.reply(msg, { value: msg.body.value }));";
 
-/// The traitor's lab with a program of these files, the first of which is the main one.
+/// Returns the traitor's lab with a program of these files, the first of which is the main file.
 fn with_files(files: &[(&str, &str)]) -> Scenario {
     let texts = files.iter().map(|file| (file.0.into(), file.1.into()));
     let starter = labs::scenario("traitor").expect("it is a lab");
@@ -23,7 +23,7 @@ fn with_files(files: &[(&str, &str)]) -> Scenario {
     starter.with_code(&code).expect("a valid program")
 }
 
-/// The traitor's lab with another end of its task block.
+/// Returns the traitor's lab with other fields at the end of its task block.
 fn lesson(fields: &str) -> Lesson {
     let task = "goal: violated(agreement)\nallow: code\ngiven: [main.js]\n";
     assert!(LESSON.contains(task));

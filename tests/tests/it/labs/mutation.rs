@@ -46,7 +46,7 @@ fn solutions() -> Vec<Solution> {
 }
 
 impl Solution {
-    /// The program with each of its timeouts, and with this edit.
+    /// Returns the program with this edit, once for each of its timeouts.
     fn programs(&self, edit: Option<&Edit>) -> Vec<Program> {
         let mut text = read(&self.file);
         let mut description = self.file.clone();
@@ -84,7 +84,7 @@ impl Solution {
 }
 
 impl Program {
-    /// Why it fails its lab, if it does.
+    /// Returns why the program fails its lab, or `None` if it passes.
     fn failure(&self) -> Option<String> {
         let step = lab(&self.lab);
         let attempt = attempt(&step, &self.text);
@@ -101,13 +101,13 @@ impl Program {
     }
 }
 
-/// The descriptions of the programs whose result is not as `expected`.
+/// Returns the descriptions of the programs whose result is not as `expected`.
 fn surprises(mut programs: Vec<Program>, expected: fn(Option<&str>) -> bool) -> Vec<String> {
     let only = std::env::var("ONLY").unwrap_or_default();
     programs.retain(|program| program.description.contains(&only));
     let all = programs.into_par_iter().with_max_len(1);
-    let surprising = all.filter(|it| !expected(it.failure().as_deref()));
-    surprising.map(|it| it.description).collect()
+    let surprising = all.filter(|program| !expected(program.failure().as_deref()));
+    surprising.map(|program| program.description).collect()
 }
 
 #[test]
@@ -116,7 +116,10 @@ fn each_lab_has_two_solutions_and_its_notes_name_the_bugs_that_pass() {
     for name in labs::names() {
         let own: Vec<_> = all.iter().filter(|solution| solution.lab == name).collect();
         assert!(own.len() >= 2, "{name}");
-        assert!(own.iter().any(|it| it.timeouts.len() >= 2), "{name}");
+        assert!(
+            own.iter().any(|solution| solution.timeouts.len() >= 2),
+            "{name}"
+        );
         let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../course");
         let notes = fs::read_to_string(format!("{folder}/lab-{name}.md")).unwrap();
         for solution in own {
@@ -128,24 +131,27 @@ fn each_lab_has_two_solutions_and_its_notes_name_the_bugs_that_pass() {
     }
 }
 
-/// The first solution of each lab, which the gate samples, and the others. The first mutant is an edit
-/// of that solution, so the gate shows that the bug alone makes it fail.
+/// Returns the first solution of each lab, which the gate samples, and then the others. A lab's
+/// first mutant is an edit of that solution, so the gate shows that the bug alone makes it fail.
 fn first_and_other_solutions() -> (Vec<Program>, Vec<Program>) {
     let all = solutions();
     let mut labs = BTreeSet::new();
-    let programs = all.iter().flat_map(|it| it.programs(None));
+    let programs = all.iter().flat_map(|solution| solution.programs(None));
     programs.partition(|program| labs.insert(program.lab.clone()))
 }
 
-/// The first mutant of each lab, which the gate samples, and the others.
+/// Returns the first mutant of each lab, which the gate samples, and then the others.
 fn first_and_other_mutants() -> (Vec<Program>, Vec<Program>) {
     let all = solutions();
     let mut labs = BTreeSet::new();
-    let mutants = all.iter().flat_map(|it| it.mutants(&it.bugs));
+    let mutants = all
+        .iter()
+        .flat_map(|solution| solution.mutants(&solution.bugs));
     mutants.partition(|mutant| labs.insert(mutant.lab.clone()))
 }
 
-/// An edit that merely breaks the syntax or a name would prove nothing.
+/// Returns whether a mutant fails for a real reason. An edit that merely breaks the syntax or a
+/// name would prove nothing.
 fn is_caught(why: Option<&str>) -> bool {
     why.is_some_and(|why| !why.contains("SyntaxError") && !why.contains("ReferenceError"))
 }

@@ -1,4 +1,5 @@
-//! A search pauses a user's program, but that of a lab only if its lesson asks.
+//! Tests that a search pauses the servers of a user's program, but that a lab's search does so only
+//! if the lesson asks for it.
 
 use super::attempt;
 use quorumscope_course::lesson::{Evaluation, Lesson, Verdict};

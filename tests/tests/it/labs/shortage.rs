@@ -1,4 +1,4 @@
-//! A machine without memory gives no verdict on a lab, and takes no point.
+//! Tests that a machine without memory gives no verdict on a lab, and takes no point away.
 
 use super::{ECHO, attempt, lab};
 use quorumscope_course::code::{self, Finding};
@@ -19,7 +19,7 @@ impl Host for Full {
 
 #[test]
 fn a_lab_is_neither_passed_nor_failed_without_memory() {
-    // A thread keeps its host.
+    // Use a new thread, because a thread keeps its host.
     let test = std::thread::spawn(|| {
         install(Rc::new(Full));
         let step = lab("echo");

@@ -1,4 +1,5 @@
-//! The laws of inferred accounts, tried on seeded runs of all systems. `LAW_PRINT=1` shows them.
+//! The laws of inferred accounts, tried on seeded runs of all systems. An account explains a whole
+//! run in a few captioned steps. `LAW_PRINT=1` shows the accounts.
 
 use super::run::Run;
 use super::runs;
@@ -18,7 +19,7 @@ use quorumscope_export::link;
 use quorumscope_systems as systems;
 use rayon::prelude::*;
 
-/// The instant and the sentence of a step. The last of an account is its ending.
+/// The instant and the sentence of a step. The last step of an account is its ending.
 type Told = (Time, String);
 /// Returns what an account gets wrong about its run.
 type Law = fn(&Run, &[Told]) -> Vec<String>;
@@ -34,7 +35,7 @@ const LAWS: &[(&str, Law)] = &[
     ("ending", the_ending_is_the_result_and_its_first_cause),
 ];
 
-/// The steps of a run, unless an author has written them.
+/// Returns the steps of a run's account, unless an author has written them.
 fn inferred(scenario: &Scenario) -> Option<Vec<Told>> {
     let told = finish(account::build(scenario, Focus::default()));
     let steps = told.lead.into_iter().chain([told.point]);
@@ -42,7 +43,7 @@ fn inferred(scenario: &Scenario) -> Option<Vec<Told>> {
         .then(|| steps.map(|step| (step.at, step.sentence)).collect())
 }
 
-/// The failures that have had an effect by an instant, each with its index.
+/// Returns the failures that have had an effect by an instant, each with its index.
 fn acted(run: &Run, end: Time) -> Vec<(usize, FaultInjection)> {
     let past = Run::until(run.scenario(), end);
     let begun = past.world.begun_actions().into_iter();
@@ -61,13 +62,14 @@ fn ending(steps: &[Told]) -> &Told {
     steps.last().unwrap()
 }
 
-/// The number before these words.
+/// Returns the number that precedes these words in a sentence.
 fn number_before(sentence: &str, words: &str) -> Option<u64> {
     let (before, _) = sentence.split_once(words)?;
     before.rsplit(' ').next()?.parse().ok()
 }
 
-/// A delay is that of a request against the run without the latest faults, and so is comparable.
+/// Checks that a stated delay disappears in the run without the latest faults. The delay is that of
+/// a request against that run, so the two are comparable.
 fn a_cost_is_saved_without_its_fault(run: &Run, steps: &[Told]) -> Vec<String> {
     let is_saved = |(at, sentence): &Told| {
         let mut faults = acted(run, *at);
@@ -104,7 +106,7 @@ fn a_cost_is_saved_without_its_fault(run: &Run, steps: &[Told]) -> Vec<String> {
     Vec::from_iter(wrong.map(|(_, sentence)| sentence.clone()))
 }
 
-/// Some words of which a sentence about a fault has one.
+/// Returns some words, of which a sentence about this fault must have one.
 fn words_of(fault: &str) -> &'static [&'static str] {
     match fault {
         names::CRASH => &["crash"],
@@ -207,7 +209,8 @@ fn the_fault_that_takes_the_quorum_is_a_step(run: &Run, steps: &[Told]) -> Vec<S
     Vec::from_iter(untold.map(|state| format!("no step at {}", state.at)))
 }
 
-/// The instants that a sentence dates, as in "at 1.5 s", each as early as its rounding allows.
+/// Returns the instants that a sentence names, as in "at 1.5 s", each as early as its rounding
+/// allows.
 fn dates(sentence: &str) -> Vec<Time> {
     let words = Vec::from_iter(sentence.split([' ', '\u{a0}']));
     let date = |words: &[&str]| {
@@ -261,7 +264,7 @@ fn no_step_is_a_placeholder(_: &Run, steps: &[Told]) -> Vec<String> {
         "At first",
     ];
     let is_placeholder = |sentence: &str| {
-        // What stands in quotes is a user's own word, such as “echo_ok”.
+        // Text in quotes is a user's own word, such as “echo_ok”.
         let ours = String::from_iter(sentence.split(['“', '”']).step_by(2));
         !sentence.ends_with('.') || SIGNS.iter().any(|sign| ours.contains(sign))
     };
@@ -316,7 +319,7 @@ fn the_ending_is_the_result_and_its_first_cause(run: &Run, steps: &[Told]) -> Ve
     Vec::from_iter((!is_same || !is_complete).then(|| told.clone()))
 }
 
-/// The ending of a service without faults, which is shown while its queues are in use.
+/// Recognises the ending of a service without faults, which is shown while its queues are in use.
 fn under_load<'a>(run: &Run, sentence: &'a str) -> Option<&'a str> {
     let is_plain =
         run.scenario().spec.name == "service" && !outcome::story::is_possible(run.scenario());
@@ -325,7 +328,8 @@ fn under_load<'a>(run: &Run, sentence: &'a str) -> Option<&'a str> {
         .filter(|_| is_plain)
 }
 
-/// The breaches of the laws in the accounts of these runs, and how many of those are inferred.
+/// Returns the breaches of the laws in the accounts of these runs, and the number of those accounts
+/// that are inferred.
 fn breaches(runs: usize, run: impl Fn(usize) -> Option<Scenario> + Sync) -> (Vec<String>, usize) {
     let heard = (0..runs).into_par_iter().filter_map(|index| {
         let scenario = run(index)?;

@@ -174,7 +174,8 @@ fn loses_data(restart: &FaultInjection) -> bool {
     (restart.args.name("keeps")).is_some_and(|kept| kept != "everything")
 }
 
-/// The actions of these types that have had an effect, each with the time at which it really ended.
+/// Returns the actions of these types that have had an effect, each with the time at which it
+/// really ended.
 fn acted(run: &Run, types: &[&str]) -> Vec<FaultInjection> {
     let begun = run.world.begun_actions().into_iter();
     let own = begun.filter(|begun| begun.has_acted && types.contains(&begun.action.fault.name));
@@ -220,7 +221,8 @@ fn strikes_each(said: &Statement<'_>, name: &str) -> bool {
     })
 }
 
-/// Whether the sentence has the word for the sign of a parameter, if it has either word.
+/// Returns whether the sentence has the right word for the sign of a parameter, if it has either
+/// word.
 fn has_sign(said: &Statement<'_>, name: &str, parameter: &str, words: [&str; 2]) -> bool {
     told(said, &[name]).iter().any(|action| {
         let is_negative = action.args.number(parameter) < Some(0);
@@ -228,7 +230,8 @@ fn has_sign(said: &Statement<'_>, name: &str, parameter: &str, words: [&str; 2])
     })
 }
 
-/// Whether some action of these types strikes the link and the kind of messages that are named.
+/// Returns whether some action of these types strikes the link and the kind of messages that the
+/// sentence names.
 fn on_links(said: &Statement<'_>, types: &[&str]) -> bool {
     let all = told(said, types);
     if said.field("links").is_some() {

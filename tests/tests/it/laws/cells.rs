@@ -152,7 +152,7 @@ fn restart(said: &Statement<'_>) -> Time {
     said.run.scenario().script.last().unwrap().at
 }
 
-/// The delays of the responses that are late by more than two messages take.
+/// Returns the delays of the responses that are late by more than the time of two messages.
 fn delays(said: &Statement<'_>) -> Vec<Span> {
     let jitter = said
         .run

@@ -103,7 +103,7 @@ fn obeys(run: &Run, general: NodeId, order: &str) -> bool {
         && run.decisions().any(|event| event.node == general)
 }
 
-/// Whether each general of the table has decided on this order.
+/// Returns whether each general in the table has decided on this order.
 fn all_obey(said: &Statement<'_>, order: &str) -> bool {
     table(said)
         .rows

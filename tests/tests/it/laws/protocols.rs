@@ -250,7 +250,8 @@ pub(super) const LIES: &[Law] = &[
     ),
 ];
 
-/// The table of votes, once each of its rows is found in the trace.
+/// Returns the outcome's table of votes, after checking that each of its rows is found in the
+/// trace.
 pub(super) fn table<'a>(said: &'a Statement<'_>) -> &'a VoteCounts {
     let Some(Figure::Votes(table)) = said.outcome().figure() else {
         panic!("no table for {}", said.sentence);
@@ -317,7 +318,8 @@ fn has_forgotten(run: &Run, node: NodeId) -> bool {
         .any(|state| state.nodes[node.index()].stale)
 }
 
-/// The premise and the conclusion of every argument from theory: all rules are in place, and safety holds.
+/// Checks the premise and the conclusion of every argument from theory: all rules are in place, and
+/// safety holds.
 fn follows_its_rules(said: &Statement<'_>) -> bool {
     let mut properties = said.run.world.properties().iter();
     removed(&said.run.scenario().settings).is_none()
@@ -337,8 +339,9 @@ fn lies_arrive(said: &Statement<'_>, kind: &str) -> bool {
     said.each("who", |node| senders.contains(&node))
 }
 
-/// The answered read-only requests that had different results when their client first asked again:
-/// the client of each, and how many replicas gave each result, in the order of arrival.
+/// Finds the answered read-only requests that had different results when their client first asked
+/// again. Returns the client of each, and how many replicas gave each result, in the order of
+/// arrival.
 fn split_reads(said: &Statement<'_>) -> Vec<(NodeId, Vec<u64>)> {
     let run = said.run;
     let is_read_only = run.scenario().settings.flag("read_only");
@@ -368,7 +371,7 @@ fn split_reads(said: &Statement<'_>) -> Vec<(NodeId, Vec<u64>)> {
     }))
 }
 
-/// Whether the nodes have this behaviour, and the run differs from the one without it.
+/// Returns whether the nodes have this behaviour, and the run differs from the run without it.
 fn behaves(said: &Statement<'_>, behaviour: &str) -> bool {
     let scenario = said.run.scenario();
     let mut honest = scenario.clone();

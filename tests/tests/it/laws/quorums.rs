@@ -139,7 +139,7 @@ pub(super) const LAWS: &[Law] = &[
     law(
         &["was replaced {count:once", "had to start again {count"],
         |said| {
-            // Each time takes a timeout at an instant at which some correct node could lead.
+            // Each change needs a timeout at an instant at which some correct node could lead.
             let timeouts = said
                 .run
                 .events()
@@ -189,7 +189,7 @@ pub(super) const LAWS: &[Law] = &[
 pub(super) fn quorum(run: &Run) -> u64 {
     let scenario = run.scenario();
     let majority = run.voters().len() as i64 / 2 + 1;
-    // Flexible Paxos has one for each phase, and needs both.
+    // Flexible Paxos has a quorum for each phase, and needs both.
     let phases = ["prepare_quorum", "accept_quorum"].map(|name| scenario.settings.number(name));
     let usual = scenario
         .quorums()
@@ -201,7 +201,7 @@ pub(super) fn quorum(run: &Run) -> u64 {
         .unwrap() as u64
 }
 
-/// Whether its voters are not simply the nodes of the first role.
+/// Returns whether the run's voters are anything other than the nodes of the first role.
 fn changes_members(run: &Run) -> bool {
     let scenario = run.scenario();
     scenario.settings.0.contains_key("members")
@@ -217,14 +217,15 @@ pub(super) fn has_its_sizes(said: &Statement<'_>) -> bool {
             && said.agrees("quorum", quorum(said.run))
 }
 
-/// From whose point of view voters may be counted: that of all, or of one node that does not vote.
+/// Returns the points of view from which voters may be counted: `None` for all nodes, or one node
+/// that does not vote.
 fn askers(run: &Run) -> impl Iterator<Item = Option<NodeId>> {
     [None]
         .into_iter()
         .chain(run.nodes().skip(run.voters().len()).map(Some))
 }
 
-/// The most correct voters, and the most votes, that can work for an asker.
+/// Returns the largest numbers of correct voters and of votes that can work for an asker.
 pub(super) fn count(run: &Run, state: &State, asker: Option<NodeId>) -> (u64, u64) {
     let voters = run.voters();
     let collectors = match asker {
@@ -289,7 +290,8 @@ fn outages_are_counted(said: &Statement<'_>) -> bool {
         || askers(said.run).any(|asker| (2..=intervals(asker)).contains(&said.number("outages")))
 }
 
-/// `counted` chooses between the correct voters and all votes.
+/// Checks the number of votes that a sentence gives for an outage. `counted` chooses between the
+/// correct voters and all votes.
 fn an_outage_has_its_votes(said: &Statement<'_>, counted: fn((u64, u64)) -> u64) -> bool {
     let states = said.run.states();
     let needed = quorum(said.run);
@@ -330,7 +332,7 @@ fn all_can_lead(run: &Run, state: &State) -> bool {
     servers.all(|node| can_lead(run, state, node))
 }
 
-/// The leaders in their order, each with its round and the time at which it took office.
+/// Returns the leaders in order, each with its round and the time at which it took office.
 fn leaders(run: &Run) -> Vec<(u32, Time, NodeId)> {
     let start = Run::until(run.scenario(), Time::ZERO).world;
     let first = run
@@ -353,7 +355,7 @@ fn leaders(run: &Run) -> Vec<(u32, Time, NodeId)> {
     all
 }
 
-/// Who led just before the node in the field `new`, which took office at an instant.
+/// Returns the node that led just before the node in the field `new`, which took office at `at`.
 fn predecessor(said: &Statement<'_>, at: Time) -> NodeId {
     let servers = said.run.scenario().servers();
     let is_earlier = |round: u32| u64::from(round) < said.number("round");
@@ -377,7 +379,8 @@ fn predecessor(said: &Statement<'_>, at: Time) -> NodeId {
     all.rfind(|(round, ..)| is_earlier(*round)).unwrap().2
 }
 
-/// How many correct leaders were replaced, if only timeouts replace them and no fault comes or goes.
+/// Counts the correct leaders that were replaced, provided that only timeouts replace them and no
+/// fault begins or ends.
 fn needless_changes(run: &Run) -> Option<u64> {
     let mut script = run.scenario().script.iter();
     let is_steady = script.all(|action| action.fault.name == "corrupt" && action.at == Time::ZERO);
@@ -388,8 +391,8 @@ fn needless_changes(run: &Run) -> Option<u64> {
     (is_steady && holds_office).then(|| working.count() as u64)
 }
 
-/// When the latest leader, in the field `old`, left its office for the round in the field `round`,
-/// which the node in the field `who` had asked for.
+/// Returns when the latest leader, in the field `old`, left its office for the round in the field
+/// `round`, which the node in the field `who` had asked for.
 pub(super) fn steps_down(said: &Statement<'_>) -> Option<Time> {
     let old = said.node("old");
     let round = said.number("round") as u32;
@@ -406,7 +409,8 @@ pub(super) fn steps_down(said: &Statement<'_>) -> Option<Time> {
     (latest == old && led < round).then_some(adoption.at)
 }
 
-/// An upper bound on how often leaders were given up: the distinct rounds that nodes turned to.
+/// Returns an upper bound on how often leaders were given up: the number of distinct rounds that
+/// nodes turned to.
 pub(super) fn changes(run: &Run) -> u64 {
     // A replica of HotStuff may time out in order to enter the view that it is in.
     let is_current = |event: &Event, round| {
@@ -449,13 +453,13 @@ fn a_timer_expired_on_a_working_leader(said: &Statement<'_>) -> bool {
     has_expired && (has_lost || !said.contains("lost message"))
 }
 
-/// Whether the leader changed at an instant at which this node was up.
+/// Returns whether the leader changed at an instant at which this node was up.
 pub(super) fn is_replaced_while_up(run: &Run, old: NodeId) -> bool {
     let mut offices = run.offices().into_iter().filter(|(round, ..)| *round > 0);
     offices.any(|(_, at, _)| run.state(at).nodes[old.index()].up)
 }
 
-/// Whether a proposal that a leader sent before an instant has reached no other node.
+/// Returns whether a proposal that a leader sent before an instant has reached no other node.
 fn has_lost_a_proposal(run: &Run, leader: NodeId, at: Time) -> bool {
     let spec = run.scenario().spec;
     run.during(..at).any(|event| {

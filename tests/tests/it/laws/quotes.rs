@@ -1,5 +1,5 @@
-//! What a sentence may quote: the report's witnesses, guarantees and warnings, and the stage's
-//! conclusion and alert. Each has the tests of its own system.
+//! Lists the texts that a sentence may quote: the report's witnesses, guarantees and warnings, and
+//! the stage's conclusion and alert. Each system's own tests cover those texts.
 
 use super::run::Run;
 use super::statement::{Place, Statement};
@@ -23,7 +23,7 @@ pub(super) fn has(statement: &Statement<'_>) -> bool {
         || alone(run, place).is_some_and(|alone| has_text(&alone, place, sentence))
 }
 
-/// The run that has only the fault to which a reason gives the blame, and so breaks its assumption.
+/// Returns the run with only the fault that a reason blames, which therefore breaks its assumption.
 fn alone(run: &Run, place: Place<'_>) -> Option<Run> {
     let Place::Reason(outcome) = place else {
         return None;
@@ -48,7 +48,7 @@ pub(super) fn has_text(run: &Run, place: Place<'_>, text: &str) -> bool {
         let wholes = quotes.iter().map(String::as_str);
         sentences.chain(wholes).any(|quote| plain(quote) == wanted)
     };
-    // A violation is told as of its instant, and a story as of its last decision or its end.
+    // A violation is described as of its instant, and a story as of its last decision or its end.
     let mut instants = match place {
         Place::Story(_, from, to) => {
             let decisions = run.decisions().map(|event| event.at);

@@ -102,13 +102,13 @@ pub(super) const LAWS: &[Law] = &[
     ),
 ];
 
-/// Whether the sentence describes the outcome's replay, and that replay passes a test.
+/// Returns whether the sentence describes the outcome's replay, and that replay passes `test`.
 fn holds_in_replay(said: &Statement<'_>, test: impl Fn(&Run) -> bool) -> bool {
     let removed = said.outcome().remedy();
     refers_to(said, removed) && test(&Run::of(&without(said.run.scenario(), removed)))
 }
 
-/// Whether the sentence speaks of a replay that lacks just these inputs.
+/// Returns whether the sentence speaks of a replay that lacks exactly these inputs.
 fn refers_to(said: &Statement<'_>, removed: &[Cause]) -> bool {
     let scenario = said.run.scenario();
     let has_setting = (removed.iter()).any(|cause| matches!(cause, Cause::Setting(_)));
@@ -154,7 +154,8 @@ fn refers_to(said: &Statement<'_>, removed: &[Cause]) -> bool {
     }
 }
 
-/// Whether a name such as "the crash of replica 2" fits the type and the nodes of these actions.
+/// Returns whether a name such as "the crash of replica 2" fits the type and the nodes of these
+/// actions.
 fn names_faults(said: &Statement<'_>, actions: &[&FaultInjection]) -> bool {
     const NOUNS: &[(&str, &[&str])] = &[
         ("the crash", &["crash"]),
@@ -193,7 +194,8 @@ fn names_faults(said: &Statement<'_>, actions: &[&FaultInjection]) -> bool {
     has_type && (has_no_nodes || said.each("which", is_struck))
 }
 
-/// The inputs that the replay behind a cost may lack. Only a failure names them in its remedy.
+/// Returns the sets of inputs that the replay behind a cost may lack. Only a failure names them in
+/// its remedy.
 fn candidates(said: &Statement<'_>) -> Vec<Vec<Cause>> {
     if !said.outcome().remedy().is_empty() {
         return vec![said.outcome().remedy().to_vec()];

@@ -321,7 +321,7 @@ fn a_timeout_is_below_the_round_trip(said: &Statement<'_>) -> bool {
     cures(said.run) || cures(said.run.baseline()) || is_overloaded && cures(&light())
 }
 
-/// The run with the time limit that a sentence names.
+/// Returns the run with the time limit that a sentence names.
 fn with_limit(said: &Statement<'_>) -> Run {
     let fits = |factor: &u64| {
         said.is_span(
@@ -333,7 +333,7 @@ fn with_limit(said: &Statement<'_>) -> Run {
         .longer([4, 16, 64, 256].into_iter().find(fits).unwrap())
 }
 
-/// Whether responses come sooner once a bottleneck is widened.
+/// Returns whether responses come sooner once a bottleneck is widened.
 fn gains(said: &Statement<'_>, widen: impl Fn(&mut serde_json::Value)) -> bool {
     let mut document = said.run.scenario().to_value();
     widen(&mut document);

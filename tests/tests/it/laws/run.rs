@@ -1,4 +1,4 @@
-//! A recorded run, read with none of the code that explains it.
+//! A recorded run for the laws to inspect. The run is read with none of the code that explains it.
 
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::model::protocol::{Claim, Label, NodeId};
@@ -9,7 +9,7 @@ use quorumscope_engine::world::{NodeStatus, World, issued_requests, open};
 use std::cell::OnceCell;
 use std::ops::RangeBounds;
 
-/// No replay of a law takes more steps than this.
+/// The maximum number of steps in a replay for a law.
 const MAX_STEPS: u64 = 400_000;
 
 pub(super) struct Run {
@@ -18,7 +18,7 @@ pub(super) struct Run {
     baseline: OnceCell<Box<Self>>,
 }
 
-/// The nodes and the links from an instant on.
+/// The state of the nodes and the links from an instant on.
 pub(super) struct State {
     pub(super) at: Time,
     pub(super) nodes: Vec<NodeStatus>,
@@ -63,7 +63,8 @@ impl State {
         self.links[one.index()][other.index()] && self.links[other.index()][one.index()]
     }
 
-    /// How many voters a node can exchange messages with: the correct ones, and all that vote.
+    /// Counts the voters that a node can exchange messages with: first the correct voters, and then
+    /// all that vote.
     pub(super) fn reach(&self, collector: NodeId, voters: &[NodeId]) -> (u64, u64) {
         let reached = voters.iter().filter(|voter| self.joins(collector, **voter));
         let voting = reached.filter(|voter| !self.mute[voter.index()]);
@@ -98,7 +99,7 @@ impl Run {
         (self.baseline).get_or_init(|| Box::new(Self::of(&self.scenario().baseline())))
     }
 
-    /// The same scenario with a later time limit.
+    /// Runs the same scenario with its time limit multiplied by `factor`.
     pub(super) fn longer(&self, factor: u64) -> Self {
         Self::of(&Scenario {
             until: Time(self.scenario().until.0 * factor),
@@ -130,7 +131,7 @@ impl Run {
         })
     }
 
-    /// The uses of the rule with this name.
+    /// Returns the uses of the rule with this name.
     pub(super) fn uses(&self, name: &str) -> impl Iterator<Item = (&Event, Label)> {
         self.events()
             .iter()
@@ -140,7 +141,7 @@ impl Run {
             })
     }
 
-    /// Each time that a node reached a stage, given its name.
+    /// Returns each event in which a node reached the stage with this name.
     pub(super) fn reached(&self, name: &str) -> impl Iterator<Item = (&Event, Label)> {
         let stages = self.scenario().spec.stages;
         self.claims()
@@ -152,7 +153,7 @@ impl Run {
             })
     }
 
-    /// When a node reached a final stage, or executed something.
+    /// Returns the events in which a node reached a final stage, or executed something.
     pub(super) fn decisions(&self) -> impl Iterator<Item = &Event> {
         let stages = self.scenario().spec.stages;
         let decisions = self.claims().filter(move |(_, claim)| match claim {
@@ -162,7 +163,8 @@ impl Run {
         decisions.map(|(event, _)| event)
     }
 
-    /// Each round that a correct node entered with a leader, when that first happened, and the leader.
+    /// Returns each round that a correct node entered with a leader, the time when that first
+    /// happened, and the leader.
     pub(super) fn offices(&self) -> Vec<(u32, Time, NodeId)> {
         let mut all: Vec<(u32, Time, NodeId)> = Vec::new();
         for (event, claim) in self
@@ -207,8 +209,8 @@ impl Run {
         (self.requests()).filter_map(|request| Some(request.response?.0.since(request.at)))
     }
 
-    /// By how much a request ends later than without faults. One that is not made there is measured
-    /// against the last that is.
+    /// Returns how much later a request ends than in the run without faults. A request that is not
+    /// made in that run is measured against the last request that is.
     pub(super) fn delay(&self, request: &RequestRecord) -> Option<Span> {
         let latency = |request: &RequestRecord| Some(request.end()?.since(request.at).0);
         let own = (self.baseline().requests()).filter(|usual| {
@@ -237,7 +239,7 @@ impl Run {
             .count() as u64
     }
 
-    /// The titles of the violated properties.
+    /// Returns the titles of the violated properties.
     pub(super) fn violated(&self) -> Vec<String> {
         let broken = self
             .world
@@ -249,7 +251,8 @@ impl Run {
         )
     }
 
-    /// Whether it has done its work. Without requests, the stage knows of no stall and all has ended.
+    /// Returns whether the run has done its work. For a run without requests, this means that the
+    /// stage reports no stall and everything has ended.
     pub(super) fn is_done(&self) -> bool {
         let scenario = self.scenario();
         let each = scenario.workload.number("requests").unwrap_or(0) as usize;
@@ -276,7 +279,7 @@ impl Run {
             && (scenario.clients() > 0 || self.world.visuals().headline().alert.is_none())
     }
 
-    /// The state at the start, and after each instant at which a fault began or ended.
+    /// Returns the state at the start, and after each instant at which a fault began or ended.
     pub(super) fn states(&self) -> &[State] {
         self.states.get_or_init(|| {
             let changes = self.events().iter().filter(|event| {
@@ -307,7 +310,8 @@ impl Run {
             .unwrap_or(&self.states()[0])
     }
 
-    /// Whether a node has a timer that was set by an instant, and has not ended before it.
+    /// Returns whether a node has a timer that was set by an instant, and has not ended before that
+    /// instant.
     pub(super) fn has_timer(&self, node: NodeId, at: Time) -> bool {
         let mut running = Vec::new();
         for event in self.during(..=at).filter(|event| event.node == node) {

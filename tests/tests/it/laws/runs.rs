@@ -1,4 +1,5 @@
-//! The runs in which the laws are tried: random ones, and some for premises that chance seldom meets.
+//! The runs in which the laws are tried: random runs, and hand-written runs for premises that
+//! chance seldom meets.
 
 use quorumscope_engine::base::rng::{Rng, Stream};
 use quorumscope_engine::base::time::{Span, Time};
@@ -200,7 +201,7 @@ pub(super) fn rare() -> Vec<Scenario> {
     all
 }
 
-/// The run of a link, with further script actions.
+/// Returns the scenario of a link, with further script actions.
 pub(super) fn of_link(query: &str, actions: &str) -> Scenario {
     let actions: Vec<Value> = serde_json::from_str(&format!("[{actions}]")).expect(actions);
     with(&link::open(query).expect(query).0, actions).expect(query)
@@ -212,7 +213,8 @@ fn with(start: &Scenario, actions: Vec<Value>) -> Option<Scenario> {
     Scenario::from_value(&document).ok()
 }
 
-/// A system's default or opening run with random main settings, and up to three faults.
+/// Returns a system's default or opening scenario with random main settings, and up to three
+/// faults.
 pub(super) fn random(spec: &'static Spec, seed: u64) -> Option<Scenario> {
     let place = systems::ALL
         .iter()

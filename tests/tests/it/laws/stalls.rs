@@ -17,7 +17,7 @@ pub(super) const LAWS: &[Law] = &[
         let interval = settings.number("checkpoint_interval").unwrap() as u64;
         let mut correct = said.run.voters();
         correct.retain(|node| is_running(said.run, *node));
-        // Each has made its checkpoint there, but none of its last two has become stable.
+        // Each node has made its checkpoint there, but neither of its last two has become stable.
         correct.iter().all(|node| {
             let last = |rule| {
                 let own = said.run.uses(rule).filter(|(event, _)| event.node == *node);
@@ -227,7 +227,8 @@ fn last_round(run: &Run) -> u64 {
         .unwrap_or(0)
 }
 
-/// Whether the awaited leader is what the sentence calls it, and the timeout has doubled as it says.
+/// Returns whether the awaited leader is what the sentence calls it, and the timeout has doubled as
+/// the sentence says.
 fn is_as_described(said: &Statement<'_>) -> bool {
     let status = said.run.world.node_status(said.node("who"));
     let has_doubled = || {

@@ -1,4 +1,5 @@
-//! One sentence about a run, with the values of its fields, and the laws that test such sentences.
+//! Defines a statement, which is one sentence about a run with the values of its fields, and the
+//! laws that test statements.
 
 use super::run::Run;
 use super::templates::Fields;
@@ -11,9 +12,10 @@ use quorumscope_explain::outcome::Outcome;
 use quorumscope_explain::outcome::story::Beat;
 use std::ops::Range;
 
-/// A test of what some templates infer.
+/// A test of what the sentences of some templates claim.
 pub(super) struct Law {
-    /// For each of its templates, some words that no other has, or all of it.
+    /// For each template that the law covers, its whole text or some words that no other template
+    /// has.
     pub(super) templates: &'static [&'static str],
     pub(super) holds: fn(&Statement<'_>) -> bool,
 }
@@ -62,7 +64,7 @@ impl Statement<'_> {
         (self.text(name).parse()).unwrap_or_else(|_| panic!("{name} in {}", self.sentence))
     }
 
-    /// Whether a field has this number, if the sentence has that field.
+    /// Returns whether a field has this number. A sentence without that field always agrees.
     pub(super) fn agrees(&self, name: &str, number: u64) -> bool {
         self.field(name)
             .is_none_or(|text| text == number.to_string())
@@ -76,7 +78,8 @@ impl Statement<'_> {
         self.is_span(name, at.since(Time::ZERO))
     }
 
-    /// The nodes that a field names. If it only counts them, they are those of its beat.
+    /// Returns the nodes that a field names. If the field only counts them, returns the nodes of
+    /// the sentence's beat.
     pub(super) fn nodes(&self, name: &str) -> Vec<NodeId> {
         let text = self.text(name);
         if let (Place::Story(beat, ..), true) = (
@@ -117,12 +120,13 @@ impl Statement<'_> {
         self.nodes(name)[0]
     }
 
-    /// Whether every node that a field names passes a test.
+    /// Returns whether every node that a field names passes `test`.
     pub(super) fn each(&self, name: &str, test: impl Fn(NodeId) -> bool) -> bool {
         self.nodes(name).into_iter().all(test)
     }
 
-    /// The requests that have the name in the field `op`, of the client of its beat.
+    /// Returns the requests that have the name in the field `op`, and come from the client of the
+    /// sentence's beat.
     pub(super) fn requests(&self) -> impl Iterator<Item = &RequestRecord> {
         let names = Operations::of(&*self.run.world);
         self.run.requests().filter(move |request| {
@@ -146,7 +150,8 @@ impl Statement<'_> {
         }
     }
 
-    /// From its story's fault until the next; outside a story, the whole run.
+    /// Returns the time that the sentence is about: from its story's fault until the next fault, or
+    /// the whole run outside a story.
     pub(super) fn span(&self) -> Range<Time> {
         match self.place {
             Place::Story(_, from, to) => from..to,
@@ -155,7 +160,7 @@ impl Statement<'_> {
         }
     }
 
-    /// The last instant of its span.
+    /// Returns the last instant of the sentence's span.
     pub(super) fn end(&self) -> Time {
         Time(self.span().end.0 - 1).min(self.run.world.now())
     }

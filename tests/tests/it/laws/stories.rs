@@ -1,7 +1,8 @@
-//! The laws of the sentences of stories.
+//! The laws of the sentences in stories, which follow a failure from the fault to the recovery.
 //!
-//! A system's cue says that an event has occurred, or that its nodes wait for one. So two laws cover
-//! all cues, and those that deny something have a further one.
+//! A system supplies these sentences as cues. A cue says either that an event has occurred, or that
+//! some nodes wait for one. Two laws therefore cover all cues, and a cue that denies something has
+//! a further law.
 
 use super::quorums::steps_down;
 use super::run::Run;
@@ -14,7 +15,7 @@ use quorumscope_explain::outcome::story;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-/// The law of a cue's `says` and `again`.
+/// The law of a cue's `caption` and `again`.
 pub(super) const EVENT: Law = law(&[], |said| {
     let cues = story::cues(said.run.scenario()).iter();
     let mut cues =
@@ -339,14 +340,14 @@ pub(super) const LAWS: &[Law] = &[
     }),
 ];
 
-/// Whether a field has the stage's name for the value of a label.
+/// Returns whether a field has the stage's name for the value of a label.
 fn names(said: &Statement<'_>, field: &str, label: Label) -> bool {
     let spec = said.run.scenario().spec;
     let name = (spec.values.unwrap().name)(&*said.run.world, label.digest).1;
     name.full == said.text(field) || name.full == "no-op" && said.text(field) == spec.sentences.null
 }
 
-/// When a replica first accepted a proposal of the value in a field, and that proposal.
+/// Returns when a replica first accepted a proposal of the value in a field, and that proposal.
 fn accepted(said: &Statement<'_>, node: NodeId, field: &str) -> Option<(Time, Label)> {
     let mut own = (said.run.uses("pre-prepared")).filter(|(event, _)| event.node == node);
     let (event, label) = own.find(|(_, label)| names(said, field, *label))?;
@@ -385,7 +386,8 @@ fn is_sign(said: &Statement<'_>, sign: Sign, who: NodeId, event: &Event) -> bool
     }
 }
 
-/// The time of a wait. Its caption stays for up to one message delay, until the next one is due.
+/// Returns the time of a wait. The wait's caption stays for up to one message delay, until the next
+/// caption is due.
 fn waiting_time(said: &Statement<'_>) -> Range<Time> {
     let Range { start, end } = said.beat().during;
     let delay = said.run.scenario().latency.sampled_mean();
@@ -401,7 +403,7 @@ fn waits(said: &Statement<'_>) -> bool {
     })
 }
 
-/// Whether the waiting nodes get no message of some sender and kind during the beat.
+/// Returns whether the waiting nodes get no message of some sender and kind during the beat.
 fn hears_nothing(said: &Statement<'_>, counts: impl Fn(NodeId, &str) -> bool) -> bool {
     let who = said.nodes("who");
     let mut heard = said
@@ -411,7 +413,7 @@ fn hears_nothing(said: &Statement<'_>, counts: impl Fn(NodeId, &str) -> bool) ->
     heard.all(|(_, transit)| !counts(transit.from, said.run.kind(transit)))
 }
 
-/// Whether a node, at one instant, has executed less than a correct node had at another.
+/// Returns whether a node, at one instant, has executed less than a correct node had at another.
 pub(super) fn lags(run: &Run, node: NodeId, at: Time, others_at: Time) -> bool {
     let executed = run
         .claims()
@@ -423,7 +425,7 @@ pub(super) fn lags(run: &Run, node: NodeId, at: Time, others_at: Time) -> bool {
     Some(Run::until(run.scenario(), at).world.summary(node).done) < foremost.max()
 }
 
-/// Whether the leader of a round is a traitor for which no majority has voted.
+/// Returns whether the leader of a round is a traitor for which no majority has voted.
 fn is_usurper(run: &Run, round: u32, candidate: NodeId) -> bool {
     let vote = Claim::Voted { round, candidate };
     let votes = run.claims().filter(|(_, claim)| **claim == vote);

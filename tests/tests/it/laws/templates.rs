@@ -1,20 +1,21 @@
-//! Reads the templates from the source of the wording, and finds the one behind a sentence.
+//! Reads the sentence templates from the source code, and finds the template behind a given
+//! sentence.
 
 use quorumscope_tests::files::sources;
 
-/// The code that words reasons and stories. Each of its sentences is a template.
+/// The paths of the code that words reasons and stories. Each sentence there is a template.
 const WORDING: &[&str] = &[
     "core/explain/src/outcome",
     "core/engine/src/outcome",
     "core/bft/src/outcome",
 ];
-/// The code that words the cells of the failure table. Each of its texts is a template.
+/// The path of the code that words the cells of the failure table. Each text there is a template.
 const CELLS: &str = "web/model/src/failure_table/verdict.rs";
 
-/// What stands for the file of a cue, which is part of a declaration.
+/// The name that is reported in place of a file for a cue, which is part of a system's declaration.
 pub(super) const CUES: &str = "the cues";
 
-/// What stands for the file of a behaviour's sentence.
+/// The name that is reported in place of a file for a behaviour's sentence.
 pub(super) const MISDEEDS: &str = "the behaviours";
 
 /// Only digits can fill these fields, which keeps a match from taking words for them.
@@ -34,12 +35,13 @@ enum Piece {
     One(String),
 }
 
-/// One sentence of the source, or one phrase of a cell.
+/// A sentence in the source code, or a phrase of a cell.
 #[derive(Debug)]
 pub(super) struct Template {
     pub(super) text: String,
     pub(super) file: String,
-    /// One for each choice of its plural forms and optional parts.
+    /// The pieces of each variant. There is a variant for each choice of plural forms and optional
+    /// parts.
     variants: Vec<Vec<Piece>>,
     /// The longest words that every variant has. Most sentences lack them, which spares the search.
     fixed_words: String,
@@ -55,7 +57,8 @@ impl Template {
         }
     }
 
-    /// The fields with which it gives this sentence, and how many letters are its own.
+    /// Matches a sentence against this template. Returns how many letters come from the template
+    /// itself, and the values of its fields.
     fn read(&self, sentence: &str) -> Option<(usize, Fields)> {
         sentence.contains(&self.fixed_words).then_some(())?;
         let matches = self.variants.iter().filter_map(|pieces| {
@@ -123,8 +126,8 @@ pub(super) fn all() -> Vec<Template> {
     all
 }
 
-/// The template that accounts for most of a sentence. One that begins with a field would also take
-/// a sentence of which it is only the end.
+/// Returns the template that accounts for most of a sentence. The best match is needed, because a
+/// template that begins with a field also matches a sentence of which it is only the end.
 pub(super) fn find<'a>(
     all: impl Iterator<Item = &'a Template>,
     sentence: &str,
@@ -135,7 +138,7 @@ pub(super) fn find<'a>(
     Some((template, fields))
 }
 
-/// The sentences of a text, with their full stops.
+/// Splits a text into sentences, with their full stops.
 pub(super) fn sentences(text: &str) -> Vec<&str> {
     let mut all = Vec::new();
     let mut start = 0;
@@ -153,7 +156,7 @@ pub(super) fn sentences(text: &str) -> Vec<&str> {
     all
 }
 
-/// The string literals of some code, and whether each is marked for translation.
+/// Returns the string literals of some code, and whether each is marked for translation.
 fn literals(code: &str) -> Vec<(String, bool)> {
     let parts = Vec::from_iter(code.split('"'));
     let unbroken = |literal: &str| {
@@ -169,8 +172,8 @@ fn literals(code: &str) -> Vec<(String, bool)> {
     Vec::from_iter(pairs.map(|pair| (unbroken(pair[1]), is_marked(pair[0]))))
 }
 
-/// The longest text outside all fields and optional parts. The first letter is left out, since a
-/// sentence may have it in either case.
+/// Returns the longest text outside all fields and optional parts. The first letter is left out,
+/// since a sentence may have it in either case.
 fn fixed_words(template: &str) -> String {
     let mut depth = 0;
     let mut texts = vec![String::new()];
@@ -229,7 +232,8 @@ fn plural(name: &str, form: &str, all_forms: &str) -> Vec<Piece> {
     }
 }
 
-/// The shortest values with which some pieces give a text. Its first letter may have either case.
+/// Returns the shortest field values with which some pieces give a text. The text's first letter
+/// may have either case.
 fn fill(pieces: &[Piece], text: &str, is_start: bool) -> Option<Fields> {
     let Some((piece, rest)) = pieces.split_first() else {
         return text.is_empty().then(Fields::new);

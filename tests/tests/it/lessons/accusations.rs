@@ -14,11 +14,11 @@ use std::rc::Rc;
 const DOUBLE_VOTE: &str = "preset: double-vote";
 
 fn ruling(step: &Rc<Step>, seed: Option<u64>) -> Ruling {
-    let outcome = Evaluation::of_learner(step, seed).and_then(|mut it| it.finish());
+    let outcome = Evaluation::of_learner(step, seed).and_then(|mut evaluation| evaluation.finish());
     outcome.expect("it is valid").ruling.expect("it is audited")
 }
 
-/// The example of the manual, as a lesson.
+/// Returns the manual's example of an accusation, as a lesson.
 fn example() -> String {
     let manual = include_str!("../../../../docs/guides/lessons.md");
     let section = manual.split_once("### Accusations").expect("it is there").1;
@@ -173,7 +173,8 @@ fn seeds_deal_every_case_also_in_the_students_copy() {
     let mut answers = BTreeSet::new();
     for id in 0..24 {
         let seed = student(id).seed(&original.name);
-        let [runs, copied] = [&original, &copy].map(|it| it.scenarios_of_learner(seed).unwrap());
+        let [runs, copied] =
+            [&original, &copy].map(|step| step.scenarios_of_learner(seed).unwrap());
         assert_eq!(runs, copied);
         assert_eq!(ruling(&original, seed), ruling(&copy, seed));
         answers.insert(Accusation::written(&ruling(&original, seed).culprits));

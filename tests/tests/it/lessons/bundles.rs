@@ -60,8 +60,12 @@ fn a_link_carries_a_lesson_whole_or_says_that_it_cannot() {
             .message
             .contains("cut short")
     );
-    let noise = (0..40_000u64)
-        .map(|it| format!("{:x}", it.pow(3).wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 40));
+    let noise = (0..40_000u64).map(|number| {
+        format!(
+            "{:x}",
+            number.pow(3).wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 40
+        )
+    });
     bundle.files.insert("b.png".into(), noise.collect());
     assert!(
         bundle

@@ -5,7 +5,7 @@ use quorumscope_course::lesson::{Evaluation, Exhibit, Figures, Lesson, Step};
 use quorumscope_engine::base::time::Time;
 use std::rc::Rc;
 
-/// One request to four pBFT replicas.
+/// A run with one request to four pBFT replicas.
 const RUN: &str = "latency: { model: constant, ms: 10 }\nworkload: { requests: 1 }";
 
 fn exhibits(step: &Rc<Step>) -> Vec<Exhibit> {
@@ -136,7 +136,7 @@ fn a_figure_that_reads_a_hidden_run_is_marked() {
         show.concat()
     )));
     assert_eq!(
-        Vec::from_iter(all.iter().map(|it| it.is_off_stage)),
+        Vec::from_iter(all.iter().map(|exhibit| exhibit.is_off_stage)),
         [false, true, true]
     );
 }

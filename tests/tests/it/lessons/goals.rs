@@ -7,7 +7,8 @@ use std::rc::Rc;
 
 fn verdict(step: &Rc<Step>, attempt: &str) -> Verdict {
     let attempt = source::scenario(attempt).expect("it is a scenario");
-    let outcome = Evaluation::of_attempt(step, &attempt).and_then(|mut it| it.finish());
+    let outcome =
+        Evaluation::of_attempt(step, &attempt).and_then(|mut evaluation| evaluation.finish());
     outcome
         .expect("the queries are valid")
         .verdict

@@ -9,7 +9,7 @@ fn parsed(file: &str) -> Lesson {
     Lesson::parse(file).unwrap_or_else(|error| panic!("{file}: {error}"))
 }
 
-/// The lesson checker's diagnostics for a file, each as `line message`.
+/// Returns the lesson checker's diagnostics for a file, each as `line message`.
 fn findings(file: &str) -> Vec<String> {
     let found = check::lesson(&parsed(file), 0).into_iter();
     found
@@ -100,7 +100,7 @@ fn a_formula_becomes_mathml_and_never_markup() {
     }
 }
 
-/// The characters that an element shows.
+/// Returns the characters that an element shows.
 fn shown(element: &Element) -> String {
     let children: String = element.children.iter().map(shown).collect();
     element.text.replace('\u{a0}', " ") + &children

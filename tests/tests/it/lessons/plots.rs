@@ -1,4 +1,4 @@
-//! A step's `plot`.
+//! Tests the field `plot` of a step.
 
 use super::{assert_only, checked, task, text};
 use quorumscope_course::lesson::Lesson;

@@ -23,7 +23,7 @@ fn assert_values(run: &str, queries: &[(&str, &str)]) {
     }
 }
 
-/// One pBFT request with 10 ms for each of its five message delays.
+/// A run with one pBFT request, in which each of the five message delays takes 10 ms.
 const ONE_REQUEST: &str = "latency: { model: constant, ms: 10 }\nworkload: { requests: 1 }";
 
 #[test]

@@ -28,7 +28,7 @@ fn each_text_of_the_tour_is_short() {
     for step in &tour().steps {
         // An index without a result gives the whole explanation.
         let whole = step.explanation.plain(&none);
-        let results = (0..6).map(|it| step.result_text(Some(it)).plain(&none));
+        let results = (0..6).map(|index| step.result_text(Some(index)).plain(&none));
         let results = results.filter(|result| *result != whole);
         for text in results.chain([step.question.plain(&none)]) {
             assert!(text.split(' ').count() <= 28, "{text}");
@@ -155,9 +155,9 @@ fn the_students_copy_keeps_the_choices_and_their_results() {
     let bundle = Bundle::new("tour.md", library::source("tour").unwrap());
     let copy = bundle.without_key().unwrap().open().unwrap();
     for (copy, step) in copy.lessons[0].lesson.steps.iter().zip(&tour().steps) {
-        let [copied, own] = [copy, step].map(|it| {
-            let result = it.result_text(Some(1)).plain(&Figures::default());
-            (it.scenarios_of_choice(1).unwrap(), result)
+        let [copied, own] = [copy, step].map(|step| {
+            let result = step.result_text(Some(1)).plain(&Figures::default());
+            (step.scenarios_of_choice(1).unwrap(), result)
         });
         assert_eq!(copied, own);
     }

@@ -42,7 +42,7 @@ fn nothing_of_the_key_is_in_the_copy() {
         let mut bundle = Bundle::new("quiz.md", text);
         bundle
             .files
-            .extend(["q.png", "secret.png"].map(|it| (it.into(), "data:".into())));
+            .extend(["q.png", "secret.png"].map(|name| (name.into(), "data:".into())));
         let copy = bundle.without_key().unwrap();
         let all = copy.to_value().to_string().to_lowercase();
         assert!(!all.contains("secret") && !all.contains("[x]"), "{all}");
