@@ -1,4 +1,4 @@
-//! The outcome of a run: its kind, and its reason against the trace.
+//! Tests the outcome of a run: its kind, and whether its reason agrees with the trace.
 
 mod bystanders;
 mod causes;
@@ -31,14 +31,14 @@ use quorumscope_testkit::{read, report_on, run};
 use quorumscope_tests::sample;
 use serde_json::{Value, json};
 
-/// The default scenario of each system that has reasons of its own.
+/// Returns the default scenario of each system that has reasons of its own.
 fn explained() -> Vec<Scenario> {
     let specs = systems::ALL.iter().map(|system| system.spec);
     let specs = specs.filter(|spec| registry::system(spec.name).explains_outcomes());
     specs.map(Scenario::of).collect()
 }
 
-/// The scenario with the latency that the page's slider sets for this mean.
+/// Returns the scenario with the latency that the page's slider sets for this mean.
 pub(crate) fn with_latency(scenario: &Scenario, mean: Span) -> Scenario {
     let min = Span(mean.0 / 2);
     let max = Span(mean.0 * 3 / 2);
@@ -57,7 +57,8 @@ fn recorded(scenario: &Scenario) -> Box<dyn World> {
     world
 }
 
-/// A system with n, f, the latency and a behaviour as the first screen sets them.
+/// Generates a scenario with n, f, the latency and a behaviour, as the page's first screen sets
+/// them.
 pub(crate) fn first_screen() -> impl Strategy<Value = Scenario> {
     let latencies = prop::sample::select(vec![2, 10, 40, 40, 40, 100, 200, 500, 2000]);
     let drawn = (prop::sample::select(explained()), 1..=10u16, latencies);
@@ -77,7 +78,9 @@ pub(crate) fn first_screen() -> impl Strategy<Value = Scenario> {
         let f = count.index(usize::from(n) / 2 + 2).min(n.into());
         attack::with_traitors(&scenario, f, names[which.index(names.len())])
     });
-    all.prop_filter("valid", |it| Scenario::from_value(&it.to_value()).is_ok())
+    all.prop_filter("valid", |scenario| {
+        Scenario::from_value(&scenario.to_value()).is_ok()
+    })
 }
 
 proptest! {
@@ -109,7 +112,7 @@ fn validators_that_move_on_without_a_quorum_replace_no_proposer() {
 
 #[test]
 fn the_title_does_not_take_a_lying_leader_for_the_one_that_was_wronged() {
-    // It also shows that several traitors are graded as one is.
+    // This run also shows that several traitors are graded in the same way as one traitor.
     let scenario = read(
         &json!({ "clients": 2, "latency": { "model": "constant", "ms": 40 },
         "script": [{ "do": "corrupt", "node": 0, "behaviour": "two-faced" },
@@ -129,19 +132,25 @@ fn every_preset_has_an_outcome() {
     for preset in systems::presets::known() {
         let scenario = preset.scenario();
         let outcome = outcome::explain_blocking(run(&scenario).as_ref()).expect(preset.name);
-        let is_unsafe = preset.expects.breaks.iter().any(|it| *it != "progress");
+        let is_unsafe = preset
+            .expects
+            .breaks
+            .iter()
+            .any(|property| *property != "progress");
         let is_violated = outcome.kind() == OutcomeKind::Violated;
         let is_by_design = outcome.text().contains("which this design accepts");
         assert_eq!(is_violated != is_by_design, is_unsafe, "{}", preset.name);
         for sentence in [outcome.main_sentence(), &outcome.text()] {
             let is_whole = sentence.ends_with('.')
-                && !["{w", "[ ", "# "].iter().any(|it| sentence.contains(it));
+                && !["{w", "[ ", "# "]
+                    .iter()
+                    .any(|markup| sentence.contains(markup));
             assert!(is_whole && !sentence.contains("  "), "{sentence}");
         }
     }
 }
 
-/// A cluster with this many traitors of one behaviour, as the page sets them up.
+/// Returns a cluster with `f` traitors of one behaviour, as the page sets them up.
 pub(crate) fn attacked(protocol: &str, n: u16, f: usize, behaviour: &str) -> Value {
     let cluster = attack::with_servers(&read(&json!({ "protocol": protocol })), n);
     attack::with_traitors(&cluster, f, behaviour).to_value()
@@ -294,7 +303,7 @@ fn a_violation_of_agreement_lists_two_quorums_in_every_system() {
     }
 }
 
-/// The timers that signal trouble and expire in a run, and the messages that come too late.
+/// Returns the timers that signal trouble and expire in a run, and the messages that come too late.
 fn alarms(scenario: &Scenario) -> Vec<&'static str> {
     let world = recorded(scenario);
     // Timers expire while the first request waits for the first election, at any latency.

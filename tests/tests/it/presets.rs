@@ -15,7 +15,7 @@ fn answered(world: &dyn World) -> usize {
     asked.filter(|asked| asked.response.is_some()).count()
 }
 
-/// The highest view of an honest replica.
+/// Returns the highest view of an honest replica.
 fn view(world: &dyn World) -> u32 {
     let replicas = (0..world.scenario().servers()).map(NodeId);
     let honest = replicas.filter(|node| world.node_status(*node).honest);
@@ -56,7 +56,7 @@ fn unmet_expectation(preset: &Preset) -> Option<String> {
     unseen.map(|reason| format!("loses nothing to {}", reason.name()))
 }
 
-/// The build cannot judge a scenario, so this is where its mistakes get their line.
+/// The build cannot judge a preset's scenario, so this test reports its mistakes with their lines.
 #[test]
 fn every_file_opens_as_its_preset() {
     let mut mistakes = Vec::new();

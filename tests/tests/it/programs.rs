@@ -11,7 +11,7 @@ use quorumscope_export::{source, yaml};
 use quorumscope_systems::own;
 use serde_json::{Value, json};
 
-/// Two servers that run `code` from line 2, and a client without requests.
+/// Returns a scenario with two servers that run `code` from line 2, and a client without requests.
 fn scenario(code: &str, script: &Value) -> Scenario {
     let code = format!("const node = require('quorumscope');\n{code}\n");
     let document = json!({ "protocol": "own", "nodes": 2, "clients": 1, "until_ms": 900,
@@ -201,6 +201,6 @@ fn the_setting_tolerates_is_the_fault_model() {
             FaultClass::Partitions,
             FaultClass::Clocks,
         ];
-        assert_eq!(classes.map(|it| model.limit(it)), [down, 1, 0]);
+        assert_eq!(classes.map(|class| model.limit(class)), [down, 1, 0]);
     }
 }

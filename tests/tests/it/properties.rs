@@ -138,7 +138,7 @@ fn guaranteed_properties_hold_in_every_system() {
             failure.seed, failure.description, failure.document
         );
     }
-    // The search proves nothing of a system in whose scenarios nothing is guaranteed.
+    // The search proves nothing about a system in whose scenarios nothing is guaranteed.
     let mut untested = BTreeSet::from_iter(all.iter().map(|spec| spec.name));
     for seed in 0..count / 10 {
         let drawn = scenario(Plan::Given, &all, seed);

@@ -26,12 +26,13 @@ use std::fs;
 
 const UPDATE: &str = "UPDATE_GOLDENS=1 cargo test --test it reference::";
 
-/// The core's systems. `systems::known` would also return those that other tests register.
+/// Returns the built-in systems. `systems::known` would also return those that other tests
+/// register.
 fn specs() -> impl Iterator<Item = &'static Spec> {
     systems::ALL.iter().map(|system| system.spec)
 }
 
-/// Links to the pages of the systems that satisfy `test`, for a page in `docs/reference/`.
+/// Returns links to the pages of the systems that satisfy `test`, for a page in `docs/reference/`.
 fn systems_where(test: impl Fn(&Spec) -> bool) -> String {
     let link = |spec: &Spec| format!("[{0}](systems/{0}.md)", spec.name);
     let (those, others): (Vec<&Spec>, Vec<&Spec>) = specs().partition(|spec| test(spec));
@@ -42,12 +43,12 @@ fn systems_where(test: impl Fn(&Spec) -> bool) -> String {
     }
 }
 
-/// Links to one section of every system's page, for a page in `docs/reference/`.
+/// Returns links to one section of every system's page, for a page in `docs/reference/`.
 fn sections_of_systems(anchor: &str) -> String {
     markdown::commas(specs().map(|spec| format!("[{0}](systems/{0}.md#{anchor})", spec.name)))
 }
 
-/// A message for each name that is in only one of the two sets.
+/// Returns a message for each name that is in only one of the two sets.
 fn differences(place: &str, described: &BTreeSet<String>, real: &BTreeSet<String>) -> Vec<String> {
     let missing = real
         .difference(described)

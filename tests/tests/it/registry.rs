@@ -55,8 +55,13 @@ fn each_declared_meaning_names_something_of_the_right_type() {
     for system in ALL {
         let spec = system.spec;
         for &(name, meaning) in registry::system(spec.name).meanings() {
-            let type_in =
-                |all: &[Parameter]| Some(all.iter().find(|it| it.name == name)?.value_type);
+            let type_in = |all: &[Parameter]| {
+                Some(
+                    all.iter()
+                        .find(|parameter| parameter.name == name)?
+                        .value_type,
+                )
+            };
             let setting = type_in(spec.parameters);
             let is_numbers = matches!(setting, Some(ParameterType::Numbers { .. }));
             let mut actions = spec.actions.iter();
@@ -108,10 +113,10 @@ fn each_timeline_names_its_systems_rules_stages_and_actions() {
         let timeline = registry::system(spec.name).timeline();
         let actions = spec.actions;
         for name in timeline.rules {
-            assert!(spec.rules.iter().any(|it| it.name == *name), "{name}");
+            assert!(spec.rules.iter().any(|rule| rule.name == *name), "{name}");
         }
         for name in timeline.step_actions {
-            assert!(actions.iter().any(|it| it.name == *name), "{name}");
+            assert!(actions.iter().any(|action| action.name == *name), "{name}");
         }
         for &stage in timeline.stages.iter().chain(timeline.scripted_stages) {
             assert!(usize::from(stage) < spec.stages.len(), "{}", spec.name);

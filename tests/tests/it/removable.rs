@@ -58,7 +58,10 @@ fn every_rule_has_its_texts_and_a_property_of_its_system() {
         let is_url = rule.bug.starts_with("https://") && !rule.bug.contains(' ');
         assert!(rule.bug.is_empty() || is_url, "{rule:?}");
         let mut properties = spec.properties.iter();
-        assert!(properties.any(|it| it.name == rule.property), "{rule:?}");
+        assert!(
+            properties.any(|property| property.name == rule.property),
+            "{rule:?}"
+        );
     }
 }
 
@@ -87,7 +90,9 @@ fn a_removed_rule_survives_documents_and_links_and_voids_every_guarantee() {
         assert_eq!(link::decode(&code).unwrap().0, scenario);
         let verdicts = verdicts(&*run(&scenario));
         assert!(
-            verdicts.iter().all(|it| !it.given.is_guaranteed()),
+            verdicts
+                .iter()
+                .all(|verdict| !verdict.given.is_guaranteed()),
             "{query}"
         );
     }

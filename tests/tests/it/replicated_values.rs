@@ -18,7 +18,7 @@ use serde_json::{Value, json};
 const FAMILY: [&str; 3] = ["pbft", "tendermint", "hotstuff"];
 const CLIENT: NodeId = NodeId(4);
 
-/// Write A, write B and read, with these faults.
+/// Returns a scenario that writes A, writes B and then reads, with these faults.
 fn document(protocol: &str, faults: &[Value]) -> Value {
     let requests = [
         json!({ "at_ms": 0, "do": "write", "value": "A" }),
@@ -29,7 +29,8 @@ fn document(protocol: &str, faults: &[Value]) -> Value {
         "workload": { "requests": 0 }, "script": ([faults, &requests].concat()) })
 }
 
-/// So many replicas give this wrong result, and their replies arrive first.
+/// Returns faults that make `count` replicas give this wrong result, and make their replies arrive
+/// first.
 fn liars(count: u16, result: &str) -> Vec<Value> {
     let fault = |node| {
         if node < count {

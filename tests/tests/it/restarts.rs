@@ -9,7 +9,7 @@ use quorumscope_tests::sample;
 use quorumscope_tests::systems;
 use serde_json::json;
 
-/// The bug of Tencent/phxpaxos#145.
+/// Reproduces the bug of Tencent/phxpaxos#145.
 #[test]
 fn old_promises_break_paxos_only_if_the_proposer_forgets_its_ballot() {
     for (keeps, old, expected) in [

@@ -1,8 +1,9 @@
-//! Holds the rings of votes against the trace, after every step of every preset.
+//! Compares the rings of votes on the stage with the trace, after every step of every preset.
 //!
 //! A ring must be closed exactly when its node has had that quorum or certificate, in that view and
 //! since its last restart. The trace shows most quorums directly. It does not show the votes and
-//! certificates that travel inside another message, so after such a message either state is allowed.
+//! certificates that travel inside another message, so after such a message either state is
+//! allowed.
 
 use quorumscope_engine::drawing::stage::{Ring, Rings};
 use quorumscope_engine::model::protocol::{Claim, Label, NodeId};

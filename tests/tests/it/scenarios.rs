@@ -7,7 +7,7 @@ use quorumscope_export::link::{self, LinkExtras};
 use quorumscope_tests::arbitrary::scenarios_of;
 use serde_json::Value;
 
-/// Arbitrary JSON whose keys are scenario field names.
+/// Generates arbitrary JSON whose keys are scenario field names.
 fn json() -> impl Strategy<Value = Value> {
     let names = "nodes|clients|seed|quorum|latency|model|ms|min_ms|script|do|at_ms|groups|node|of\
                  |behaviour|camps|places|settings|workload|version|kinds|message|\\PC{0,4}";
@@ -29,7 +29,7 @@ fn json() -> impl Strategy<Value = Value> {
     })
 }
 
-/// Any scenario of any system, with up to 8 script actions of any kind.
+/// Generates any scenario of any system, with up to 8 script actions of any kind.
 fn scenarios() -> impl Strategy<Value = Scenario> {
     prop::sample::select(quorumscope_tests::systems()).prop_flat_map(scenarios_of)
 }

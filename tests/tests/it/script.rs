@@ -11,7 +11,7 @@ use quorumscope_engine::world::World;
 use quorumscope_tests::{read, run};
 use serde_json::{Value, json};
 
-/// Eight seconds of a system under a script, with requests throughout.
+/// Returns a scenario with eight seconds of a system under a script, and requests throughout.
 fn document(protocol: &str, script: &Value) -> Value {
     json!({ "protocol": protocol, "until_ms": 8000, "script": script,
         "workload": { "requests": 20, "gap_ms": 300 } })

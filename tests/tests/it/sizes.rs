@@ -7,7 +7,7 @@ use quorumscope_export::{link, source};
 use quorumscope_systems as systems;
 use quorumscope_tests::sample;
 
-/// The spellings of one more node in a role that give another run than the slider.
+/// Returns the ways to write one more node in a role that give a different run from the slider's.
 fn deviations(name: &str, before: &Scenario, role: usize) -> Vec<String> {
     let plural = before.spec.roles[role].plural;
     let count = before.membership.count(role) + 1;

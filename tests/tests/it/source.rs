@@ -315,7 +315,7 @@ fn a_report_is_still_compared_with_its_replay() {
     assert!(verdict.same, "{}", verdict.description);
 }
 
-/// A document with its keys in capitals, and its booleans, times and amounts in quotes.
+/// Returns a document with its keys in capitals, and its booleans, times and amounts in quotes.
 fn uppercased(value: &Value, key: &str) -> Value {
     let amount = key.ends_with("ms") || key.ends_with("mille");
     match value {

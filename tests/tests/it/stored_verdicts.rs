@@ -22,7 +22,7 @@ fn text(name: &str) -> String {
     fs::read_to_string(path("corpus").join(name)).expect("a file of the corpus")
 }
 
-/// The three tab-separated fields of each line.
+/// Returns the three tab-separated fields of each line.
 fn rows(text: &str) -> impl Iterator<Item = [&str; 3]> {
     text.lines().map(|line| {
         Vec::from_iter(line.split('\t'))
@@ -31,7 +31,7 @@ fn rows(text: &str) -> impl Iterator<Item = [&str; 3]> {
     })
 }
 
-/// An input is a line number of `links.txt`, or a scenario file.
+/// Returns the scenario of an input, which is a line number in `links.txt` or a scenario file.
 fn scenario(input: &str, links: &[CorpusEntry]) -> Scenario {
     match input.parse::<usize>() {
         Ok(line) => link::open(&links[line - 1].link).expect("a link").0,
@@ -39,7 +39,7 @@ fn scenario(input: &str, links: &[CorpusEntry]) -> Scenario {
     }
 }
 
-/// The violated properties in alphabetical order, or `-`.
+/// Returns the violated properties in alphabetical order, or `-` if there are none.
 fn verdict(scenario: &Scenario) -> String {
     let mut names = broken(&*run(scenario));
     names.sort_unstable();
@@ -53,14 +53,16 @@ fn verdict(scenario: &Scenario) -> String {
 /// Appends the verdicts on this version's links, and on the counterexamples that are new.
 fn keep_verdicts(links: &[CorpusEntry]) {
     let mut all = text("verdicts.txt");
-    let own = (1..).zip(links).filter(|it| it.1.engine == ENGINE);
+    let own = (1..)
+        .zip(links)
+        .filter(|numbered| numbered.1.engine == ENGINE);
     let mut inputs = BTreeSet::from_iter(own.map(|(line, _): (usize, _)| line.to_string()));
     let entries = |folder: PathBuf| {
         fs::read_dir(folder)
             .into_iter()
             .flatten()
             .flatten()
-            .map(|it| it.path())
+            .map(|entry| entry.path())
     };
     for file in
         entries(path("../core/systems")).flat_map(|entry| entries(entry.join("counterexamples")))
@@ -121,7 +123,11 @@ fn a_verdict_changes_only_as_a_listed_correction() {
     let failing = BTreeSet::from_iter(rows(&stored).filter(|row| row[1] != "-").map(|row| row[0]));
     assert_eq!(
         failing,
-        links.iter().map(|it| &*it.engine).chain([ENGINE]).collect()
+        links
+            .iter()
+            .map(|entry| &*entry.engine)
+            .chain([ENGINE])
+            .collect()
     );
 }
 

@@ -35,7 +35,7 @@ const CASES: u32 = 24;
 /// The limit on random scenarios in a search for one that meets a condition.
 const MAX_DRAWS: u32 = 2000;
 
-/// A deterministic proptest runner.
+/// Returns a deterministic proptest runner.
 fn runner(cases: u32) -> TestRunner {
     let config = Config {
         cases,
@@ -54,7 +54,7 @@ fn in_any_scenario(test: impl Fn(&Scenario) -> Result<(), TestCaseError>) {
     }
 }
 
-/// Whether any of up to `MAX_DRAWS` random scenarios satisfies the predicate.
+/// Returns whether any of up to `MAX_DRAWS` random scenarios satisfies the predicate.
 fn any_scenario(
     scenarios: &impl Strategy<Value = Scenario>,
     predicate: impl FnMut(&Scenario) -> bool,
@@ -78,7 +78,7 @@ fn recorded(scenario: &Scenario) -> Box<dyn World> {
     world
 }
 
-/// The events observable at all nodes but `except`, with message IDs removed.
+/// Returns the events that are observable at all nodes but `except`, with message IDs removed.
 fn observed_events(scenario: &Scenario, except: Option<NodeId>) -> Vec<(Time, NodeId, EventKind)> {
     let world = recorded(scenario);
     let events = world.event_log().events.iter();
@@ -98,8 +98,8 @@ fn observed_events(scenario: &Scenario, except: Option<NodeId>) -> Vec<(Time, No
         .collect()
 }
 
-/// Whether the scenario's last action is of this fault and changes the run. With a `behaviour`, it
-/// must create the only Byzantine node and affect other nodes.
+/// Returns whether the scenario's last action is of this fault and changes the run. With a
+/// `behaviour`, the action must create the only Byzantine node and affect other nodes.
 fn last_action_matters(scenario: &Scenario, fault: &Fault, behaviour: Option<&str>) -> bool {
     let mut without = scenario.clone();
     let Some(action) = without.script.pop() else {
@@ -182,7 +182,7 @@ const CLOCK_GOSSIP: &str = "const node = require('quorumscope');
       if (msg.src[0] == 'c') for (const peer of node.peers) node.send(peer, msg.body);
     });";
 
-/// The actions that a fault needs before it can have an effect.
+/// Returns the actions that a fault needs before it can have an effect.
 fn prerequisites(fault: &Fault) -> Value {
     match fault.name {
         "heal" => json!([{ "do": "silence", "node": 0 }]),
@@ -302,7 +302,7 @@ fn omitted_settings_take_their_defaults_and_round_trip() {
     }
 }
 
-/// The value of a setting or workload parameter.
+/// Returns the value of a setting or workload parameter.
 fn value_of(scenario: &Scenario, parameter: &Parameter) -> Option<parameter::Value> {
     let value = |args: &Args| args.0.get(parameter.name).cloned();
     value(&scenario.settings).or_else(|| value(&scenario.workload))
@@ -357,9 +357,9 @@ fn a_default_run_checks_its_guaranteed_properties() {
         let assumptions = FaultAssumptions::with_byzantine(world.scenario(), 0);
         let unchecked = world.properties().iter().filter(|status| !status.checked);
         let guaranteed =
-            unchecked.filter(|it| (it.promise.guarantee)(&assumptions).is_guaranteed());
+            unchecked.filter(|status| (status.promise.guarantee)(&assumptions).is_guaranteed());
         assert_eq!(
-            Vec::from_iter(guaranteed.map(|it| it.promise.name)),
+            Vec::from_iter(guaranteed.map(|status| status.promise.name)),
             expected(spec.name).unchecked_without_faults,
             "{}: unchecked_without_faults",
             spec.name
@@ -375,7 +375,7 @@ fn a_property_without_evidence_is_unchecked() {
         let world = run_unviolated(&read(&json!({ "protocol": spec.name, "script": script })));
         let checked = world.properties().iter().filter(|status| status.checked);
         assert_eq!(
-            Vec::from_iter(checked.map(|it| it.promise.name)),
+            Vec::from_iter(checked.map(|status| status.promise.name)),
             expected(spec.name).checked_without_servers,
             "{}: checked_without_servers",
             spec.name
@@ -383,7 +383,7 @@ fn a_property_without_evidence_is_unchecked() {
     }
 }
 
-/// The names and descriptions in a spec, by category.
+/// Returns the names and descriptions in a spec, by category.
 fn descriptions(spec: &Spec) -> [(&'static str, Vec<(&'static str, &'static str)>); 7] {
     let kinds = spec.kinds.iter().map(|one| (one.name, one.description));
     let rules = spec.rules.iter().map(|one| (one.name, one.description));
@@ -460,7 +460,7 @@ fn every_export_can_be_made_of_every_system() {
     }
 }
 
-/// The caption of a preset's sweep chart, once all its runs are done.
+/// Returns the caption of a preset's sweep chart, once all its runs are done.
 fn sweep_caption(preset: &str) -> String {
     let scenario = presets::find(preset).expect("a preset").scenario();
     let mut plots = registry::system(scenario.spec.name)

@@ -8,7 +8,7 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_systems::{self as systems, System};
 use quorumscope_tests::expected::expected;
 
-/// All user-facing texts of a system, normalized to lowercase words between spaces.
+/// Returns all user-facing texts of a system, normalised to lower-case words between spaces.
 fn texts(system: &System) -> Vec<String> {
     let spec = system.spec;
     let usual = Scenario::of(spec);
@@ -64,7 +64,7 @@ fn plain(text: &str) -> String {
     format!(" {} ", words.join(" ").to_lowercase())
 }
 
-/// The texts of a system that have one of `words`.
+/// Returns the texts of a system that contain one of `words`.
 fn uses(system: &System, words: &[String]) -> Vec<String> {
     let words = Vec::from_iter(words.iter().map(|word| plain(word)));
     let has = |text: &String| words.iter().any(|word| text.contains(word));
@@ -91,7 +91,7 @@ fn no_system_uses_the_terms_that_another_reserves() {
         let own = reserved(system);
         let name = system.spec.name;
         assert_eq!(uses(system, &own).is_empty(), own.is_empty(), "{name}");
-        let foreign = Vec::from_iter(all.iter().filter(|it| !own.contains(it)).cloned());
+        let foreign = Vec::from_iter(all.iter().filter(|term| !own.contains(term)).cloned());
         assert_eq!(uses(system, &foreign), [""; 0], "{name}");
     }
 }

@@ -13,7 +13,8 @@ use quorumscope_export::{link, source, yaml};
 use quorumscope_systems::{self as systems, attack, presets};
 use serde_json::json;
 
-/// A value in YAML that is not the default; `None` for a field that has no such value in pBFT.
+/// Returns a value in YAML that is not the field's default, or `None` for a field that has no such
+/// value in pBFT.
 fn sample(name: &str) -> Option<&'static str> {
     Some(match name {
         "version" | "$schema" | "code" => return None,
@@ -34,17 +35,17 @@ fn sample(name: &str) -> Option<&'static str> {
 }
 
 fn file(text: &str) -> Scenario {
-    source::scenario(text).unwrap_or_else(|it| panic!("{text}: {it}"))
+    source::scenario(text).unwrap_or_else(|error| panic!("{text}: {error}"))
 }
 
 fn as_file(query: &str) -> String {
     query.replace('=', ": ").replace('&', "\n")
 }
 
-/// The scenario of a query, which a file with the same words must give too.
+/// Returns the scenario of a query, which a file with the same words must give too.
 fn linked(query: &str) -> Scenario {
     let (scenario, _) =
-        link::open(&format!("?{query}")).unwrap_or_else(|it| panic!("{query}: {it}"));
+        link::open(&format!("?{query}")).unwrap_or_else(|problem| panic!("{query}: {problem}"));
     assert_eq!(scenario, file(&as_file(query)), "{query}");
     scenario
 }
@@ -137,9 +138,13 @@ fn links_and_files_resize_a_preset_alike() {
     for preset in presets::known() {
         for n in [3, 8] {
             let query = format!("preset={}&n={n}", preset.name);
-            let read = link::open(&format!("?{query}")).ok().map(|it| it.0);
+            let read = link::open(&format!("?{query}")).ok().map(|opened| opened.0);
             assert_eq!(read, source::scenario(&as_file(&query)).ok(), "{query}");
-            assert!(read.is_none_or(|it| it.membership.count(it.spec.main_role()) == n));
+            assert!(
+                read.is_none_or(
+                    |scenario| scenario.membership.count(scenario.spec.main_role()) == n
+                )
+            );
         }
     }
     let base = file("protocol: raft\nn: 3\ntimeouts_ms: [200, 300, 400]");
@@ -214,7 +219,7 @@ fn published_round_trip_tables_need_no_retyping() {
     );
 }
 
-/// The scenario with one change of each field that it accepts.
+/// Returns the scenario with one change of each field that it accepts.
 fn with_each_field(given: &Scenario) -> Vec<Scenario> {
     let mut all = vec![given.clone()];
     for field in top_level::ALL {
@@ -235,7 +240,8 @@ fn with_each_field(given: &Scenario) -> Vec<Scenario> {
     all
 }
 
-/// The scenario with one change of an action: of its time, or of one of its arguments.
+/// Returns copies of the scenario, each with one change to an action's time or to one of its
+/// arguments.
 fn with_each_forgery(honest: &Scenario) -> Vec<Scenario> {
     let mut all = Vec::new();
     for (index, action) in honest.script.iter().enumerate() {
@@ -296,7 +302,7 @@ fn a_resize_renumbers_given_faults_and_does_nothing_else_to_them() {
             assert!(
                 !with_each_forgery(&honest)
                     .iter()
-                    .any(|it| allows("settings", &given, it))
+                    .any(|forgery| allows("settings", &given, forgery))
             );
         }
     }

@@ -79,7 +79,10 @@ fn every_system_reports_states_and_consistent_verdicts() {
             for role in scenario.membership.roles() {
                 for node in report[role.plural].as_array().into_iter().flatten() {
                     let state = node["state"].as_object();
-                    assert!(state.is_some_and(|it| !it.is_empty()), "{name}: {node}");
+                    assert!(
+                        state.is_some_and(|fields| !fields.is_empty()),
+                        "{name}: {node}"
+                    );
                 }
             }
             for one in report["properties"].as_array().unwrap() {

@@ -10,7 +10,7 @@ fn read(text: &str) -> Scenario {
     source::scenario(text).unwrap_or_else(|error| panic!("{error:?} in\n{text}"))
 }
 
-/// The scenario in `text`, with other values in some top-level fields.
+/// Returns the scenario in `text`, with other values in some top-level fields.
 fn changed(text: &str, fields: &Value) -> Scenario {
     let mut document = read(text).canonical();
     for (name, value) in fields.as_object().into_iter().flatten() {

@@ -1,4 +1,4 @@
-//! A fault that did not contribute to a failure is no cause of it.
+//! Tests that a fault which did not contribute to a failure is not listed as its cause.
 
 use quorumscope_engine::base::rng::{Rng, Stream};
 use quorumscope_engine::base::time::Span;
@@ -101,19 +101,19 @@ fn a_slowdown_that_ends_after_the_violation_still_explains_it() {
     assert!(says.contains("900 ms in one direction"), "{says}");
 }
 
-/// A fault that takes one voter away, in milliseconds.
+/// A fault that takes one voter away. Times are in milliseconds.
 #[derive(Clone, Copy)]
 struct Absence {
     node: u64,
     how: &'static str,
     from: u64,
-    /// When it is repaired, or else [`NEVER`].
+    /// The time at which the fault is repaired, or else [`NEVER`].
     to: u64,
 }
 
 const NEVER: u64 = u64::MAX;
 
-/// Three to five faults of different nodes among five, of which about half are repaired.
+/// Returns three to five faults of different nodes among five, of which about half are repaired.
 fn absences(seed: u64) -> Vec<Absence> {
     let mut counter = 0;
     let mut below = |count: u64| {
@@ -133,7 +133,7 @@ fn absences(seed: u64) -> Vec<Absence> {
     }))
 }
 
-/// The script, in which each fault has the index that it has in the list.
+/// Returns the script for these faults, in which each fault keeps its index.
 fn script(faults: &[Absence]) -> Vec<Value> {
     let mut script = Vec::new();
     let mut restarts = Vec::new();
@@ -151,8 +151,8 @@ fn script(faults: &[Absence]) -> Vec<Value> {
     [script, restarts].concat()
 }
 
-/// The faults that some smallest set needs to keep more than `tolerated` voters away during all of
-/// an interval. This follows from the script alone, without any run.
+/// Returns the faults that belong to some smallest set that keeps more than `tolerated` voters away
+/// for a whole interval. This follows from the script alone, without any run.
 fn causes_by_counting(faults: &[Absence], tolerated: usize, from: u64, to: u64) -> Vec<Cause> {
     let changes = faults.iter().flat_map(|fault| [fault.from, fault.to]);
     let instants = Vec::from_iter(changes.chain([from]).filter(|at| (from..to).contains(at)));
@@ -170,7 +170,7 @@ fn causes_by_counting(faults: &[Absence], tolerated: usize, from: u64, to: u64) 
     Vec::from_iter((0..faults.len()).filter(is_needed).map(Cause::Action))
 }
 
-/// The intervals in which more than `tolerated` voters are away.
+/// Returns the intervals in which more than `tolerated` voters are away.
 fn outages(faults: &[Absence], tolerated: usize) -> Vec<(u64, u64)> {
     let mut changes = Vec::from_iter(faults.iter().flat_map(|fault| [fault.from, fault.to]));
     changes.sort_unstable();
@@ -199,7 +199,8 @@ fn the_causes_of_random_outages_are_those_that_counting_gives() {
             let world = run(&read(&document));
             let outcome = outcome::explain_blocking(&*world).unwrap();
             let outages = outages(&faults, tolerated);
-            // The reason may be about an earlier outage, if no request has felt the last.
+            // The reason may be about an earlier outage, if the last outage has affected no
+            // request.
             let is_told = |outage: &&(u64, u64)| {
                 let end = duration(Span::from_ms(outage.1));
                 outcome.main_sentence().contains(&format!(" to {end}"))

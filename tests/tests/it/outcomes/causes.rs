@@ -9,8 +9,9 @@ use serde_json::{Value, json};
 fn assert_outcome(document: &Value, kind: &str, causes: &Value, part: &str) {
     let outcome = &report_on(document)["outcome"];
     let listed = outcome["causes"].as_array().expect("a list").iter();
-    let listed =
-        Value::from_iter(listed.map(|it| it.get("action").unwrap_or(&it["setting"]).clone()));
+    let listed = Value::from_iter(
+        listed.map(|cause| cause.get("action").unwrap_or(&cause["setting"]).clone()),
+    );
     assert_eq!(
         (&outcome["kind"], &listed),
         (&json!(kind), causes),
@@ -101,7 +102,7 @@ fn an_assumption_that_played_no_part_is_not_blamed() {
 fn an_outage_has_its_interval_in_every_system_with_quorums() {
     for base in super::explained()
         .iter()
-        .filter(|it| it.quorums().is_some())
+        .filter(|scenario| scenario.quorums().is_some())
     {
         let isolate =
             |node| json!({ "do": "isolate", "node": node, "at_ms": 10, "until_ms": 3000 });

@@ -7,7 +7,8 @@ use quorumscope_systems as systems;
 use quorumscope_testkit::{read, run};
 use serde_json::{Value, json};
 
-/// Asserts the kind for a link with further actions, and what its reason says and does not say.
+/// Asserts the kind of outcome for a link with further actions, and what its reason says and does
+/// not say.
 #[track_caller]
 pub(super) fn check(query: &str, actions: &[Value], kind: &str, said: &str, unsaid: &[&str]) {
     let mut document = link::open(query).expect(query).0.to_value();
@@ -18,7 +19,7 @@ pub(super) fn check(query: &str, actions: &[Value], kind: &str, said: &str, unsa
     let outcome = outcome::explain_blocking(&*run(&read(&document))).expect("it has ended");
     let found = outcome.kind().name();
     let says = outcome.text();
-    let fits = says.contains(said) && !unsaid.iter().any(|it| says.contains(it));
+    let fits = says.contains(said) && !unsaid.iter().any(|phrase| says.contains(phrase));
     assert!(found == kind && fits, "{query}: {found}: {says}");
 }
 

@@ -1,4 +1,5 @@
-//! Who is faulty: a node that crashes, is silent or lies, and nobody for a fault of the network.
+//! Tests who counts as faulty: a node that crashes, is silent or lies, but nobody for a fault of
+//! the network.
 
 use super::evidence::{at, check};
 use quorumscope_course::code::{Finding, Marker};

@@ -1,4 +1,4 @@
-//! A reason names the first cause, and a title what was violated.
+//! Tests that a reason names the first cause, and that a title names what was violated.
 
 use super::evidence::{at, check};
 use quorumscope_explain::outcome::{self, Cause, Grade, Outcome, Progress, Standing};

@@ -1,4 +1,4 @@
-//! A reason tells the mechanism, with the right nodes, causes and units.
+//! Tests that a reason describes the mechanism, with the right nodes, causes and units.
 
 use super::evidence::{at, check};
 use quorumscope_engine::fault;
@@ -20,7 +20,7 @@ fn reason(document: &Value) -> String {
         .text()
 }
 
-/// The sentences of all stories of a run.
+/// Returns the sentences of all stories of a run.
 fn told(scenario: &Scenario) -> String {
     let stories = finish(story::stories_of(scenario));
     let beats = stories.iter().flat_map(|story| &story.beats);

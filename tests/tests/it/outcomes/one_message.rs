@@ -1,4 +1,5 @@
-//! A fault of one vote ends on what its recipient has counted.
+//! Tests that, after a fault strikes a single vote, the explanation ends with the votes that its
+//! recipient has counted.
 
 use quorumscope_engine::analysis::space_time::MessageArrow;
 use quorumscope_engine::base::time::Time;
@@ -16,7 +17,7 @@ use quorumscope_systems as systems;
 use quorumscope_testkit::read;
 use serde_json::{Value, json};
 
-/// How many of a run's first votes are struck in turn.
+/// The number of a run's first votes that are struck in turn.
 const VOTES: usize = 8;
 
 fn scenario(system: &str, script: &[Value]) -> Scenario {
@@ -24,7 +25,7 @@ fn scenario(system: &str, script: &[Value]) -> Scenario {
     read(&json!({ "protocol": system, "latency": latency, "until_ms": 3000, "script": script }))
 }
 
-/// The votes that arrive in a run, each with the instant.
+/// Returns the votes that arrive in a run, each with its instant.
 fn votes(scenario: &Scenario) -> Vec<(Time, Transit)> {
     let mut world = open(scenario);
     world.record(true);
@@ -42,7 +43,7 @@ fn votes(scenario: &Scenario) -> Vec<(Time, Transit)> {
     )
 }
 
-/// The action that strikes a vote. `how` is a way to tamper with it, or a lie.
+/// Returns the action that strikes a vote. `how` is a way to tamper with the vote, or a lie.
 fn strike(system: &str, vote: &Transit, how: &str) -> Value {
     let kind = scenario(system, &[]).spec.kinds[usize::from(vote.kind)].name;
     let mut action = json!({ "from": vote.from, "to": vote.to, "kinds": [kind],
@@ -59,7 +60,8 @@ fn strike(system: &str, vote: &Transit, how: &str) -> Value {
     action
 }
 
-/// The point of a figure in which the reader has added the last action, if that is a count.
+/// Returns the final step of a figure in which the reader has added the last action, if that step
+/// is a count of votes.
 fn count(scenario: &Scenario) -> Option<AccountStep> {
     let added = Some(scenario.script.len() - 1);
     let told = finish(account::build(
@@ -72,7 +74,8 @@ fn count(scenario: &Scenario) -> Option<AccountStep> {
     (told.source == PointSource::Count).then_some(told.point)
 }
 
-/// A sentence about a quorum has as many votes as it names, and each of those has arrived.
+/// Asserts that a sentence about a quorum has as many votes as it names, and that each of those has
+/// arrived.
 fn assert_is_true(point: &AccountStep, scenario: &Scenario, struck: &Transit) {
     let says = &point.sentence;
     println!("{} at {}: {says}", scenario.spec.name, point.at);
@@ -183,7 +186,7 @@ fn the_sentence_follows_one_fault_and_then_a_second() {
     assert!(short.starts_with(missing), "{short}");
 }
 
-/// The first message of a kind between two nodes, in a run without faults.
+/// Returns the first message of a kind between two nodes, in a run without faults.
 fn message(system: &str, kind: &str, from: u16, to: u16) -> Transit {
     let mut world = open(&scenario(system, &[]));
     world.record(true);
@@ -197,7 +200,8 @@ fn message(system: &str, kind: &str, from: u16, to: u16) -> Transit {
     found.expect(kind)
 }
 
-/// The ending after faults of the first messages of some kinds, each with its sender and recipient.
+/// Returns the ending after faults strike the first messages of some kinds, each given with its
+/// sender and recipient.
 fn ending(system: &str, faults: &[(&str, u16, u16, &str)]) -> String {
     let script = faults
         .iter()

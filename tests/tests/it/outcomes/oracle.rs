@@ -1,6 +1,6 @@
-//! Checks an outcome against a recorded trace, with none of the code that computed it.
+//! Checks an outcome against a recorded trace, with none of the code that computed the outcome.
 //!
-//! It checks the kind, the figure, and the counts that the laws of sentences only bound.
+//! The check covers the kind, the figure, and the counts that the laws of sentences only bound.
 
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::{Claim, Label, NodeId};
@@ -36,7 +36,7 @@ impl<'a> Trace<'a> {
             None => {}
         }
         let says = outcome.text();
-        // What follows "With" or "Without" tells of another run.
+        // A sentence that begins with "With" or "Without" is about another run.
         let mut own = says
             .split(". ")
             .filter(|sentence| !sentence.starts_with("With"));
@@ -68,7 +68,7 @@ impl<'a> Trace<'a> {
 
     fn quorum(&self) -> u64 {
         let majority = self.voters().count() as u64 / 2 + 1;
-        (self.world.scenario().quorums()).map_or(majority, |it| it.quorum.into())
+        (self.world.scenario().quorums()).map_or(majority, |quorums| quorums.quorum.into())
     }
 
     fn delivered(&self) -> impl Iterator<Item = (Time, Transit)> {
@@ -99,8 +99,9 @@ impl<'a> Trace<'a> {
             .voters()
             .filter(|voter| !self.is_correct(*voter))
             .count();
-        let has_lied = self.delivered().any(|(_, it)| it.forged);
-        let withheld = self.count(|it| matches!(it, EventKind::Dropped(_, DropReason::Withheld)));
+        let has_lied = self.delivered().any(|(_, transit)| transit.forged);
+        let withheld =
+            self.count(|event| matches!(event, EventKind::Dropped(_, DropReason::Withheld)));
         match kind {
             OutcomeKind::Normal => ensure(!waits && traitors == 0, "a fault, or work left"),
             OutcomeKind::NotAttacked => ensure(!waits && !has_lied && withheld == 0, "it acted"),
@@ -110,14 +111,15 @@ impl<'a> Trace<'a> {
                 ensure(self.world.now() == self.world.scenario().until, "early")
             }
             OutcomeKind::TimeoutTooShort => {
-                let fired = self.count(|it| matches!(it, EventKind::TimerFired { .. }));
+                let fired = self.count(|event| matches!(event, EventKind::TimerFired { .. }));
                 ensure(fired > 0, "no timer expired")
             }
             _ => Ok(()),
         }
     }
 
-    /// Each set of nodes that sent messages with one label, or reached a stage with it.
+    /// Returns each set of nodes that sent messages with the same label, or reached a stage with
+    /// that label.
     fn supporters(&self) -> Vec<BTreeSet<NodeId>> {
         let mut all: BTreeMap<(u64, u64), BTreeSet<NodeId>> = BTreeMap::new();
         for event in self.events {
@@ -207,7 +209,7 @@ impl<'a> Trace<'a> {
         )
     }
 
-    /// The values that a count between these words may have, if its law only bounds it.
+    /// Returns the values that a count between these words may have, if its law only bounds it.
     fn counts(&self, before: &str, after: &str) -> Option<Vec<u64>> {
         if before.ends_with("replaced") || before.ends_with("start again") {
             return Some(self.replacements());
@@ -229,7 +231,8 @@ impl<'a> Trace<'a> {
         Some(vec![count as u64])
     }
 
-    /// How often a correct leader can have been replaced needlessly: without faults at every change.
+    /// Returns how often a correct leader can have been replaced needlessly. Without faults, that
+    /// is at every change.
     fn replacements(&self) -> Vec<u64> {
         let entered = self.claims().filter(|(node, _)| self.is_correct(*node));
         // Where round 0 is entered, each slot counts its rounds anew.
@@ -263,7 +266,8 @@ impl<'a> Trace<'a> {
             };
             let slot = slots.get(&node).copied().unwrap_or(0);
             places.insert(node, (slot, round));
-            // Those who have missed a decision move on, but replace nobody unless they are a quorum.
+            // Nodes that have missed a decision move on, but replace nobody unless they are a
+            // quorum.
             let present = places
                 .values()
                 .filter(|own| own.0 == slot && own.1 >= round);
@@ -291,7 +295,8 @@ impl<'a> Trace<'a> {
         }
     }
 
-    /// How many leaders were given up that had got their turn by rotation, which no claim records.
+    /// Counts the leaders that were given up after they got their turn by rotation, which no claim
+    /// records.
     fn failed_rotations(&self) -> u64 {
         let Some(length) = self.world.scenario().settings.number("views_per_leader") else {
             return 0;
@@ -300,7 +305,7 @@ impl<'a> Trace<'a> {
         let mut entered = BTreeSet::from([1]);
         for (_, claim) in self.claims().filter(|(node, _)| self.is_correct(*node)) {
             match *claim {
-                // It asks for the first view of the next turn.
+                // The node asks for the first view of the next turn.
                 Claim::RoundChangeRequested { round, .. } => {
                     failed.insert(i64::from(round) - length)
                 }
@@ -312,7 +317,7 @@ impl<'a> Trace<'a> {
     }
 }
 
-/// Whether a node leads before anything has happened.
+/// Returns whether a node leads before anything has happened.
 fn leads_at_first(world: &dyn World, node: NodeId) -> bool {
     open(world.scenario()).summary(node).leads
 }

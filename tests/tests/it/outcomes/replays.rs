@@ -17,7 +17,7 @@ use quorumscope_systems::{self as systems, attack};
 use quorumscope_testkit::{read, run};
 use serde_json::json;
 
-/// The main settings at random, and up to two further faults.
+/// Returns a scenario with random main settings, and up to two further faults.
 fn scenario(spec: &'static Spec, seed: u64) -> Option<Scenario> {
     let mut counter = 0;
     let mut below = |count: usize| {
@@ -71,7 +71,8 @@ struct Measured {
     waits: bool,
     /// The highest view, term or round of a correct server.
     round: u32,
-    /// The number of messages. It shows failed rounds where each decision starts at round 0.
+    /// The number of messages, which reveals failed rounds in a system where each decision starts
+    /// at round 0.
     sent: u64,
     slowest: Option<Span>,
 }
@@ -89,14 +90,17 @@ fn measure(world: &dyn World) -> Measured {
                 .properties()
                 .iter()
                 .filter_map(|status| Some((status.promise.name, status.witnesses.first()?.at)))
-                .filter(|it| it.0 != "progress"),
+                .filter(|violation| violation.0 != "progress"),
         ),
         answered: latencies().count(),
         failed: requests()
             .filter(|request| request.failed.is_some() && !may_fail)
             .count(),
         waits: requests().any(|request| request.response.is_none() && request.failed.is_none()),
-        round: correct.map(|it| world.summary(it).round).max().unwrap_or(0),
+        round: correct
+            .map(|node| world.summary(node).round)
+            .max()
+            .unwrap_or(0),
         sent: world.stats().total_sent(),
         slowest: latencies().max(),
     }
@@ -108,7 +112,7 @@ impl Measured {
     }
 }
 
-/// The scenario without these actions, and with these settings at their defaults.
+/// Returns the scenario without these actions, and with these settings at their defaults.
 pub(crate) fn without(scenario: &Scenario, causes: &[Cause]) -> Scenario {
     let mut other = scenario.clone();
     let mut indices = (0..).map(Cause::Action);
@@ -164,7 +168,7 @@ fn kind_fits(scenario: &Scenario, seen: &Measured, outcome: &Outcome) -> bool {
     }
 }
 
-/// Whether the run goes better without its causes.
+/// Returns whether the run goes better without the outcome's causes.
 fn causes_matter(scenario: &Scenario, seen: &Measured, outcome: &Outcome) -> bool {
     if outcome.causes().is_empty() {
         return true;
@@ -186,14 +190,15 @@ fn causes_matter(scenario: &Scenario, seen: &Measured, outcome: &Outcome) -> boo
     }
 }
 
-/// Whether a failure survives the removal of each action that is no cause; without causes, of all.
+/// Returns whether a failure survives the removal of each action that is not a cause. If there are
+/// no causes, it must survive the removal of all actions.
 fn causes_are_complete(scenario: &Scenario, seen: &Measured, outcome: &Outcome) -> bool {
     let fails = |dropped: &[Cause]| measure(&*run(&without(scenario, dropped))).has_failed();
     let mut others = Vec::from_iter((0..scenario.script.len()).map(Cause::Action));
     // A forced timeout only gives an attack its occasion.
-    others.retain(|it| {
-        !outcome.causes().contains(it)
-            && it
+    others.retain(|cause| {
+        !outcome.causes().contains(cause)
+            && cause
                 .action(scenario)
                 .is_some_and(|action| action.fault.name != "time-out")
     });

@@ -5,8 +5,9 @@ use quorumscope_systems as systems;
 use quorumscope_testkit::{report_on, run};
 use serde_json::{Value, json};
 
-/// The opening run of each system with each lasting fault of the menus, from a fifth of the run on,
-/// and an instant at which that fault may end. Other lasting faults are left out: `heal` would end them.
+/// Returns the opening run of each system with each lasting fault of the menus, and an instant at
+/// which that fault may end. The fault begins after a fifth of the run. Other lasting faults are
+/// left out, because `heal` would end them.
 fn faulty_openings() -> Vec<(Value, u64)> {
     let mut all = Vec::new();
     for system in systems::ALL {
@@ -18,7 +19,7 @@ fn faulty_openings() -> Vec<(Value, u64)> {
         // At one instant, a time limit comes before other actions, and `heal` after them.
         let is_free = |ms: &u64| opening.script.iter().all(|action| action.at.0 != ms * 1000);
         let end = (3 * at..u64::MAX).find(is_free).expect("an instant");
-        let others = Vec::from_iter((0..opening.total_nodes()).filter(|it| *it != 1));
+        let others = Vec::from_iter((0..opening.total_nodes()).filter(|node| *node != 1));
         for mut fault in [
             json!({ "do": "partition", "groups": [[1], others] }),
             json!({ "do": "isolate", "node": 0 }),
@@ -42,12 +43,12 @@ fn with(document: &Value, action: Value) -> Value {
     document
 }
 
-/// What a report tells of the outcome and the guarantees.
+/// Returns what a report says about the outcome and the guarantees.
 fn told(report: &Value) -> Value {
     let properties = report["properties"].as_array().expect("a list").iter();
     json!([
         report["outcome"],
-        Value::from_iter(properties.map(|it| it["why_not_guaranteed"].clone()))
+        Value::from_iter(properties.map(|property| property["why_not_guaranteed"].clone()))
     ])
 }
 
@@ -86,7 +87,7 @@ fn an_idle_fault_changes_no_word() {
     let pairs = faulty_openings().into_iter().filter_map(|(document, _)| {
         let idle = json!({ "do": "cut", "from": 1, "to": 0, "at_ms": 1, "until_ms": 2 });
         let both = [report_on(&document), report_on(&with(&document, idle))];
-        let [fewer, more] = [0, 1].map(|it| both[it]["no_effect"].as_array().map(Vec::len));
+        let [fewer, more] = [0, 1].map(|index| both[index]["no_effect"].as_array().map(Vec::len));
         (fewer < more).then_some(both)
     });
     assert_twins(&Vec::from_iter(pairs));

@@ -1,4 +1,5 @@
-//! An outage and a needless change of leader count the votes that were available, a traitor's too.
+//! Tests that the reason for an outage or a needless change of leader counts all votes that were
+//! available, including a traitor's.
 
 use super::evidence::{at, check};
 use quorumscope_engine::declarations::comparable::family;

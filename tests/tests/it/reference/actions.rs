@@ -1,4 +1,4 @@
-//! The script actions and Byzantine behaviours, from their registries.
+//! Generates the reference of script actions and Byzantine behaviours from their registries.
 
 use super::markdown::{code, codes, plain, table};
 use super::parameters::{self, default_and_meaning, type_of};
@@ -8,7 +8,7 @@ use quorumscope_engine::fault::{Behaviour, Fault, actions};
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_systems as systems;
 
-/// One row for each action, with a link to its section.
+/// Returns a table with a row for each action, which links to the action's section.
 pub(super) fn overview() -> String {
     let row = |action: &Fault| {
         [
@@ -22,7 +22,7 @@ pub(super) fn overview() -> String {
     table(head, actions::known().map(row))
 }
 
-/// One section for each action.
+/// Returns a section for each action.
 pub(super) fn sections() -> String {
     actions::known().map(section).collect()
 }
@@ -55,7 +55,7 @@ fn section(action: &Fault) -> String {
     text
 }
 
-/// The behaviours that more than one system offers, and their fields.
+/// Describes the behaviours that more than one system offers, and their fields.
 pub(super) fn shared_behaviours() -> String {
     let offers = |spec: &Spec, one: &Behaviour| {
         let own = spec.behaviour(one.name);
@@ -72,7 +72,8 @@ pub(super) fn shared_behaviours() -> String {
     behaviours(systems::first(), &shared, "systems", offered_by)
 }
 
-/// A table of behaviours with an extra `column` filled by `cell`, then a table of their fields.
+/// Returns a table of behaviours with an extra `column` filled by `cell`, and then a table of their
+/// fields.
 pub(super) fn behaviours(
     spec: &Spec,
     all: &[&Behaviour],
@@ -89,7 +90,7 @@ pub(super) fn behaviours(
     table(head, all.iter().map(row)) + &behaviour_fields(spec, all)
 }
 
-/// One row for each distinct field, with the behaviours that take it.
+/// Returns a table with a row for each distinct field, and the behaviours that take that field.
 fn behaviour_fields(spec: &Spec, all: &[&Behaviour]) -> String {
     let mut fields: Vec<([String; 4], Vec<&str>)> = Vec::new();
     for one in all {

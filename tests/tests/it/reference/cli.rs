@@ -44,7 +44,7 @@ fn overview(commands: &[&Command]) -> String {
     table(["command", "purpose"], commands.iter().map(row))
 }
 
-/// A table of the exit statuses listed at the end of `--help`.
+/// Returns a table of the exit statuses that are listed at the end of `--help`.
 fn statuses(program: &Command) -> String {
     let text = help(program.get_after_help());
     let rows = text.lines().filter_map(|line| line.trim().split_once("  "));

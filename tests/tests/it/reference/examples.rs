@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 
 const OUTCOMES: &str = "docs/reference/outcomes.md";
 
-/// The text of each page as it is generated, by its path.
+/// Returns the text of each page as it is generated, by its path.
 fn pages() -> BTreeMap<String, String> {
     let tables = systems::ALL.iter();
     let tables = tables.map(|system| (system_pages::file(system), system_pages::page(system)));

@@ -34,7 +34,7 @@ fn source(module: &str) -> String {
     read(&format!("core/course/src/lesson/{module}.rs"))
 }
 
-/// The first list of string literals after `marker` in a module.
+/// Returns the first list of string literals after `marker` in a module.
 fn list(module: &str, marker: &str) -> BTreeSet<String> {
     let text = source(module);
     let (_, rest) = text.split_once(marker).expect(marker);
@@ -50,7 +50,7 @@ fn list(module: &str, marker: &str) -> BTreeSet<String> {
         .collect()
 }
 
-/// The names of the query functions that a module defines.
+/// Returns the names of the query functions that a module defines.
 fn functions(module: &str) -> BTreeSet<String> {
     let name = |call: &str| {
         let (name, _) = call.trim_start().strip_prefix('"')?.split_once('"')?;

@@ -5,7 +5,7 @@ use quorumscope_tests::files::read;
 use std::collections::BTreeSet;
 use std::fmt::Display;
 
-/// The comment that opens a generated page; `what` names the generated part and its source.
+/// Returns the comment that opens a generated page. `what` names the generated part and its source.
 pub(super) fn banner(what: &str) -> String {
     format!("<!-- {what}. Do not edit it here; run {UPDATE} -->\n\n")
 }
@@ -18,17 +18,17 @@ pub(super) fn commas(items: impl IntoIterator<Item = String>) -> String {
     items.into_iter().collect::<Vec<_>>().join(", ")
 }
 
-/// Identifiers as a list: `` `a`, `b` ``.
+/// Formats identifiers as a list: `` `a`, `b` ``.
 pub(super) fn codes(names: impl IntoIterator<Item = impl Display>) -> String {
     commas(names.into_iter().map(code))
 }
 
-/// Plain text, with the characters escaped that Markdown would interpret.
+/// Escapes the characters of a plain text that Markdown would interpret.
 pub(super) fn plain(text: &str) -> String {
     text.replace('*', "\\*").replace('<', "\\<")
 }
 
-/// A table followed by a blank line; nothing if it has no rows.
+/// Returns a table followed by a blank line, or nothing if the table has no rows.
 pub(super) fn table<const N: usize>(
     head: [&str; N],
     rows: impl IntoIterator<Item = [String; N]>,
@@ -46,7 +46,7 @@ pub(super) fn table<const N: usize>(
     format!("{head}|{rule}\n{body}\n")
 }
 
-/// A second-level section; nothing if its body is empty.
+/// Returns a second-level section, or nothing if its body is empty.
 pub(super) fn section(title: &str, introduction: &str, body: &str) -> String {
     match (introduction, body) {
         (_, "") => String::new(),
@@ -67,25 +67,25 @@ pub(super) fn fill(template: &str, parts: &[(&str, String)]) -> String {
     page
 }
 
-/// The page that is made from the template `NAME.md.in`.
+/// Returns the page that is made from the template `NAME.md.in`.
 pub(super) fn from_template(name: &str, parts: &[(&str, String)]) -> String {
     let file = format!("tests/tests/it/reference/{name}.md.in");
     banner(&format!("This page is generated from {file}")) + &fill(&read(&file), parts)
 }
 
-/// The bodies of the fenced blocks in a language.
+/// Returns the bodies of the fenced blocks in a language.
 pub(super) fn blocks<'a>(page: &'a str, language: &'a str) -> impl Iterator<Item = &'a str> {
     let fenced = page.split("```").skip(1).step_by(2);
     fenced.filter_map(move |block| block.strip_prefix(language)?.strip_prefix('\n'))
 }
 
-/// The code spans outside fenced blocks.
+/// Returns the code spans outside fenced blocks.
 pub(super) fn spans(page: &str) -> impl Iterator<Item = &str> {
     let prose = page.split("```").step_by(2);
     prose.flat_map(|part| part.split('`').skip(1).step_by(2))
 }
 
-/// The cells of each row of the first table after a heading.
+/// Returns the cells of each row of the first table after a heading.
 pub(super) fn rows_under<'a>(page: &'a str, heading: &str) -> Vec<Vec<&'a str>> {
     let lines = page.lines().skip_while(|line| *line != heading);
     let table = lines.skip_while(|line| !line.starts_with('|')).skip(2);
@@ -95,7 +95,8 @@ pub(super) fn rows_under<'a>(page: &'a str, heading: &str) -> Vec<Vec<&'a str>> 
     rows
 }
 
-/// The names in one column of the first table after a heading, without values and arguments.
+/// Returns the names in one column of the first table after a heading, without values and
+/// arguments.
 pub(super) fn names_under(page: &str, heading: &str, column: usize) -> BTreeSet<String> {
     let rows = rows_under(page, heading);
     let cells = rows.iter().filter_map(|row| row.get(column).copied());

@@ -6,7 +6,7 @@ use quorumscope_engine::model::parameter::{Parameter, ParameterType};
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::text::template::capital;
 
-/// The values that a parameter accepts, on a page that may be about all systems.
+/// Describes the values that a parameter accepts, for a page that may be about all systems.
 pub(super) fn type_of(spec: &Spec, parameter: &Parameter) -> String {
     match parameter.value_type {
         ParameterType::ByzantineChoice => "one of the choices on the system's page".into(),
@@ -19,14 +19,14 @@ pub(super) fn type_of(spec: &Spec, parameter: &Parameter) -> String {
     }
 }
 
-/// The cells for the default and the meaning of a parameter among `siblings`.
+/// Returns the cells for the default and the meaning of a parameter among `siblings`.
 pub(super) fn default_and_meaning(parameter: &Parameter, siblings: &[Parameter]) -> [String; 2] {
     let (default, meaning) = parameters::default_and_meaning(parameter, siblings);
     let default = default.map_or("**required**".into(), |default| plain(&default));
     [default, plain(&meaning)]
 }
 
-/// A table of settings, which have labels in the page's forms.
+/// Returns a table of settings, which have labels in the page's forms.
 pub(super) fn settings(spec: &Spec, parameters: &[Parameter]) -> String {
     let row = |parameter: &Parameter| {
         let [default, meaning] = default_and_meaning(parameter, parameters);
@@ -43,7 +43,7 @@ pub(super) fn settings(spec: &Spec, parameters: &[Parameter]) -> String {
     table(head, parameters.iter().map(row))
 }
 
-/// A table of the fields of an action.
+/// Returns a table of the fields of an action.
 pub(super) fn fields(spec: &Spec, parameters: &[Parameter]) -> String {
     let row = |parameter: &Parameter| {
         let [default, meaning] = default_and_meaning(parameter, parameters);

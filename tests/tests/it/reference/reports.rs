@@ -1,5 +1,5 @@
-//! Generates `docs/reference/report.md`. It and the systems' node states describe exactly the
-//! fields that real reports have.
+//! Generates `docs/reference/report.md`, and tests that this page and the systems' node states
+//! describe exactly the fields that real reports have.
 
 use super::markdown::{from_template, names_under};
 use super::{assert_current, differences, sections_of_systems, states};
@@ -28,7 +28,7 @@ const OPAQUE: [&str; 8] = [
     "proposals",
 ];
 
-/// Begins the paths of a node's fields, whatever its role.
+/// The prefix of the paths of a node's fields, whatever the node's role.
 const NODE: &str = "<role>.";
 
 /// The heading of each table of fields, and the path of the object that it describes.
@@ -57,18 +57,18 @@ fn collect(value: &Value, prefix: &str, opaque: &[impl AsRef<str>], paths: &mut 
     }
     for (name, inner) in value.as_object().into_iter().flatten() {
         paths.insert(format!("{prefix}{name}"));
-        if !opaque.iter().any(|it| it.as_ref() == name) {
+        if !opaque.iter().any(|key| key.as_ref() == name) {
             collect(inner, &format!("{prefix}{name}."), opaque, paths);
         }
     }
 }
 
-/// The reports on a system's presets, its default scenario and further scenarios.
+/// Returns the reports on a system's presets, its default scenario and the `further` scenarios.
 fn reports(system: &System, further: &[Value]) -> impl Iterator<Item = Value> {
     let presets = system.presets.iter().map(|preset| preset.scenario());
     let further = further
         .iter()
-        .map(|it| source::scenario(&it.to_string()).expect("a valid scenario"));
+        .map(|document| source::scenario(&document.to_string()).expect("a valid scenario"));
     let all = presets.chain([Scenario::of(system.spec)]).chain(further);
     all.map(|scenario| {
         let mut world = open(&scenario);

@@ -1,4 +1,5 @@
-//! A system's rules: the named ones of its traces, and the numbered ones that its comments cite.
+//! Documents and checks a system's rules: the named rules of its traces, and the numbered rules
+//! that its comments cite.
 
 use super::markdown::{code, plain, section, table};
 use super::specs;
@@ -7,7 +8,7 @@ use quorumscope_engine::model::protocol::Rule;
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_tests::files::{root, sources};
 
-/// The section of a system's page that lists its named rules.
+/// Returns the section of a system's page that lists its named rules.
 pub(super) fn trace_rules(spec: &Spec) -> String {
     let row = |rule: &&Rule| {
         let step = sentence(spec, &plain(rule.description), "*");
@@ -19,7 +20,8 @@ pub(super) fn trace_rules(spec: &Spec) -> String {
     section("Trace rules", &introduction, &rules)
 }
 
-/// The rule numbers that a line's comment cites: `[12]`, `[3, 5]`, or the ends of `[20-26]`.
+/// Returns the rule numbers that a line's comment cites: `[12]`, `[3, 5]`, or the ends of
+/// `[20-26]`.
 fn cited(line: &str) -> Vec<u32> {
     let comment = line.split_once("//").map_or("", |(_, comment)| comment);
     let prose = comment.split('`').step_by(2);

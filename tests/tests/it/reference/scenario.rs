@@ -68,7 +68,7 @@ fn workload_table() -> String {
     table(head, WORKING.iter().map(row))
 }
 
-/// The valid names that the parser lists in its error for `document`.
+/// Returns the valid names that the parser lists in its error for `document`.
 pub(super) fn offered(document: &Value) -> BTreeSet<String> {
     let problem = Scenario::from_value(document).err();
     let message = problem.map(|problem| problem.to_string());

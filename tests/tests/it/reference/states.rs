@@ -1,4 +1,5 @@
-//! What each system's `tests/report.json` says about its reports, and the section made from it.
+//! Reads what each system's `tests/report.json` says about its reports, and generates a section of
+//! the reference from it.
 
 use super::markdown::{codes, section, table};
 use quorumscope_engine::model::spec::Spec;
@@ -57,7 +58,7 @@ pub(super) fn description(spec: &Spec) -> Description {
     serde_json::from_str(&read(&file)).unwrap_or_else(|error| panic!("{file}: {error}"))
 }
 
-/// The section of a system's reference page.
+/// Returns the section on node states for a system's reference page.
 pub(super) fn node_states(spec: &Spec) -> String {
     let states = description(spec).states;
     let tables: String = states.iter().map(|state| state.markdown(spec)).collect();

@@ -35,12 +35,12 @@ pub(super) fn index() -> String {
         + "\n"
 }
 
-/// The path of a system's reference page.
+/// Returns the path of a system's reference page.
 pub(super) fn file(system: &System) -> String {
     format!("docs/reference/systems/{}.md", system.spec.name)
 }
 
-/// A system's reference page.
+/// Returns the text of a system's reference page.
 pub(super) fn page(system: &System) -> String {
     let spec = system.spec;
     let [title, source] = [spec.title, spec.source].map(plain);
@@ -158,7 +158,8 @@ fn removable_rules(spec: &Spec) -> String {
     section("Removable rules", &introduction, &entries)
 }
 
-/// The section on the system's script actions, with the field values specific to this system.
+/// Returns the section on the system's script actions, with the field values specific to this
+/// system.
 fn script(spec: &Spec) -> String {
     let accepted = quorumscope::reference::actions::accepted(spec);
     let links = accepted.map(|one| format!("[`{0}`](../scenario.md#{0})", one.name));

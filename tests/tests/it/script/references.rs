@@ -16,7 +16,7 @@ use quorumscope_tests::{finish, read, replicas, run, systems};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
-/// The leader just before an instant, found without any reference.
+/// Returns the leader just before an instant, found without any reference.
 fn leader_at(document: &Value, ms: u64) -> u16 {
     let mut world = open(&read(document));
     world.run_until(Time(ms * 1000 - 1), u64::MAX);
@@ -26,7 +26,7 @@ fn leader_at(document: &Value, ms: u64) -> u16 {
     leader.expect("some node leads").0
 }
 
-/// The report without the scenario.
+/// Returns a run's report without the scenario.
 fn outcome(world: &dyn World) -> Value {
     let mut report = report(world);
     report["scenario"].take();

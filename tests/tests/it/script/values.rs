@@ -12,7 +12,7 @@ fn scripted(protocol: &str, script: &Value) -> Value {
     json!({ "protocol": protocol, "clients": 2, "workload": { "requests": 0 }, "script": script })
 }
 
-/// What the reads returned, client by client.
+/// Returns what the reads returned, client by client.
 fn results(world: &dyn World) -> Vec<String> {
     let names = Operations::of(world);
     let results = issued_requests(world).filter_map(|one| names.result(one.op, one.response?.1));

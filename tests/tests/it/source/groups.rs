@@ -1,4 +1,4 @@
-//! A group of nodes stands wherever an action takes one node.
+//! Tests that a group of nodes is accepted wherever an action takes one node.
 
 use super::{assert_rejected, read};
 use quorumscope_engine::model::protocol::NodeId;
@@ -73,7 +73,9 @@ fn followers_are_all_servers_but_the_leader_of_that_moment() {
                 Vec::from_iter((0..scenario.servers()).map(NodeId)),
                 "{protocol}: {action}"
             );
-            assert!(action.starts_with("wear") || nodes.iter().all(|it| world.node_status(*it).up));
+            assert!(
+                action.starts_with("wear") || nodes.iter().all(|node| world.node_status(*node).up)
+            );
         }
     }
 }

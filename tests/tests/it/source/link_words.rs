@@ -22,12 +22,12 @@ fn a_file_and_a_link_agree_on_every_word_in_every_system() {
         words.extend(
             spec.behaviours
                 .iter()
-                .map(|it| format!("behaviour={}", it.name)),
+                .map(|behaviour| format!("behaviour={}", behaviour.name)),
         );
         let document = Scenario::of(spec).to_value();
         for (name, value) in ["settings", "workload"]
             .iter()
-            .filter_map(|it| document[it].as_object())
+            .filter_map(|section| document[section].as_object())
             .flatten()
         {
             words.extend(
@@ -35,21 +35,28 @@ fn a_file_and_a_link_agree_on_every_word_in_every_system() {
                     .as_i64()
                     .map(|number| format!("{name}={}", number + 1)),
             );
-            words.extend(value.as_bool().map(|it| format!("{name}={}", !it)));
+            words.extend(value.as_bool().map(|flag| format!("{name}={}", !flag)));
             words.extend(
                 value
                     .is_string()
                     .then(|| format!("{name}={}", written(value))),
             );
         }
-        let mut queries =
-            Vec::from_iter(words.iter().map(|it| format!("system={}&{it}", spec.name)));
+        let mut queries = Vec::from_iter(
+            words
+                .iter()
+                .map(|word| format!("system={}&{word}", spec.name)),
+        );
         if let Some(preset) = registry::system(spec.name)
             .presets()
             .first()
             .map(|preset| preset.name)
         {
-            queries.extend(words[..6].iter().map(|it| format!("preset={preset}&{it}")));
+            queries.extend(
+                words[..6]
+                    .iter()
+                    .map(|word| format!("preset={preset}&{word}")),
+            );
         }
         for query in queries {
             let (linked, notices) = read_query(&query_of(&format!("?{query}")));
@@ -134,8 +141,8 @@ fn all_mistakes_are_reported_in_order_and_none_that_only_follows() {
         let lines = errors.iter().map(|error| error.position.unwrap().line);
         let marked = (1..)
             .zip(text.lines())
-            .filter(|it| it.1.ends_with('#'))
-            .map(|it| it.0);
+            .filter(|numbered| numbered.1.ends_with('#'))
+            .map(|numbered| numbered.0);
         assert_eq!(Vec::from_iter(lines), Vec::from_iter(marked), "{errors:#?}");
     }
 }

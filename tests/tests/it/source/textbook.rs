@@ -1,4 +1,5 @@
-//! One exercise for each system, written from a textbook's vocabulary and not from the reference.
+//! Runs an exercise for each system, which was written with a textbook's vocabulary rather than
+//! from the reference.
 
 use quorumscope_engine::world::open;
 use quorumscope_export::source;
@@ -7,12 +8,13 @@ use quorumscope_systems as systems;
 /// Each exercise follows a line `=== SYSTEM`.
 const EXERCISES: &str = include_str!("textbook.txt");
 
-/// Begins a line about what has no single meaning: `[words of the error, the text, its replacement]`.
+/// The prefix of a line about a text that has no single meaning. The line continues with
+/// `[words of the error, the text, its replacement]`.
 const REFUSED: &str = "# refused: ";
 
 #[test]
 fn every_exercise_runs_or_is_told_what_to_change() {
-    for spec in systems::ALL.iter().map(|it| it.spec) {
+    for spec in systems::ALL.iter().map(|system| system.spec) {
         let mut exercises = EXERCISES.split("=== ");
         let found =
             exercises.find_map(|exercise| exercise.strip_prefix(spec.name)?.strip_prefix('\n'));

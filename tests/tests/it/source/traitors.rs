@@ -1,4 +1,4 @@
-//! `f` gives that many traitors, and the generals are configured for them.
+//! Tests that `f` gives that many traitors, and that the generals are configured for them.
 
 use super::read;
 use quorumscope_engine::base::time::Time;
@@ -13,7 +13,8 @@ fn file_of(query: &str) -> String {
     query.replace('=', ": ").replace('&', "\n")
 }
 
-/// The scenario and the warnings of a query, which a file with the same words must share.
+/// Returns the scenario and the warnings of a query, which a file with the same words must give
+/// too.
 fn opened(query: &str) -> (Scenario, String) {
     let address = format!("?{query}");
     let file = file_of(query);
@@ -30,7 +31,7 @@ fn generals(words: &str) -> (Scenario, String) {
 
 fn traitors(run: &Scenario, by: Time) -> usize {
     run.byzantine_by(by)
-        .filter(|it| !run.membership.is_client(*it))
+        .filter(|node| !run.membership.is_client(*node))
         .count()
 }
 

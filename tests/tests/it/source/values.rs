@@ -14,7 +14,7 @@ fn linked(query: &str) -> Scenario {
     opened.unwrap_or_else(|error| panic!("{query}: {error}")).0
 }
 
-/// The ways to write some values of a parameter, each with the strict value.
+/// Returns the ways to write some values of a parameter, each with the strict value.
 fn forms(name: &str, takes: ParameterType) -> Vec<(String, Value)> {
     let forms = match takes {
         ParameterType::Span | ParameterType::Period => vec![
@@ -47,7 +47,7 @@ fn forms(name: &str, takes: ParameterType) -> Vec<(String, Value)> {
 #[test]
 fn every_parameter_takes_the_same_forms_in_a_file_and_in_a_link() {
     let mut accepted = 0;
-    for spec in systems::ALL.iter().map(|it| it.spec) {
+    for spec in systems::ALL.iter().map(|system| system.spec) {
         for (section, parameters) in [("settings", spec.parameters), ("workload", spec.workload)] {
             for parameter in parameters {
                 let system = spec.name;
@@ -58,7 +58,11 @@ fn every_parameter_takes_the_same_forms_in_a_file_and_in_a_link() {
                     let file = format!("protocol: {system}\n{section}:\n  {name}: {text}");
                     assert_eq!(source::scenario(&file).ok(), expected, "{file}");
                     let query = format!("?protocol={system}&{name}={text}");
-                    assert_eq!(link::open(&query).ok().map(|it| it.0), expected, "{query}");
+                    assert_eq!(
+                        link::open(&query).ok().map(|opened| opened.0),
+                        expected,
+                        "{query}"
+                    );
                     accepted += usize::from(expected.is_some());
                 }
             }
@@ -123,15 +127,15 @@ fn weights_may_be_shares_that_add_up() {
 
 #[test]
 fn a_list_for_each_node_gives_the_number_of_nodes() {
-    for spec in systems::ALL.iter().map(|it| it.spec) {
+    for spec in systems::ALL.iter().map(|system| system.spec) {
         for name in [Meaning::Weights, Meaning::Quorums]
             .into_iter()
-            .flat_map(|it| registry::system(spec.name).names_meaning(it))
+            .flat_map(|meaning| registry::system(spec.name).names_meaning(meaning))
         {
             assert!(
                 registry::system(spec.name)
                     .per_node_settings()
-                    .any(|it| it.0 == name),
+                    .any(|setting| setting.0 == name),
                 "{name}"
             );
         }
@@ -166,7 +170,7 @@ fn a_list_is_counted_first_and_only_if_it_must_be_complete() {
 
 #[test]
 fn every_algorithm_has_a_name_as_a_protocol() {
-    for spec in systems::ALL.iter().map(|it| it.spec) {
+    for spec in systems::ALL.iter().map(|system| system.spec) {
         let aliases = registry::system(spec.name).aliases();
         for (names, setting) in aliases {
             let expected = linked(&format!("protocol={}&{setting}", spec.name));
@@ -206,8 +210,10 @@ fn a_misspelt_algorithm_gets_a_suggestion() {
 
 #[test]
 fn a_number_that_is_another_nodes_identifier_gets_a_warning_or_a_suggestion() {
-    let per_node = systems::ALL.iter().map(|it| it.spec);
-    for spec in per_node.filter(|it| registry::system(it.name).means("ids", Meaning::Identifiers)) {
+    let per_node = systems::ALL.iter().map(|system| system.spec);
+    for spec in
+        per_node.filter(|spec| registry::system(spec.name).means("ids", Meaning::Identifiers))
+    {
         let file = |node: &str| {
             let ids = "settings: { ids: [1, 2, 3, 4, 5, 6, 7] }";
             format!(
