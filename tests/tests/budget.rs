@@ -65,7 +65,8 @@ fn a_snapshot_of_100_nodes_copies_little_and_estimates_its_size() {
     }
 }
 
-/// The bytes that are allocated to run and explain a script with this many faults.
+/// Returns the number of bytes that are allocated to run and explain a script with this many
+/// faults.
 fn cost_of_script(system: &str, fault: &str, count: u64) -> usize {
     let usual = quorumscope_tests::read(&json!({ "protocol": system }));
     let mut script = Vec::new();

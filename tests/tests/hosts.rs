@@ -1,4 +1,4 @@
-//! wasmi and wasmtime give the same runs: `cargo xtask weekly hosts`.
+//! Tests that wasmi and wasmtime give the same runs. Run it with `cargo xtask weekly hosts`.
 
 use quorumscope_course::{labs, library};
 use quorumscope_engine::scenario::Scenario;
@@ -11,7 +11,8 @@ use serde_json::Value;
 use std::rc::Rc;
 use std::thread;
 
-/// The report of each scenario, which has its trace hash, and the ticks so far. A thread has one host.
+/// Runs the documents on a host. Returns each report, which includes the trace hash, with the ticks
+/// so far. A thread can have only one host.
 fn results(host: Option<fn() -> Rc<dyn Host>>, documents: &[Value]) -> Vec<(Value, u64)> {
     if let Some(host) = host {
         install(host());
@@ -20,7 +21,8 @@ fn results(host: Option<fn() -> Rc<dyn Host>>, documents: &[Value]) -> Vec<(Valu
     documents.iter().map(result).collect()
 }
 
-/// Compares both hosts, and the default, which changes from one to the other.
+/// Asserts that three hosts agree: the interpreter, the compiler, and the default, which switches
+/// from the first to the second.
 fn assert_hosts_agree(documents: &[Value]) {
     assert!(!documents.is_empty());
     let hosts: [Option<fn() -> _>; 3] = [Some(interpreter), Some(compiler), None];
