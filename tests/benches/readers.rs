@@ -1,7 +1,7 @@
 //! A mutation fuzzer for the readers of workbooks, mail, lessons and queries.
 //!
-//! Arguments: the reader, the number of seconds, and the first seed. A panic, a stack overflow or
-//! an allocation beyond the cap ends it.
+//! The arguments are the reader, the number of seconds, and the first seed. The fuzzer ends at a
+//! panic, a stack overflow or an allocation beyond the cap.
 
 use cap::Cap;
 use quorumscope_course::intake;
@@ -56,7 +56,7 @@ fn mutated(samples: &[String], seed: u64) -> String {
     text
 }
 
-/// A random range of whole lines, tags, values or words.
+/// Picks a random range of whole lines, tags, values or words.
 fn tokens(text: &str, rng: &mut Xoshiro256PlusPlus) -> std::ops::Range<usize> {
     let delimiter = b"\n<>\" (.="[rng.random_range(0..8)];
     let find = |from: usize| (from..text.len()).find(|at| text.as_bytes()[*at] == delimiter);
@@ -74,7 +74,7 @@ fn has_code(file: &str, bytes: &[u8]) -> bool {
     let found = intake::read(file, bytes);
     found
         .iter()
-        .any(|it| matches!(it.content, intake::Content::Code(..)))
+        .any(|submission| matches!(submission.content, intake::Content::Code(..)))
 }
 
 fn workbooks(code: &str) -> Target {
@@ -99,7 +99,8 @@ fn workbooks(code: &str) -> Target {
                 zip.write_all(contents.as_bytes()).expect("memory");
             }
         }
-        zip.finish().is_ok_and(|it| has_code("a", it.get_ref()))
+        zip.finish()
+            .is_ok_and(|archive| has_code("a", archive.get_ref()))
     };
     (samples.into(), Box::new(read))
 }
@@ -151,7 +152,7 @@ fn queries() -> Target {
     let claims = course
         .lines()
         .filter_map(|line| line.strip_prefix("  - "))
-        .filter(|it| !it.contains(':'));
+        .filter(|line| !line.contains(':'));
     let runs = ["raft", "pbft", "replication"].map(|name| {
         let lesson = Lesson::parse(&files::read(&format!("course/{name}.md"))).expect("a chapter");
         let mut run = Evaluation::of_learner(&lesson.steps[0], None).expect("a run");
@@ -167,7 +168,10 @@ fn queries() -> Target {
 
 fn main() {
     let args: Vec<String> = std::env::args().skip(1).collect();
-    let number = |at: usize| args.get(at).and_then(|it| it.parse::<u64>().ok());
+    let number = |at: usize| {
+        args.get(at)
+            .and_then(|argument| argument.parse::<u64>().ok())
+    };
     let codes = files::read("tests/compat/codes-0.3.0.txt");
     let code = codes.lines().min_by_key(|line| line.len()).expect("a code");
     let (samples, read) = match args.first().map(String::as_str) {

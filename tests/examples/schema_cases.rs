@@ -1,8 +1,9 @@
 //! Prints the parser's results, which `tests/browser/schema.test.mjs` compares with the JSON
 //! Schema.
 //!
-//! It reads a JSON list of documents. It prints the parser's error for each (`null` if there is
-//! none), and every preset in three forms: as written, canonical, and with its defaults filled in.
+//! The program reads a JSON list of documents, and prints the parser's error for each, or `null` if
+//! there is none. It also prints every preset in three forms: as written, canonical, and with its
+//! defaults filled in.
 
 use quorumscope_export::source;
 use quorumscope_systems::presets;

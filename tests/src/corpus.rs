@@ -11,11 +11,11 @@ use quorumscope_systems::presets;
 /// A stored link and the scenario that it must decode to.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CorpusEntry {
-    /// The version that made it.
+    /// The version that made the link.
     pub engine: String,
     /// The link, without the page's address.
     pub link: String,
-    /// The canonical document that it stands for.
+    /// The canonical document that the link stands for.
     pub document: String,
 }
 
@@ -33,8 +33,8 @@ pub fn read(text: &str) -> Vec<CorpusEntry> {
     text.lines().filter_map(entry).collect()
 }
 
-/// The links that this version adds: every preset, fault, behaviour and latency model, and some
-/// query links.
+/// Returns the links that this version adds: every preset, fault, behaviour and latency model, and
+/// some query links.
 #[must_use]
 pub fn of_this_version() -> Vec<CorpusEntry> {
     let presets = presets::known().into_iter().map(Preset::scenario);
@@ -52,7 +52,7 @@ fn entry(link: String, scenario: &Scenario) -> CorpusEntry {
     }
 }
 
-/// A link with a start time, engine version and trace hash.
+/// Returns an entry whose link also has a start time, an engine version and a trace hash.
 fn full(scenario: &Scenario) -> CorpusEntry {
     let extras = LinkExtras {
         moment: Some(Time(1_250_000)),

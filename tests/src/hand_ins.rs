@@ -8,8 +8,8 @@ fn relationship(target: &str) -> String {
     format!(r#"<Relationships><Relationship Id="a" Target="{target}"/></Relationships>"#)
 }
 
-/// A workbook with three rows of date, zero-padded student ID and result code. The code is in a
-/// hyperlink's target, a hyperlink's `location` and a formula, respectively.
+/// Builds a workbook with three rows of date, zero-padded student ID and result code. The code is
+/// in a hyperlink's target, a hyperlink's `location` and a formula, respectively.
 #[must_use]
 pub fn xlsx(code: &str) -> Parts {
     let row = |row: u8, date_style: u8, cell: &str| {
@@ -48,8 +48,8 @@ pub fn xlsx(code: &str) -> Parts {
     ]
 }
 
-/// An OpenDocument `spreadsheet` or `text` with one row: a student ID with an annotation, and a
-/// link that contains `code`.
+/// Builds an OpenDocument `spreadsheet` or `text` with one row: a student ID with an annotation,
+/// and a link that contains `code`.
 #[must_use]
 pub fn open_document(kind: &str, code: &str) -> Parts {
     let content = format!(
@@ -58,8 +58,8 @@ pub fn open_document(kind: &str, code: &str) -> Parts {
     vec![("content.xml", content), ("mimetype", String::new())]
 }
 
-/// A Word table with two rows of student ID and `code`: one has the code in a link, the other as
-/// text.
+/// Builds a Word table with two rows of student ID and `code`. The first row has the code in a
+/// link, and the other as text.
 #[must_use]
 pub fn docx(code: &str) -> Parts {
     let row = |id, cell| format!("<tr><tc><p><t>{id}</t></p></tc><tc><p>{cell}</p></tc></tr>");
@@ -76,7 +76,7 @@ pub fn docx(code: &str) -> Parts {
     ]
 }
 
-/// A multipart mail from `j@uni.example`; each part has a content type and a body.
+/// Builds a multipart mail from `j@uni.example`. Each part has a content type and a body.
 #[must_use]
 pub fn mail(subtype: &str, parts: &[(&str, &str)]) -> String {
     let mut mail =

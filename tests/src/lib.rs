@@ -9,7 +9,7 @@ use quorumscope_systems as systems;
 pub use quorumscope_testkit::*;
 pub use quorumscope_tidy as files;
 
-/// Every system under test: those of the core, and the external example Echo.
+/// Returns every system under test: the built-in systems, and the external example Echo.
 #[must_use]
 pub fn systems() -> Vec<&'static Spec> {
     systems::add(quorumscope_echo::SYSTEM);

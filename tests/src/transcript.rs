@@ -25,7 +25,7 @@ const ABOUT_VALUES: [&str; 8] = [
     "commit",
 ];
 
-/// The transcript of a recorded run.
+/// Returns the transcript of a recorded run.
 #[must_use]
 pub fn transcript(world: &dyn World) -> String {
     let mut transcriber = Transcriber {
@@ -45,14 +45,14 @@ pub fn transcript(world: &dyn World) -> String {
     transcript + &final_state(world)
 }
 
-/// The executed values, by digest.
+/// Returns the names of the executed values, by digest.
 fn values(world: &dyn World) -> BTreeMap<u64, String> {
     let all = world.event_log().executed.iter().flatten();
     all.map(|entry| (entry.digest, value_name(&entry.ops)))
         .collect()
 }
 
-/// The final state of each replica, and the violated properties.
+/// Describes the final state of each replica, and the violated properties.
 fn final_state(world: &dyn World) -> String {
     let mut lines = String::from("\n");
     for node in (0..world.scenario().servers()).map(NodeId) {

@@ -1,11 +1,11 @@
-//! Rows for particular settings and faults.
+//! The rows of the scaling benchmark that measure particular settings and faults.
 
 use super::{busy, row};
 use quorumscope_tests::channels::with;
 use serde_json::{Value, json};
 
-/// A Raft scenario that injects `fault` ten times a second, each time for `share` percent of the
-/// run.
+/// Returns a Raft scenario that injects `fault` ten times a second, each time for `share` percent
+/// of the run.
 fn overlapping(fault: &Value, share: u64, seconds: u64) -> Value {
     let times = |at: u64| json!({ "at_ms": at, "until_ms": at + seconds * 10 * share });
     let script: Value = (0..seconds * 10)
@@ -31,7 +31,7 @@ pub(super) fn rows() {
         let until = seconds * 8000;
         json!({ "protocol": "raft", "processing_ms": 1000, "until_ms": until })
     });
-    // 10,000 blocks against 100,000.
+    // Compare 10,000 blocks with 100,000.
     for behaviour in ["selfish", "double-spend"] {
         row(&format!("nakamoto, {behaviour}"), |seconds| {
             json!({ "protocol": "nakamoto", "until_ms": seconds * 100_000,
@@ -42,10 +42,16 @@ pub(super) fn rows() {
     let slow = json!({ "do": "slow", "extra_ms": 0.001 });
     let cut = json!({ "do": "cut", "from": 0, "to": 1 });
     let isolate = json!({ "do": "isolate", "node": 0 });
-    row("overlapping delays", |it| overlapping(&slow, 100, it));
-    row("overlapping cuts", |it| overlapping(&cut, 100, it));
-    row("overlapping partitions", |it| {
-        overlapping(&isolate, 100, it)
+    row("overlapping delays", |seconds| {
+        overlapping(&slow, 100, seconds)
     });
-    row("overlapping, ending", |it| overlapping(&slow, 50, it));
+    row("overlapping cuts", |seconds| {
+        overlapping(&cut, 100, seconds)
+    });
+    row("overlapping partitions", |seconds| {
+        overlapping(&isolate, 100, seconds)
+    });
+    row("overlapping, ending", |seconds| {
+        overlapping(&slow, 50, seconds)
+    });
 }

@@ -20,15 +20,15 @@ use std::time::Instant;
 #[global_allocator]
 static MEMORY: Cap<System> = Cap::new(System, usize::MAX);
 
-/// A scenario with steady requests. Every second adds a restart, brief message loss and a permanent
-/// delay.
+/// Returns a scenario with steady requests. Every second adds a restart, brief message loss and a
+/// permanent delay.
 fn busy(system: &str, seconds: u64) -> Value {
     let servers = u64::from(read(&json!({ "protocol": system })).servers());
     let load = expected(system).scaling;
     let mut script = Vec::new();
     for second in 0..seconds {
         let at = second * 1000;
-        // At a fixed period, restarts could hit every retry of a client.
+        // Vary the time, because restarts at a fixed period could hit every retry of a client.
         let restart = at + 500 + second * 137 % 400;
         script.extend([
             json!({ "at_ms": at, "do": "slow", "extra_ms": 0.001 }),
@@ -50,7 +50,8 @@ fn busy(system: &str, seconds: u64) -> Value {
     )
 }
 
-/// The events, seconds and peak bytes of a run. Memory is sampled every 100 steps.
+/// Runs a scenario, and returns its events, seconds and peak bytes. Memory is sampled every 100
+/// steps.
 fn measure(scenario: &Scenario) -> [f64; 3] {
     let start = Instant::now();
     let before = MEMORY.allocated();
@@ -69,8 +70,10 @@ fn measure(scenario: &Scenario) -> [f64; 3] {
 }
 
 fn row(name: &str, document: impl Fn(u64) -> Value) {
-    let filter = std::env::args().skip(1).find(|it| !it.starts_with('-'));
-    if filter.is_some_and(|it| !name.contains(&it)) {
+    let filter = std::env::args()
+        .skip(1)
+        .find(|argument| !argument.starts_with('-'));
+    if filter.is_some_and(|wanted| !name.contains(&wanted)) {
         return;
     }
     let scenarios = [100, 1000].map(|seconds| read(&document(seconds)));

@@ -1,4 +1,4 @@
-//! Runs the scenario document on standard input, of any system of the core or of Echo.
+//! Runs the scenario document on standard input. The scenario may use any built-in system, or Echo.
 
 use quorumscope_core::engine::base::time::Time;
 use quorumscope_core::engine::scenario::Scenario;

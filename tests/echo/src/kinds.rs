@@ -1,7 +1,7 @@
-//! The kinds of message.
+//! Declares Echo's kinds of message.
 //!
-//! This system uses only the public crate, which does not export `declare!`. The module
-//! `index`, which that macro would generate, is therefore written by hand.
+//! This system uses only the public crate, which does not export `declare!`. The module `index`,
+//! which that macro would generate, is therefore written by hand.
 
 use quorumscope_core::engine::model::protocol::{About, Kind};
 

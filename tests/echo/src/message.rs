@@ -1,4 +1,4 @@
-//! The messages, and what the trace records of them.
+//! Defines Echo's messages, and what the trace records about them.
 
 use crate::kinds::index;
 use quorumscope_core::engine::base::rng::mix;
@@ -35,12 +35,12 @@ impl Message for Msg {
     }
 }
 
-/// The response of a correct server to an operation.
+/// Returns the response that a correct server gives to an operation.
 pub(crate) fn echo_of(op: Op) -> u64 {
     mix(u64::from(op.client.0) << 32 | u64::from(op.number))
 }
 
-/// Ties a message or a step to its operation.
+/// Returns the label that ties a message or a step in the trace to its operation.
 pub(crate) fn label(op: Op) -> Label {
     Label {
         view: 0,

@@ -90,7 +90,8 @@ impl Protocol for Node {
 }
 
 impl Node {
-    /// Sends a request to the next server in turn and starts its timeout; a retry moves on by one.
+    /// Sends a request to the next server in turn, and starts its timeout. Each retry moves on to
+    /// the following server.
     fn ask(&mut self, op: Op, out: &mut Out<Self>) {
         let tries = self.open.entry(op).or_default();
         let first = if self.context.settings.in_turn {
@@ -107,7 +108,7 @@ impl Node {
         out.set_timer(op, self.context.settings.timeout);
     }
 
-    /// A server executes a request, and responds.
+    /// Executes a request at a server, and sends the response.
     fn answer(&mut self, client: NodeId, op: Op, out: &mut Out<Self>) {
         self.done += 1;
         out.record_rule(rules::ECHO, label(op));
@@ -122,7 +123,7 @@ impl Node {
         out.send(client, Msg::Pong(op, echo_of(op)));
     }
 
-    /// A client accepts the first response to a request.
+    /// Handles a response at a client, which accepts only the first response to each request.
     fn on_echo(&mut self, op: Op, result: u64, out: &mut Out<Self>) {
         // After a retry, a request can get several responses.
         if self.open.remove(&op).is_none() {

@@ -1,4 +1,4 @@
-//! The named rules, as traces cite them.
+//! Declares Echo's rules, by the names under which traces cite them.
 
 use quorumscope_core::engine::model::protocol::{About, Rule};
 

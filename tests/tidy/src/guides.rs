@@ -2,7 +2,7 @@
 
 use crate::read;
 
-/// Their paths.
+/// The paths of the README and the guides, from the repository root.
 pub const DOCUMENTS: [&str; 11] = [
     "README.md",
     "ARCHITECTURE.md",
@@ -27,7 +27,7 @@ pub fn check(look: impl Fn(&str) -> Vec<String>) {
     assert!(found.is_empty(), "{found:#?}");
 }
 
-/// Fenced blocks of a language.
+/// Returns the bodies of the fenced blocks in a language.
 pub fn blocks<'a>(text: &'a str, language: &str) -> Vec<&'a str> {
     let fenced = text.split("```").skip(1).step_by(2);
     let split = fenced.filter_map(|block| block.split_once('\n'));
@@ -37,7 +37,7 @@ pub fn blocks<'a>(text: &'a str, language: &str) -> Vec<&'a str> {
         .collect()
 }
 
-/// The inline code spans outside fenced blocks.
+/// Returns the inline code spans outside fenced blocks.
 pub fn spans(text: &str) -> Vec<&str> {
     let prose = text.split("```").step_by(2);
     prose

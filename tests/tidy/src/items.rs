@@ -1,6 +1,7 @@
 //! Divides formatted Rust and JavaScript into top-level items, by their indentation.
 
-/// The words with which an item begins. The name that it defines is its first other word.
+/// The keywords with which an item can begin. The item's name is its first word that is not in this
+/// list.
 const KEYWORDS: [&str; 20] = [
     "async",
     "const",
@@ -27,16 +28,16 @@ const KEYWORDS: [&str; 20] = [
 /// A function, constant or statement of a file, or of an inline module.
 #[derive(Default)]
 pub struct Item<'a> {
-    /// The function, constant or module that it defines.
+    /// The name of the function, constant or module that the item defines.
     pub name: Option<&'a str>,
-    /// Whether it is under `#[cfg(test)]`.
+    /// Whether the item is under `#[cfg(test)]`.
     pub is_test: bool,
-    /// Its lines without comments, each with its number.
+    /// The item's lines without comments, each with its number.
     pub lines: Vec<(usize, &'a str)>,
 }
 
 impl Item<'_> {
-    /// Whether it defines a constant or a static.
+    /// Returns whether the item defines a constant or a static.
     pub fn is_constant(&self) -> bool {
         self.name
             .is_some_and(|name| name.starts_with(char::is_uppercase))
@@ -58,11 +59,11 @@ fn defined_name(line: &str) -> Option<&str> {
     None
 }
 
-/// The items of a file, in order.
+/// Returns the items of a file, in order.
 pub fn items(text: &str) -> Vec<Item<'_>> {
     let mut all = Vec::new();
     let mut current = Item::default();
-    // Inside an inline module, `module` says whether that is a test.
+    // Inside an inline module, `module` says whether that module is for tests.
     let mut module = None;
     let mut next_is_test = false;
     for (number, whole) in (1..).zip(text.lines()) {
@@ -88,7 +89,7 @@ pub fn items(text: &str) -> Vec<Item<'_>> {
         }
         if !["//", "/*", "* "]
             .iter()
-            .any(|it| line.trim_start().starts_with(it))
+            .any(|marker| line.trim_start().starts_with(marker))
         {
             current.lines.push((number, line));
         }

@@ -1,4 +1,4 @@
-//! The project's own files, for the tests that read them.
+//! Reads the project's own files, for the tests that check the source code and the guides.
 
 pub mod guides;
 pub mod items;
@@ -6,7 +6,7 @@ pub mod items;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The repository root.
+/// Returns the repository root.
 #[must_use]
 pub fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
@@ -21,7 +21,7 @@ pub fn read(file: &str) -> String {
     fs::read_to_string(root().join(file)).unwrap_or_else(|error| panic!("{file}: {error}"))
 }
 
-/// Every file at or below these paths, relative to the root and with `/` on every platform.
+/// Returns every file at or below these paths, relative to the root and with `/` on every platform.
 #[must_use]
 pub fn files(roots: &[&str]) -> Vec<String> {
     let mut found = Vec::new();
@@ -43,28 +43,28 @@ pub fn files(roots: &[&str]) -> Vec<String> {
 
 /// A Rust source file.
 pub struct Source {
-    /// Its path from the repository root.
+    /// The file's path from the repository root.
     pub path: String,
-    /// Its contents.
+    /// The file's contents.
     pub text: String,
 }
 
 impl Source {
-    /// The lines that are compiled into the program: no comments, and no tests.
+    /// Returns the lines that are compiled into the program, without comments and tests.
     pub fn code(&self) -> impl Iterator<Item = &str> {
         let whole = if self.is_test() { "" } else { &self.text };
         let compiled = items::items(whole).into_iter().filter(|item| !item.is_test);
-        compiled.flat_map(|it| it.lines).map(|(_, line)| line)
+        compiled.flat_map(|item| item.lines).map(|(_, line)| line)
     }
 
-    /// The name of its module.
+    /// Returns the name of the file's module.
     #[must_use]
     pub fn name(&self) -> &str {
         let file = self.path.rsplit('/').next().unwrap_or_default();
         file.trim_end_matches(".rs")
     }
 
-    /// Whether the file contains only tests, or their helpers.
+    /// Returns whether the file contains only tests or their helpers.
     #[must_use]
     pub fn is_test(&self) -> bool {
         self.path.ends_with("/tests.rs")
@@ -73,7 +73,7 @@ impl Source {
     }
 }
 
-/// Every Rust file at or below these paths.
+/// Reads every Rust file at or below these paths.
 ///
 /// # Panics
 /// If there is none, which means that the paths are wrong.
@@ -89,7 +89,7 @@ pub fn sources(roots: &[&str]) -> Vec<Source> {
     paths.into_iter().map(source).collect()
 }
 
-/// Whether `name` occurs in `text` as a whole identifier.
+/// Returns whether `name` occurs in `text` as a whole identifier.
 #[must_use]
 pub fn has_name(text: &str, name: &str) -> bool {
     let inner = |c: char| c.is_alphanumeric() || c == '_';

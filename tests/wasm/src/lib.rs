@@ -9,7 +9,7 @@ use quorumscope_systems as systems;
 use quorumscope_systems::presets;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-/// Registers the system `own`; the caller provides its engine.
+/// Registers the system `own`, whose JavaScript engine the caller provides.
 #[wasm_bindgen(start)]
 fn start() {
     quorumscope_browser_sandbox::install();
@@ -19,7 +19,7 @@ fn start() {
 /// Runs a scenario document to its end and returns the report, as `quorumscope run` prints it.
 ///
 /// # Errors
-/// The document is refused.
+/// Fails if the parser rejects the document.
 #[wasm_bindgen]
 pub fn run(document: &str) -> Result<String, String> {
     systems::add(quorumscope_echo::SYSTEM);
@@ -29,7 +29,7 @@ pub fn run(document: &str) -> Result<String, String> {
     Ok(format!("{:#}", report(world.as_ref())))
 }
 
-/// The documents of all presets.
+/// Returns the documents of all presets.
 #[wasm_bindgen]
 #[must_use]
 pub fn presets() -> Vec<String> {
@@ -37,7 +37,7 @@ pub fn presets() -> Vec<String> {
     documents.map(String::from).collect()
 }
 
-/// The names of all systems, one of them from outside the core.
+/// Returns the names of all systems, including one from outside the core.
 #[wasm_bindgen]
 #[must_use]
 pub fn systems() -> Vec<String> {
@@ -46,7 +46,7 @@ pub fn systems() -> Vec<String> {
     known.map(|spec| spec.name.into()).collect()
 }
 
-/// The names of a system's Byzantine behaviours.
+/// Returns the names of a system's Byzantine behaviours.
 #[wasm_bindgen]
 #[must_use]
 pub fn behaviours(system: &str) -> Vec<String> {
@@ -54,7 +54,7 @@ pub fn behaviours(system: &str) -> Vec<String> {
     offered.iter().map(|one| one.name.into()).collect()
 }
 
-/// The names of a system's script actions.
+/// Returns the names of a system's script actions.
 #[wasm_bindgen]
 #[must_use]
 pub fn faults(system: &str) -> Vec<String> {
@@ -67,7 +67,7 @@ pub fn faults(system: &str) -> Vec<String> {
 /// Runs a scenario document to its end and returns the number of messages sent.
 ///
 /// # Errors
-/// The document is refused.
+/// Fails if the parser rejects the document.
 #[wasm_bindgen]
 pub fn messages(document: &str, recorded: bool) -> Result<f64, String> {
     let scenario = Scenario::parse(document).map_err(|problem| problem.to_string())?;

@@ -72,13 +72,14 @@ fn theirs() -> u64 {
     sent
 }
 
-/// The throughput in millions of messages per second.
+/// Times a run, and returns its throughput in millions of messages per second.
 fn rate(run: fn() -> u64) -> f64 {
     let began = Instant::now();
     run() as f64 / began.elapsed().as_secs_f64() / 1e6
 }
 
-/// Alternates the two, so that changes in machine speed affect both alike.
+/// Compares the two implementations. They run alternately, so that changes in machine speed affect
+/// both alike.
 pub(crate) fn compare() {
     let rounds = [(); ROUNDS].map(|()| (rate(ours), rate(theirs)));
     for (name, mut all) in [

@@ -104,7 +104,7 @@ impl Cluster {
     }
 }
 
-/// Whether a server is among the recipients of a message.
+/// Returns whether a server is among the recipients of a message.
 fn reaches(to: &Recipients, server: NodeId, from: NodeId) -> bool {
     match to {
         Recipients::One(node) => *node == server,
@@ -113,7 +113,7 @@ fn reaches(to: &Recipients, server: NodeId, from: NodeId) -> bool {
     }
 }
 
-/// The state of one of our servers.
+/// Returns the state of one of our servers.
 fn state(world: &dyn World, server: NodeId) -> State {
     let details = world.details(server);
     let log = details.log.iter();
@@ -171,7 +171,7 @@ fn compare(scenario: &Scenario) -> Result<(), String> {
     Ok(())
 }
 
-/// A random fault of a server or of the network.
+/// Generates a random fault of a server or of the network.
 fn action(servers: u16) -> impl Strategy<Value = Value> {
     let one = move || 0..servers;
     let two = move || (one(), 1..servers).prop_map(move |(a, away)| (a, (a + away) % servers));
@@ -206,7 +206,7 @@ fn action(servers: u16) -> impl Strategy<Value = Value> {
     })
 }
 
-/// Any schedule of three or five servers.
+/// Generates a scenario with three or five servers and random faults.
 fn schedules() -> impl Strategy<Value = Scenario> {
     let servers = prop_oneof![Just(3), Just(5)];
     let script = servers.prop_flat_map(|servers| (Just(servers), vec(action(servers), 0..12)));

@@ -23,7 +23,7 @@ pub(super) struct Reference {
     outbox: Vec<Message>,
 }
 
-/// The crate's server IDs start at 1.
+/// Converts a node's number to the crate's server ID, which starts at 1.
 fn id(server: NodeId) -> u64 {
     u64::from(server.0) + 1
 }
@@ -36,7 +36,7 @@ fn start(id: u64, disk: MemStorage) -> RawNode<MemStorage> {
     RawNode::new(&config, disk, &Logger::root(Discard, o!())).expect("a server")
 }
 
-/// A proposal message for a client's command.
+/// Returns a proposal message for a client's command.
 pub(super) fn request(command: &str) -> Message {
     let entry = Entry {
         data: command.as_bytes().to_vec().into(),
@@ -86,7 +86,7 @@ impl Reference {
         self.handle_ready();
     }
 
-    /// A leader appends a command unless it is a duplicate.
+    /// Lets a leader append a command, unless the command is a duplicate.
     fn propose(&mut self, request: Message) {
         let raft = &self.node.raft;
         let log = raft.raft_log.all_entries();
@@ -165,8 +165,9 @@ impl Reference {
         })
     }
 
-    /// Delivers a message as [`Self::receive`] does. The crate does not hold pipelined messages, so
-    /// one that it rejects is delivered again after its predecessors, with one response for all.
+    /// Delivers a message as [`Self::receive`] does. The crate does not hold back pipelined
+    /// messages, so a message that it rejects is delivered again after its predecessors. All of
+    /// them then get a single response.
     pub(super) fn deliver(
         &mut self,
         message: &Message,
@@ -176,7 +177,7 @@ impl Reference {
     ) {
         self.receive(message.clone());
         let term = self.node.raft.term;
-        held.retain(|it| it.term == term);
+        held.retain(|waiting| waiting.term == term);
         if message.msg_type != MessageType::MsgAppend || message.term != term {
             return;
         }
@@ -184,7 +185,7 @@ impl Reference {
         if response.reject && is_pipelined {
             if !responds || !message.entries.is_empty() {
                 held.push(message.clone());
-                held.sort_by_key(|it| it.index);
+                held.sort_by_key(|waiting| waiting.index);
             }
             if !responds {
                 return;
@@ -192,11 +193,11 @@ impl Reference {
         }
         let end = |message: &Message| message.index + message.entries.len() as u64;
         let mut matched = end(message);
-        while !response.reject && held.first().is_some_and(|it| it.index <= matched) {
+        while !response.reject && held.first().is_some_and(|waiting| waiting.index <= matched) {
             matched = matched.max(end(&held[0]));
             self.receive(held.remove(0));
             let next = self.outbox.pop().expect("a response");
-            response = std::cmp::max_by_key(response, next, |it| it.index);
+            response = std::cmp::max_by_key(response, next, |reply| reply.index);
         }
         self.outbox.push(response);
     }

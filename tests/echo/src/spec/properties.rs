@@ -1,4 +1,4 @@
-//! The properties.
+//! Declares the properties that a run of Echo should meet.
 
 mod true_echo;
 

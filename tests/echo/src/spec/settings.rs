@@ -1,4 +1,5 @@
-//! The settings. Each is a scenario field, a link parameter and a form field.
+//! Declares Echo's settings. Each setting becomes a scenario field, a link parameter and a form
+//! field.
 
 use quorumscope_core::engine::base::time::Span;
 use quorumscope_core::engine::model::knob::{Args, DefaultValue, Parameter, ParameterType};

@@ -28,10 +28,10 @@ fn files_are_under_800_lines() {
     }
 }
 
-/// No function has more lines of code than this.
+/// The maximum number of lines of code in a function.
 const MAX_LINES: usize = 100;
 
-/// The functions of a file with the lines of code in each.
+/// Returns the functions of a file, each with its number of lines of code.
 ///
 /// A body ends at the closing brace with the signature's indentation, as rustfmt formats it.
 /// Clippy's own limit misses functions that an attribute such as `#[component]` rewrites.
@@ -151,7 +151,7 @@ fn no_system_depends_on_another_or_on_a_crate_above_the_engine() {
             .lines()
             .filter_map(|line| line.split(['.', ' ']).next());
         let internal = keys.filter_map(|key| key.strip_prefix("quorumscope-"));
-        // These are libraries, not systems.
+        // The crates in this list are libraries, not systems.
         let internal = Vec::from_iter(
             internal.filter(|name| !["bft", "build", "explain", "exploration"].contains(name)),
         );

@@ -5,7 +5,8 @@ use quorumscope_tidy::{files, has_name, read, root};
 
 const SOURCES: [&str; 5] = ["core", "cli", "web", "tests", "xtask"];
 
-/// All source text, for looking up identifiers; hyphens become underscores, as in crate names.
+/// Returns all source text, for looking up identifiers. Hyphens become underscores, as in crate
+/// names.
 fn code() -> String {
     let kinds = [".rs", ".mjs", ".toml"];
     let mut all = files(&SOURCES);

@@ -9,7 +9,7 @@ use quorumscope_tidy::items::{Item, items};
 use quorumscope_tidy::{files, has_name, read, root, sources};
 use std::collections::BTreeSet;
 
-/// All code but the systems, their list, and the facade.
+/// The folders of all code except the systems, their list and the facade.
 const GENERIC: [&str; 10] = [
     "cli",
     "core/bft",
@@ -23,7 +23,7 @@ const GENERIC: [&str; 10] = [
     "xtask",
 ];
 
-/// What gives a test all systems or all presets, in Rust and in JavaScript.
+/// The expressions that give a test all systems or all presets, in Rust and in JavaScript.
 const REGISTRY: [&str; 8] = [
     "systems::ALL",
     "systems::known",
@@ -37,16 +37,22 @@ const REGISTRY: [&str; 8] = [
 
 fn code_files(folders: &[&str]) -> Vec<String> {
     let mut all = files(folders);
-    all.retain(|path| [".rs", ".js", ".mjs"].iter().any(|it| path.ends_with(it)));
+    all.retain(|path| {
+        [".rs", ".js", ".mjs"]
+            .iter()
+            .any(|extension| path.ends_with(extension))
+    });
     all
 }
 
-/// The text of each module above a file, with the name of its child on the way there.
+/// Returns the text of each module above a file, with the name of its child on the way to that
+/// file.
 fn ancestors(path: &str) -> Vec<(String, &str)> {
     let mut found = Vec::new();
     let mut rest = path.trim_end_matches(".rs");
     while let Some((folder, child)) = rest.rsplit_once('/') {
-        let files = [".rs", "/mod.rs", "/lib.rs", "/main.rs"].map(|it| format!("{folder}{it}"));
+        let files =
+            [".rs", "/mod.rs", "/lib.rs", "/main.rs"].map(|suffix| format!("{folder}{suffix}"));
         let parent = files.iter().find(|file| root().join(file).exists());
         found.extend(parent.map(|parent| (read(parent), child)));
         rest = folder;
@@ -75,28 +81,30 @@ fn is_for_system(path: &str, system: &str) -> bool {
     says_so(&read(path)) || ancestors(path).iter().any(|(text, _)| says_so(text))
 }
 
-/// The pieces of a line between two quotes. They include each string literal that is one word.
+/// Returns the pieces of a line between two quotes, which include each string literal that is one
+/// word.
 fn quoted(line: &str) -> impl Iterator<Item = &str> {
     let pieces = line.split(['"', '\'']).skip(1);
     pieces.map(|piece| piece.trim_end_matches('\\'))
 }
 
-/// Whether the line with this number, or the list that it is in, is marked as naming no system.
+/// Returns whether the line with this number, or the list that contains it, is marked as naming no
+/// system.
 fn is_homonym(text: &str, number: usize) -> bool {
     let is_mark = |line: &str| {
         ["// Not a system: ", "// Not systems: "]
             .iter()
-            .any(|it| line.contains(it))
+            .any(|mark| line.contains(mark))
     };
     let before = Vec::from_iter(text.lines().take(number - 1));
     let mark = before.iter().rposition(|line| is_mark(line));
     mark.is_some_and(|mark| match &before[mark + 1..] {
         [] => true,
-        [first, rest @ ..] => first.ends_with('[') && !rest.iter().any(|it| it.contains(']')),
+        [first, rest @ ..] => first.ends_with('[') && !rest.iter().any(|line| line.contains(']')),
     })
 }
 
-/// Where an item names a system, in a path or a string literal.
+/// Returns the places where an item names a system, in a path or a string literal.
 fn named_systems(path: &str, text: &str, item: &Item<'_>, systems: &[String]) -> Vec<String> {
     let code = String::from_iter(item.lines.iter().map(|line| line.1));
     let imported = imports(&code, "systems")
@@ -105,7 +113,7 @@ fn named_systems(path: &str, text: &str, item: &Item<'_>, systems: &[String]) ->
     let literals = item
         .lines
         .iter()
-        .flat_map(|&(number, line)| quoted(line).map(move |it| (number, it)));
+        .flat_map(|&(number, line)| quoted(line).map(move |word| (number, word)));
     imported
         .chain(literals)
         .filter(|(_, name)| systems.iter().any(|system| system == name))
@@ -114,7 +122,7 @@ fn named_systems(path: &str, text: &str, item: &Item<'_>, systems: &[String]) ->
         .collect()
 }
 
-/// What `find` finds in the items that are compiled into generic programs.
+/// Collects what `find` finds in the items that are compiled into generic programs.
 fn in_generic_code(find: impl Fn(&str, &str, &Item<'_>) -> Vec<String>) -> Vec<String> {
     let mut found = Vec::new();
     for path in code_files(&GENERIC) {
@@ -124,7 +132,7 @@ fn in_generic_code(find: impl Fn(&str, &str, &Item<'_>) -> Vec<String>) -> Vec<S
         let code = items(&text)
             .into_iter()
             .filter(|item| !item.is_test && !is_content(item));
-        let here = Vec::from_iter(code.flat_map(|it| find(&path, &text, &it)));
+        let here = Vec::from_iter(code.flat_map(|item| find(&path, &text, &item)));
         if !here.is_empty() && !is_test_file(&path) {
             found.extend(here);
         }
@@ -142,7 +150,7 @@ fn generic_code_names_no_system() {
     );
 }
 
-/// The names of the parameters that these files define.
+/// Returns the names of the parameters that these files define.
 fn parameters(paths: &[&str]) -> BTreeSet<String> {
     let name = |call: &str| {
         let rest = call.split_once('(')?.1.trim_start().strip_prefix('"')?;
@@ -151,11 +159,12 @@ fn parameters(paths: &[&str]) -> BTreeSet<String> {
     let all = sources(paths);
     let calls = all
         .iter()
-        .flat_map(|it| it.text.split("Parameter::").skip(1));
+        .flat_map(|source| source.text.split("Parameter::").skip(1));
     calls.filter_map(name).collect()
 }
 
-/// Whether a line uses a word as the name of a setting. Many settings are common words.
+/// Returns whether a line uses a word as the name of a setting. The context matters, because many
+/// settings are common words.
 fn looks_up(line: &str, word: &str) -> bool {
     let follows = |code: &str| line.contains(&format!("{code}\"{word}\""));
     follows("parameter.name == ")
@@ -176,7 +185,7 @@ fn generic_code_names_no_setting_of_a_system() {
     let found = in_generic_code(|path, _, item| {
         item.lines
             .iter()
-            .filter(|(_, line)| quoted(line).any(|it| own.contains(it) && looks_up(line, it)))
+            .filter(|(_, line)| quoted(line).any(|word| own.contains(word) && looks_up(line, word)))
             .map(|(number, line)| format!("{path}:{number}: {}", line.trim()))
             .collect()
     });
@@ -190,7 +199,7 @@ fn mentions(item: &Item<'_>, name: &str) -> bool {
     item.lines.iter().any(|(_, line)| has_name(line, name))
 }
 
-/// Whether an item calls a function or reads a constant.
+/// Returns whether `item` calls the function or reads the constant that `other` defines.
 fn uses(item: &Item<'_>, other: &Item<'_>) -> bool {
     other.name.is_some_and(|name| {
         if other.is_constant() {
@@ -201,20 +210,20 @@ fn uses(item: &Item<'_>, other: &Item<'_>) -> bool {
     })
 }
 
-/// The items that read the registry, their callers, and the helpers and constants of both.
+/// Returns the items that read the registry, their callers, and the helpers and constants of both.
 fn generic_items(all: Vec<Item<'_>>) -> Vec<Item<'_>> {
     let (mut generic, mut rest): (Vec<_>, Vec<_>) = all
         .into_iter()
-        .partition(|item| REGISTRY.iter().any(|it| mentions(item, it)));
+        .partition(|item| REGISTRY.iter().any(|name| mentions(item, name)));
     while let Some(caller) = rest
         .iter()
-        .position(|item| generic.iter().any(|it| uses(item, it)))
+        .position(|item| generic.iter().any(|callee| uses(item, callee)))
     {
         generic.push(rest.remove(caller));
     }
     while let Some(helper) = rest
         .iter()
-        .position(|item| generic.iter().any(|it| uses(it, item)))
+        .position(|item| generic.iter().any(|user| uses(user, item)))
     {
         generic.push(rest.remove(helper));
     }
@@ -228,7 +237,7 @@ fn a_test_of_all_systems_names_none() {
     for path in code_files(&[&GENERIC[..], &["core/systems/all", "core/testkit", "tests"]].concat())
     {
         let text = read(&path);
-        if REGISTRY.iter().any(|it| text.contains(it)) {
+        if REGISTRY.iter().any(|name| text.contains(name)) {
             let is_test = is_test_file(&path);
             let mut tests = items(&text);
             tests.retain(|test| is_test || test.is_test);
@@ -264,8 +273,11 @@ fn all_systems_have_one_layout() {
             assert!(read(&path).contains(item), "{path} lacks `{item}`");
         }
         for source in sources(&[&format!("{folder}/lib.rs")]) {
-            let defines =
-                |line: &&str| ["fn", "struct", "enum"].iter().any(|it| has_name(line, it));
+            let defines = |line: &&str| {
+                ["fn", "struct", "enum"]
+                    .iter()
+                    .any(|keyword| has_name(line, keyword))
+            };
             assert_eq!(
                 source.code().find(defines),
                 None,

@@ -1,6 +1,7 @@
-//! The direction of imports inside a crate. Between crates, Cargo enforces it.
+//! Checks the direction of imports inside each crate. Between crates, Cargo enforces the direction.
 //!
-//! Test code is exempt: it may use any system as an example.
+//! Each table below lists a crate's modules in rows, lowest first. A module may import only from
+//! lower rows. Test code is exempt, since it may use any system as an example.
 
 use quorumscope_tidy::{Source, has_name, read, sources};
 use std::collections::BTreeSet;
@@ -40,8 +41,9 @@ const ENGINE: &[&[&str]] = &[
     &["outcome"],
 ];
 
-/// The session's modules, whose registry is `hooks`. Those of the third row import each other: a
-/// `Present` holds the parts of its board, and each part is built from the rest of the `Present`.
+/// The session's modules, whose registry is `hooks`. The modules of the third row import each
+/// other: a `Present` holds the parts of its board, and each part is built from the rest of the
+/// `Present`.
 const SESSION: &[&[&str]] = &[
     &[
         "intercepted",
@@ -83,8 +85,8 @@ const SESSION: &[&[&str]] = &[
     &["instant", "testing"],
 ];
 
-/// The scene's modules, whose registry is `hooks`. Those of the fifth row import each other: the
-/// layout measures each thing on the stage, and each thing is drawn where the layout puts it.
+/// The scene's modules, whose registry is `hooks`. The modules of the fifth row import each other:
+/// the layout measures each thing on the stage, and each thing is drawn where the layout puts it.
 const SCENE: &[&[&str]] = &[
     &["geometry", "look", "recent", "text", "theme"],
     &["damage", "measure", "queue", "shapes", "signs"],
@@ -132,7 +134,7 @@ const SCENE: &[&[&str]] = &[
     ],
 ];
 
-/// The same for the page's model.
+/// The modules of the page's model, lowest first.
 const MODEL: &[&[&str]] = &[
     &["gesture", "study", "ui"],
     &["place", "plain"],
@@ -144,7 +146,8 @@ const MODEL: &[&[&str]] = &[
     &["state"],
 ];
 
-/// The same for the page. A widget can load a feature by the table, but features are private to it.
+/// The page's modules, lowest first. A widget can load a feature through the table of features, but
+/// the features themselves are private to that table.
 const WEB: &[&[&str]] = &[
     &["browser"],
     &["features", "widgets"],
@@ -152,7 +155,7 @@ const WEB: &[&[&str]] = &[
     &["page"],
 ];
 
-/// The first segment of every path below `root` in this text, grouped imports included.
+/// Returns the first segment of every path below `root` in this text, including grouped imports.
 pub(crate) fn imports<'a>(text: &'a str, root: &str) -> BTreeSet<&'a str> {
     let first = |path: &'a str| {
         let mut words = path
@@ -185,13 +188,13 @@ fn code(source: &Source) -> String {
     source.code().collect::<Vec<_>>().join("\n")
 }
 
-/// The module directly below `folder` that a file belongs to.
+/// Returns the module directly below `folder` that a file belongs to.
 fn module<'a>(source: &'a Source, folder: &str) -> &'a str {
     let mut parts = source.path[folder.len() + 1..].split(['/', '.']);
     parts.next().unwrap_or_default()
 }
 
-/// The path of `super`s that leads from a file up to the module of `folder`.
+/// Returns the path of `super`s that leads from a file up to the module of `folder`.
 fn path_to(folder: &str, source: &Source) -> String {
     let slashes = source.path[folder.len()..].matches('/').count();
     vec!["super"; slashes - usize::from(source.name() == "mod")].join("::")
@@ -205,7 +208,7 @@ fn imports_are_found_in_paths_and_groups() {
 
 #[test]
 fn modules_import_downwards() {
-    // Only in one row of each may modules import each other.
+    // In each crate, only the modules of one row may import each other.
     for (folder, rows, mutual) in [
         ("core/engine/src", ENGINE, 4),
         ("web/session/src", SESSION, 2),
@@ -239,7 +242,7 @@ fn modules_import_downwards() {
 fn no_feature_imports_another() {
     let folder = "web/src/features";
     let all = sources(&[folder]);
-    let roots = all.iter().filter(|it| it.name() == "mod");
+    let roots = all.iter().filter(|source| source.name() == "mod");
     let features = BTreeSet::from_iter(roots.map(|root| module(root, folder)));
     assert!(features.contains("share"), "{features:?}");
     for source in &all {

@@ -60,7 +60,7 @@ impl Document {
     }
 }
 
-/// Every page of the manual, by its canonical path.
+/// Returns every page of the manual, by its canonical path.
 fn documents() -> BTreeMap<PathBuf, Document> {
     files(&[
         "README.md",

@@ -3,7 +3,7 @@
 use quorumscope_tidy::{files, read, sources};
 use std::collections::BTreeSet;
 
-/// The rest of each line that starts with `start`.
+/// Returns the rest of each line that starts with `start`.
 fn after<'a>(text: &'a str, start: &str) -> BTreeSet<&'a str> {
     let lines = text.lines().map(|line| line.trim_start_matches([' ', '-']));
     let found = BTreeSet::from_iter(lines.filter_map(|line| line.strip_prefix(start)));
@@ -36,19 +36,22 @@ fn a_release_and_the_weekly_checks_run_the_slow_tier() {
     }
 }
 
-/// Cargo skips by a part of the name, so a short entry would silently leave out many tests.
+/// Cargo skips tests by a part of their names, so a short entry would silently leave out many
+/// tests.
 #[test]
 fn the_gate_skips_only_the_tests_that_it_names() {
     let gate = read("tests/gate.json");
     let (section, _) = gate.split_once("\"browser\"").unwrap();
     let entries = after(section, "\"")
         .into_iter()
-        .filter(|it| !it.contains("\": "));
+        .filter(|entry| !entry.contains("\": "));
     let listed = BTreeSet::from_iter(entries.map(|entry| entry.trim_end_matches(['"', ','])));
     let all = sources(&["cli", "core", "tests/tests", "web"]);
-    let ignored = all.iter().flat_map(|it| it.text.split("#[ignore").skip(1));
-    let names = ignored.filter_map(|it| it.split_once("fn ")?.1.split('(').next());
-    let skipped = names.filter(|name| listed.iter().any(|it| name.contains(it)));
+    let ignored = all
+        .iter()
+        .flat_map(|source| source.text.split("#[ignore").skip(1));
+    let names = ignored.filter_map(|rest| rest.split_once("fn ")?.1.split('(').next());
+    let skipped = names.filter(|name| listed.iter().any(|entry| name.contains(entry)));
     assert_eq!(BTreeSet::from_iter(skipped), listed);
 }
 
