@@ -1,4 +1,9 @@
-//! Every action that the user, the address or a host page can dispatch; only `state::update` applies them.
+//! Defines every action that the visitor, the address or a host page can dispatch.
+//!
+//! An action only describes what should happen. `state::update` is the only code that applies
+//! actions. The variants of `Action` are grouped by what they affect, so that a read-only page can
+//! refuse all changes to the run with one check. A host page is a page that embeds this one in a
+//! frame.
 
 pub mod commands;
 
@@ -37,14 +42,15 @@ use std::rc::Rc;
 pub struct Edit {
     /// The field's id. Consecutive edits of one field start from the same scenario, and are one undo step.
     pub field: Option<Rc<str>>,
-    /// Computes the new scenario. As a closure, its code loads with the feature that has the field.
+    /// Computes the new scenario. This is a closure so that its code is downloaded with the feature
+    /// that owns the field.
     pub(crate) change: Rc<EditFn>,
 }
 
 type EditFn = dyn Fn(&Scenario, &Sliders<'_>) -> Result<Edited, Problem>;
 
 impl Edit {
-    /// An edit that is an undo step of its own.
+    /// Creates an edit that forms an undo step of its own.
     #[must_use]
     pub fn standalone(change: impl Fn(&Scenario) -> Scenario + 'static) -> Self {
         Self {
@@ -60,7 +66,7 @@ impl Edit {
         self
     }
 
-    /// A move of the main setting with this id.
+    /// Creates an edit that moves the main setting with this id.
     #[must_use]
     pub fn moving(id: &str, change: Move) -> Self {
         Self {
@@ -69,13 +75,14 @@ impl Edit {
         }
     }
 
-    /// A move of a number in the script.
+    /// Creates an edit that sets a number in the script to `value`.
     #[must_use]
     pub fn of_script(field: ScriptField, value: f64) -> Self {
         Self::standalone(move |scenario| field.with(scenario, value)).grouped(&field.name())
     }
 
-    /// An edit of any other field, which resets the settings that conflict with it.
+    /// Creates an edit of any other field. The edit also resets the settings that conflict with the
+    /// new value.
     #[must_use]
     pub fn of_field(id: Rc<str>, change: Box<dyn Fn(&Scenario) -> Scenario>) -> Self {
         Self {
@@ -123,7 +130,7 @@ pub enum Action {
     External(External),
 }
 
-/// A move through the run, which does not change it.
+/// A move to another position in the run. The run itself does not change.
 #[derive(Clone, Debug)]
 pub enum Navigation {
     /// Plays or pauses.
@@ -172,7 +179,8 @@ pub enum Change {
     System(Rc<str>),
     /// Adds a script action at the current instant, and nothing else.
     Inject(serde_json::Value),
-    /// A fault or a repair that the visitor makes. It gets work to act on, and playback follows it.
+    /// Applies a fault or a repair that the visitor chose. The run is given work for the fault to
+    /// act on, and playback follows the result.
     ByHand(Intervention),
     /// Runs a one-click experiment.
     Experiment(&'static Experiment),
@@ -184,9 +192,10 @@ pub enum Change {
     DropFault(&'static str, Option<(f32, f32)>),
     /// Applies the open fault form to the first of these targets that it fits.
     ApplyFault(Vec<Target>),
-    /// Turns the setting `audit` on, and opens the audit with no logs or, if true, with all.
+    /// Turns the setting `audit` on, and opens the audit. If the flag is true, the logs of all
+    /// servers are pooled; otherwise none are.
     Audit(bool),
-    /// An action in the course.
+    /// Performs an action in the course.
     Study(CourseAction),
 }
 
@@ -227,8 +236,8 @@ pub enum UiAction {
     ShowBottomPanel(BottomPanel),
     /// Like `ShowBottomPanel`, unless the URL hides the panel; not saved as the user's choice.
     SuggestBottomPanel(BottomPanel),
-    /// Keeps a term and its definition beside the run that is its example. If that is a figure's
-    /// run, a query hands the figure to *Share*.
+    /// Shows a glossary term and its definition beside the run that illustrates the term. If the
+    /// run comes from a figure, the second value is the query that hands the figure to *Share*.
     ShowTerm(&'static Term, Option<Rc<str>>),
     /// Shows the reason for the outcome in place of the panel below the stage, or dismisses it.
     ShowReason(bool),
@@ -236,17 +245,19 @@ pub enum UiAction {
     Expand(&'static str, bool),
     /// Places the chart's cursor at these fractions of its width and height.
     ChartCursor(Option<(f64, f64)>),
-    /// Shows in charts the ground truth that no node can observe.
+    /// Sets whether charts show the ground truth, which no node can observe.
     Reveal(bool),
-    /// Chooses among the responses at the current instant, by client and request number.
+    /// Chooses the request whose critical path is shown, by client and request number, among those
+    /// answered at the current instant.
     ShowPathOf((NodeId, u32)),
     /// Chooses the node that fails in the table of failure models.
     FailNode(NodeId),
-    /// Chooses the cost that the map of n and f shows, or only the outcomes.
+    /// Chooses the cost that the map of n and f shows. With `None`, the map shows only the
+    /// outcomes.
     ShowCost(Option<Cost>),
     /// Shows logical timestamps in the diagram.
     Timestamps(bool),
-    /// Shows a diagram of each compared run, or that of the first alone.
+    /// Sets whether each compared run has its own diagram, or only the first run has one.
     Align(bool),
     /// Scrolls to a part of the page.
     ScrollTo(PageRegion),
@@ -270,7 +281,7 @@ pub enum UiAction {
     Witnesses(u64),
     /// Chooses the servers that a lesson's accusation names, one bit each.
     Accuse(Option<u64>),
-    /// Chooses the game's case by its number.
+    /// Chooses a case of the game *Find the traitor* by its number.
     Case(u32),
     /// Makes the diagram's window follow the current instant.
     Follow(bool),
@@ -282,7 +293,7 @@ pub enum UiAction {
     Projector(bool),
     /// Shows or dismisses a notice.
     Notify(Option<Notice>),
-    /// Keeps the scenario editor's unapplied text for after a reload.
+    /// Saves the scenario editor's unapplied text, so that the text survives a reload.
     SaveDraft(Rc<str>),
     /// Overlays the run without the last change (the ghost run).
     ShowGhost(bool),
@@ -294,16 +305,16 @@ pub enum UiAction {
     ShowStep(StepChoice),
     /// Presses a button of a presenter's clicker, which sends Page Down or Page Up.
     Clicker(StepDirection),
-    /// Chooses what each recipient of a Byzantine node's held message is to get.
+    /// Chooses the contents that each recipient will get of a Byzantine node's held message.
     ChooseContents((MessageId, Vec<&'static str>)),
 }
 
-/// A step of a figure.
+/// Selects one of the steps of a figure.
 #[derive(Clone, Copy, Debug)]
 pub enum StepChoice {
-    /// That with this index, or else the last.
+    /// The step with this index, or the last step if the index is too large.
     At(usize),
-    /// The next or the previous one.
+    /// The next or the previous step.
     Beside(StepDirection),
 }
 
@@ -326,18 +337,18 @@ pub enum Pointer {
     Zoom(f64, Option<f32>),
 }
 
-/// An event of a pressed pointer.
+/// A press, drag or release of a pointer on a canvas.
 #[derive(Clone, Copy, Debug)]
 pub struct Contact {
-    /// The canvas under it.
+    /// The canvas under the pointer.
     pub picture: Picture,
-    /// What it does.
+    /// Whether the pointer was pressed, dragged or released.
     pub phase: PointerPhase,
-    /// What tells it from other fingers.
+    /// The pointer's id, which distinguishes fingers that touch at the same time.
     pub id: i32,
-    /// Whether it is a finger.
+    /// Whether the pointer is a finger.
     pub is_touch: bool,
-    /// Its position, in CSS pixels.
+    /// The pointer's position, in CSS pixels.
     pub position: (f32, f32),
 }
 
@@ -348,7 +359,7 @@ pub enum External {
     Frame(f64),
     /// The stage has a new size.
     Resized {
-        /// Its width and height, in CSS pixels.
+        /// The stage's width and height, in CSS pixels.
         size: (f32, f32),
         /// The size of the page's text, relative to the default.
         text_scale: f32,
@@ -367,11 +378,13 @@ pub enum External {
     FeaturesChanged,
     /// A canvas must be painted again, although the run has not changed.
     Repaint,
-    /// The system or the host page has changed the theme. Unlike the visitor's choice, it is not saved.
+    /// The operating system or the host page has changed the theme. Unlike a theme that the visitor
+    /// chooses, this theme is not saved.
     ThemeChanged(Theme),
 }
 
-/// The number of the tour's step that an action opens, if it does; 0 for the beginning.
+/// Returns the number of the tour step that `action` opens, where 0 is the beginning. Returns
+/// `None` if the action does not open the tour.
 pub(crate) fn tour_step(action: &CourseAction) -> Option<usize> {
     let (name, step) = match action {
         CourseAction::Find(name, step) => (name.to_string(), *step),
@@ -384,7 +397,8 @@ pub(crate) fn tour_step(action: &CourseAction) -> Option<usize> {
 }
 
 impl Action {
-    /// Whether it changes the run outside the course, by a user's or a host page's request.
+    /// Returns whether this is a request, from the user or a host page, to change the run outside
+    /// the course.
     #[must_use]
     pub fn edits_run(&self) -> bool {
         match self {
@@ -394,31 +408,31 @@ impl Action {
         }
     }
 
-    /// Whether it is an action in the course.
+    /// Returns whether this is an action in the course.
     #[must_use]
     pub const fn is_for_course(&self) -> bool {
         matches!(self, Self::Change(Change::Study(_)))
     }
 
-    /// Whether it opens the tour.
+    /// Returns whether this action opens the tour.
     #[must_use]
     pub fn opens_tour(&self) -> bool {
-        matches!(self, Self::Change(Change::Study(it)) if tour_step(it).is_some())
+        matches!(self, Self::Change(Change::Study(action)) if tour_step(action).is_some())
     }
 
-    /// Whether it is a press of the clicker.
+    /// Returns whether this action is a press of the presenter's clicker.
     #[must_use]
     pub const fn is_of_clicker(&self) -> bool {
         matches!(self, Self::Ui(UiAction::Clicker(_)))
     }
 
-    /// Whether it opens the audit.
+    /// Returns whether this action opens the audit.
     #[must_use]
     pub const fn opens_audit(&self) -> bool {
         matches!(self, Self::Change(Change::Audit(_)))
     }
 
-    /// Whether it opens an instructor's own lessons from a link or from files.
+    /// Returns whether this action opens an instructor's own lessons from a link or from files.
     #[must_use]
     pub const fn imports_lessons(&self) -> bool {
         use CourseAction::{OpenFiles, OpenLink};
@@ -428,7 +442,7 @@ impl Action {
         )
     }
 
-    /// Whether it opens the lesson editor.
+    /// Returns whether this action opens the lesson editor.
     #[must_use]
     pub const fn edits_lessons(&self) -> bool {
         use CourseAction::{Edit, EditCopy, EditOwn};
@@ -438,7 +452,8 @@ impl Action {
         )
     }
 
-    /// Whether a page may do this: a read-only (`locked`) one changes no run.
+    /// Returns whether the page may apply this action. A read-only (`locked`) page refuses every
+    /// action that changes a run.
     #[must_use]
     pub const fn is_allowed(&self, locked: bool) -> bool {
         !(locked && matches!(self, Self::Edit(_) | Self::History(_) | Self::Change(_)))
@@ -466,7 +481,8 @@ mod tests {
     use quorumscope_systems::RECOVERIES;
     use serde_json::Value;
 
-    /// One of each variant; the exhaustive match keeps the list complete.
+    /// Returns an example of each variant of `Change`. The exhaustive match keeps the list
+    /// complete.
     fn each_change() -> Vec<Change> {
         let mut all = vec![Change::Propose(Rc::new(Scenario::default()))];
         while let Some(next) = match &all[all.len() - 1] {

@@ -1,4 +1,11 @@
-//! Parses and builds page URLs: the scenario and its view options.
+//! Parses and builds the page's URL, which the code calls its address.
+//!
+//! An address describes a run in one of two forms. A *packed* link encodes the whole scenario and
+//! its view in the fragment. A *typed* link uses readable query parameters, such as `?n=4`. `read`
+//! accepts both forms.
+//!
+//! The query can also name a lesson, a tool and display options. When the visitor moves to another
+//! part of the page, `of_place` decides which of these parameters stay in the address.
 
 use crate::edit::setup::first_run;
 use crate::edit::setup::has_opening_speed;
@@ -17,7 +24,8 @@ use quorumscope_session::trail::Trail;
 use serde_json::json;
 use std::rc::Rc;
 
-/// The key of the run's `Trail` in a link's view object, where older pages ignore it.
+/// The key of the run's `Trail` in a link's view object. Older versions of the page ignore this
+/// key.
 const TRAIL: &str = "trail";
 
 pub mod example;
@@ -32,7 +40,7 @@ pub mod share;
 pub struct RunFingerprint {
     /// The upper 32 bits of the final trace hash, shown as the run's name.
     pub name: u32,
-    /// The version of the engine that ran it.
+    /// The version of the engine that produced the run.
     pub engine: String,
     /// The run's trail, used to locate a divergence.
     pub trail: Option<Trail>,
@@ -43,7 +51,8 @@ pub struct RunFingerprint {
 pub struct RequestedRun {
     /// What to run; the default scenario if the address asks for none.
     pub scenario: Scenario,
-    /// The playback speed, if the URL names a system's opening preset that has one, and no latency.
+    /// The initial playback speed. Set only if the URL names a system's opening preset that has a
+    /// speed, and does not set a latency.
     pub speed: Option<f64>,
     /// The fingerprint of the author's run.
     pub fingerprint: Option<RunFingerprint>,
@@ -53,12 +62,13 @@ pub struct RequestedRun {
     pub has_tabs: bool,
     /// Problems with URL parameters that were ignored.
     pub notices: Vec<Problem>,
-    /// The run with all its author's notes, if the link's run has changed and left some out.
+    /// The scenario with all its author's notes. Set only if the link left out some notes because
+    /// the run had been changed.
     pub annotated: Option<Rc<Scenario>>,
 }
 
 impl RequestedRun {
-    /// What the bare address asks for.
+    /// Returns the run for an address without any parameters.
     #[must_use]
     pub fn bare() -> Self {
         Self {
@@ -67,7 +77,8 @@ impl RequestedRun {
         }
     }
 
-    /// Gives the scenario its outdated notes back. Only a reader that hides them again may do so.
+    /// Puts the outdated notes back into the scenario. The caller must hide those notes again
+    /// before showing the run.
     pub(crate) fn restore_notes(&mut self) {
         if let Some(annotated) = &self.annotated {
             let notes = &mut self.scenario.commentary.notes;
@@ -76,7 +87,8 @@ impl RequestedRun {
     }
 }
 
-/// The URL fragment for a scenario, with the final trace hash and trail if known.
+/// Returns the URL fragment for a scenario. `end` holds the run's final trace hash and trail, if
+/// they are known.
 ///
 /// # Errors
 /// Fails if the scenario is too long for a link.
@@ -84,7 +96,8 @@ pub fn link(scenario: &Scenario, end: Option<(u64, Option<Trail>)>) -> Result<St
     fragment(scenario, &extras(end))
 }
 
-/// What a link packs beside its scenario.
+/// Returns the data that a link packs beside its scenario: the engine version, the trace hash and
+/// the trail.
 fn extras(end: Option<(u64, Option<Trail>)>) -> LinkExtras {
     let (hash, trail) = end.unzip();
     LinkExtras {
@@ -97,13 +110,13 @@ fn extras(end: Option<(u64, Option<Trail>)>) -> LinkExtras {
     }
 }
 
-/// The digits of a trace hash that a link carries.
+/// Returns the upper 32 bits of a trace hash, which is the part that a link carries.
 #[must_use]
 pub(crate) fn hash_prefix(hash: u64) -> u32 {
     (hash >> 32) as u32
 }
 
-/// Whether a URL has no fragment and no parameter other than `lang`.
+/// Returns whether a URL has no fragment and no parameter other than `lang`.
 #[must_use]
 pub fn is_plain(address: &str) -> bool {
     let query = address.split_once('?').map_or("", |(_, query)| query);
@@ -123,13 +136,13 @@ const RUN_PARAMETERS: [&str; 6] = ["s", "t", "event", "rest", "beside", share::H
 /// The query parameters of an assignment.
 const ASSIGNMENT_PARAMETERS: [&str; 3] = [assignment::KEYWORD, assignment::NAME, assignment::ID];
 
-/// Whether an address contains lessons or a result code.
+/// Returns whether an address contains lessons or a result code.
 #[must_use]
 pub fn has_course_fragment(address: &str) -> bool {
     address.contains(curriculum::MARK) || address.contains(code::MARK)
 }
 
-/// Whether an address opens the course.
+/// Returns whether an address opens the course.
 #[must_use]
 pub fn is_lesson(address: &str) -> bool {
     let is_named = query_of(address)
@@ -138,12 +151,12 @@ pub fn is_lesson(address: &str) -> bool {
     has_course_fragment(address) || is_named && find_in(address).is_none()
 }
 
-/// Whether an address names or contains an instructor's own lessons.
+/// Returns whether an address names or contains an instructor's own lessons.
 pub(crate) fn has_own_lessons(address: &str) -> bool {
     address.contains(curriculum::MARK) || lesson_path(address).is_some()
 }
 
-/// The path of the instructor's lesson that an address names with `?lesson=`.
+/// Returns the path of the instructor's lesson that an address names with `?lesson=`.
 #[must_use]
 pub fn lesson_path(address: &str) -> Option<String> {
     let mut query = query_of(address).into_iter();
@@ -151,12 +164,15 @@ pub fn lesson_path(address: &str) -> Option<String> {
     Some(path.trim_start_matches("./").into())
 }
 
-/// The address of a place: `address` with the query of a `tool` and the query and fragment of a
-/// `link`. View options are kept, and so are the run's parameters if it is the `same_run`.
+/// Builds the address of another place on the page from the current `address`.
+///
+/// The result has the query `tool`, and the query and fragment of `link`. View options are always
+/// kept. The run's parameters are kept only if `same_run` is true.
 pub(crate) fn of_place(address: &str, tool: &str, link: &str, same_run: bool) -> String {
     let plain = address.split('#').next().unwrap_or_default();
     let (own, fragment) = link.split_at(link.find('#').unwrap_or(link.len()));
-    // An assignment belongs to its lessons. A keyword without any is for the built-in course.
+    // The parameters of an assignment belong to its lessons, and leave with them. Without a lesson,
+    // the keyword applies to the built-in course, so it stays.
     let has_lesson = is_lesson(link) || is_lesson(address);
     let stays = |name: &str| {
         !(COURSE_PARAMETERS.contains(&name)
@@ -169,7 +185,8 @@ pub(crate) fn of_place(address: &str, tool: &str, link: &str, same_run: bool) ->
     with_query(plain, &stays, &added) + fragment
 }
 
-/// `address` with those of its parameters whose name `stays`, and then the `added` ones.
+/// Rewrites the query of `address`: keeps the parameters whose lower-case name passes `stays`, and
+/// appends `added`.
 fn with_query(address: &str, stays: &dyn Fn(&str) -> bool, added: &[String]) -> String {
     let (plain, fragment) = address.split_at(address.find('#').unwrap_or(address.len()));
     let (base, query) = plain.split_once('?').unwrap_or((plain, ""));
@@ -208,10 +225,11 @@ pub fn read(address: &str) -> Result<RequestedRun, Problem> {
             notices: Vec::new(),
         });
     }
+    // The address seems to contain a packed run, but none could be found in it.
     if has_stray_code(address) && !has_course_fragment(address) {
         return Err(damaged());
     }
-    if is_plain(address) || is_lesson(address) && !query.iter().any(|it| is_parameter(&it.0)) {
+    if is_plain(address) || is_lesson(address) && !query.iter().any(|pair| is_parameter(&pair.0)) {
         return Ok(RequestedRun {
             view,
             ..RequestedRun::bare()
@@ -222,7 +240,7 @@ pub fn read(address: &str) -> Result<RequestedRun, Problem> {
     let names = |(key, value): &(String, String)| {
         key == "preset" && has_opening_speed(scenario.spec.name, value)
     };
-    let keeps_pace = query.iter().any(names) && query.iter().all(|it| it.0 != "latency");
+    let keeps_pace = query.iter().any(names) && query.iter().all(|pair| pair.0 != "latency");
     Ok(RequestedRun {
         scenario,
         speed: opening.speed.filter(|_| keeps_pace),
@@ -246,7 +264,7 @@ mod tests {
             &RUN_PARAMETERS,
         ]
         .concat();
-        for name in all.into_iter().filter(|it| *it != "s") {
+        for name in all.into_iter().filter(|name| *name != "s") {
             let run = read(&format!("?n=4&{name}=1")).expect(name);
             assert!(run.notices.is_empty(), "{name}");
         }

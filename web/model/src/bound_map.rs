@@ -1,8 +1,12 @@
-//! The map "Which n and f work?": the results of a [`BoundMap`]'s runs, in words, as a picture and
+//! Holds the results of the map "Which n and f work?", and presents them in words, as a picture and
 //! as files.
 //!
-//! The page makes the runs on its workers, and a figure or the command line makes them in slices.
-//! All of them keep their latest results here, so that moving n or f repeats no run.
+//! A [`BoundMap`] is a grid with one cell for each cluster size n and number of traitors f. Each
+//! cell has a run for each attack, and shows the worst of these runs. A [`Survey`] pairs such a map
+//! with the results that have arrived so far.
+//!
+//! The page makes the runs on its workers, while a figure or the command line makes them in slices.
+//! All of these callers cache their latest results here, so that changing n or f repeats no run.
 
 mod files;
 mod mark;
@@ -26,8 +30,8 @@ use std::rc::Rc;
 
 /// How many maps are kept, so that switching a setting back shows its map at once.
 const MAX_KEPT: usize = 8;
-/// The largest n and f in a figure whose run fits there. It shows the bound for three values of f,
-/// and has none of the large runs, which take most of the time.
+/// The largest n and f on a figure's small map. This map shows the bound for three values of f, and
+/// omits the large runs, which take most of the time.
 const FIGURE_CORNER: Cell = Cell { n: 10, f: 3 };
 
 thread_local! {
@@ -35,7 +39,7 @@ thread_local! {
     static KEPT: std::cell::Cell<Vec<Survey>> = const { std::cell::Cell::new(Vec::new()) };
 }
 
-/// The place of a scenario, which may be off the map.
+/// Returns the cell for a scenario's n and f. The cell may lie outside the map.
 #[must_use]
 pub fn cell_of(scenario: &Scenario) -> Cell {
     Cell {
@@ -44,7 +48,7 @@ pub fn cell_of(scenario: &Scenario) -> Cell {
     }
 }
 
-/// The map that a figure of a run shows: a small one, unless the run lies outside that.
+/// Returns the map that a figure shows: a small map, unless the scenario lies outside it.
 #[must_use]
 pub fn for_figure(scenario: &Scenario) -> BoundMap {
     let cell = cell_of(scenario);
@@ -55,7 +59,7 @@ pub fn for_figure(scenario: &Scenario) -> BoundMap {
     }
 }
 
-/// One run of a map, with its result.
+/// A finished run of a map, with its result.
 #[derive(Clone, Copy, Debug)]
 pub struct MapRun<'a> {
     /// The cell and the attack of the run.
@@ -66,14 +70,14 @@ pub struct MapRun<'a> {
 }
 
 impl MapRun<'_> {
-    /// The sign of its outcome.
+    /// Returns the mark that stands for the run's outcome.
     #[must_use]
     pub const fn mark(&self) -> Mark {
         Mark::of(self.measurement)
     }
 
-    /// One of its costs, if it tolerated the attack. A run that fails stops early or retries, so
-    /// its cost cannot be compared with the others.
+    /// Returns a cost of the run, if the run tolerated the attack. A run that fails stops early or
+    /// retries, so its cost cannot be compared with the others.
     #[must_use]
     pub fn cost(&self, cost: Cost) -> Option<f64> {
         let value = cost.in_result(self.result);
@@ -100,7 +104,7 @@ impl PartialEq for Survey {
 }
 
 impl Survey {
-    /// A map with the results that are kept for it, if any.
+    /// Creates a survey of `map`, starting from the cached results if there are any.
     #[must_use]
     pub fn of(map: BoundMap) -> Self {
         let kept = KEPT.take();
@@ -152,13 +156,15 @@ impl Survey {
         self
     }
 
-    /// The name and the contents of its entry in the file that the build stores for figures.
+    /// Returns the key and the value of this survey's entry in the file that the build stores for
+    /// figures.
     #[must_use]
     pub fn stored(&self) -> (String, Value) {
         (self.key(), self.results.to_vec().into())
     }
 
-    /// Takes the remaining results from such a file, if that has this map.
+    /// Takes the remaining results from a file of [`Self::stored`] entries, if the file has this
+    /// map.
     pub(crate) fn restore(&mut self, file: &Value) {
         let stored = file[self.key()].as_array();
         if let Some(results) = stored.filter(|all| all.len() == self.map.attempts().len()) {
@@ -166,7 +172,7 @@ impl Survey {
         }
     }
 
-    /// A name that all maps with the same runs share.
+    /// Returns a key that all maps with the same runs share.
     fn key(&self) -> String {
         let scenario = |n| with_servers(self.map.scenario(), n).canonical();
         let text = Value::from_iter(self.map.sizes().map(scenario)).to_string();
@@ -176,13 +182,13 @@ impl Survey {
         format!("bound-{digest:x}")
     }
 
-    /// How many runs have a result.
+    /// Returns how many runs have a result.
     #[must_use]
     pub fn done(&self) -> usize {
         self.results.len()
     }
 
-    /// Whether all of them have.
+    /// Returns whether every run has a result.
     #[must_use]
     pub fn is_complete(&self) -> bool {
         self.done() >= self.map.attempts().len()
@@ -207,7 +213,8 @@ impl Survey {
         tolerated.is_some_and(|most| cell.f <= *most)
     }
 
-    /// Whether the line of the bound runs between a cell and its neighbour.
+    /// Returns whether the line of the bound runs between `cell`, inside the bound, and
+    /// `neighbour`.
     #[must_use]
     pub fn is_at_bound(&self, cell: Cell, neighbour: Cell) -> bool {
         self.is_within_bound(cell) && !self.is_within_bound(neighbour)
@@ -223,19 +230,20 @@ impl Survey {
         })
     }
 
-    /// The worst run of a cell, once all of them are done. The cell shows and plays that run.
+    /// Returns the worst run of a cell, once all of the cell's runs are done. The cell shows and
+    /// plays this run.
     #[must_use]
     pub fn worst(&self, cell: Cell) -> Option<MapRun<'_>> {
         let runs = self.map.runs_of(cell);
         self.run(runs.start + worst(self.measurements.get(runs)?)?)
     }
 
-    /// The run of each cell that is done.
+    /// Returns the worst run of each finished cell.
     fn shown_runs(&self) -> impl Iterator<Item = MapRun<'_>> {
         self.cells().filter_map(|cell| self.worst(cell))
     }
 
-    /// The signs that the map has, in the order of its legend.
+    /// Returns the marks that appear on the map, in the order of the legend.
     #[must_use]
     pub fn marks(&self) -> Vec<Mark> {
         let used = Vec::from_iter(self.shown_runs().map(|run| run.mark()));

@@ -1,4 +1,8 @@
-//! The commands of the page, by menu. Search finds all of them.
+//! Lists the page's commands, grouped by the menu that shows them.
+//!
+//! A command is a title together with the actions to dispatch. The lists are built from the current
+//! `View`, so they reflect what the page allows at this moment. Search uses `all`, which also
+//! includes the commands that are in no menu.
 
 use super::{Action, Change, History, Navigation, Pacing, Pointer, UiAction};
 use crate::study::{CourseAction, Section};
@@ -23,15 +27,15 @@ pub const MORE_FORMATS: &str = "more-formats";
 /// A named command in a menu or in search.
 #[derive(Clone, Debug)]
 pub struct Command {
-    /// Its title, in English.
+    /// The command's title, in English.
     pub title: &'static str,
     /// Extra search keywords, separated by commas.
     pub keywords: &'static str,
-    /// The state, if the command is a toggle.
+    /// Whether the toggle is on, or `None` if the command is not a toggle.
     pub checked: Option<bool>,
-    /// Whether it can be used now.
+    /// Whether the command can be used now.
     pub enabled: bool,
-    /// What it dispatches, in order.
+    /// The actions that the command dispatches, in order.
     pub actions: Vec<Action>,
 }
 
@@ -63,6 +67,7 @@ impl Command {
         }
     }
 
+    /// Disables the command unless `enabled` is true. A disabled command stays disabled.
     fn enabled(self, enabled: bool) -> Self {
         Self {
             enabled: self.enabled && enabled,
@@ -79,7 +84,7 @@ impl Command {
         Self::new(title, UiAction::ShowDialog(Some(dialog))).enabled(view.ui.may_open(dialog))
     }
 
-    /// Opens a side panel, and moves the focus there.
+    /// Returns a command that opens a side panel and moves the focus there.
     pub fn panel(view: &View, panel: Panel) -> Self {
         Self::new(panel.title(), UiAction::OpenPanel(panel))
             .then(UiAction::ScrollTo(PageRegion::Panel))
@@ -92,7 +97,7 @@ fn available(mut commands: Vec<Command>) -> Vec<Command> {
     commands
 }
 
-/// Undo and redo, which stay listed while disabled.
+/// Returns Undo and Redo, which stay listed while disabled. A read-only page has neither.
 pub fn history(view: &View) -> Vec<Command> {
     if view.ui.mode.locked {
         Vec::new()
@@ -104,7 +109,8 @@ pub fn history(view: &View) -> Vec<Command> {
     }
 }
 
-/// The other sections. A narrow screen has them in the menu, since its header has no room for all.
+/// Returns commands that lead to the other sections of the page. Only a narrow screen lists them in
+/// the menu, because its header has no room for all sections.
 pub fn sections(view: &View) -> Vec<Command> {
     let ui = &view.ui;
     let all = [
@@ -115,13 +121,13 @@ pub fn sections(view: &View) -> Vec<Command> {
     let is_listed = ui.viewport.narrow && !ui.mode.locked;
     let others = all
         .into_iter()
-        .filter(|it| is_listed && it.0 != ui.place.section());
+        .filter(|entry| is_listed && entry.0 != ui.place.section());
     others
         .map(|(section, title)| Command::new(title, Change::Study(CourseAction::GoTo(section))))
         .collect()
 }
 
-/// The side panels that the foot of the overview leads to.
+/// Returns a command for each side panel that the foot of the overview leads to.
 pub(crate) fn panel_list(view: &View) -> Vec<Command> {
     available(vec![
         Command {
@@ -135,7 +141,8 @@ pub(crate) fn panel_list(view: &View) -> Vec<Command> {
     ])
 }
 
-/// The links at the foot of the overview. The panels are tabs of each other, so one link serves all.
+/// Returns the links at the foot of the overview. The panels are tabs of one another, so a single
+/// link is enough when all of them are offered.
 pub fn panel_links(view: &View) -> Vec<Command> {
     let named = [Panel::Settings, Panel::Faults, Panel::Presets];
     if !named.into_iter().all(|panel| view.ui.offers(panel)) {
@@ -156,7 +163,7 @@ fn counterexample(view: &View) -> Command {
     .keywords(text!("counterexample, remove, challenge, game"))
 }
 
-/// Opens the tour.
+/// Returns the command that opens the tour.
 pub fn tour(view: &View) -> Command {
     let open = CourseAction::Find(library::TOUR.into(), 0);
     Command::new(text!("Take the tour"), Change::Study(open))
@@ -164,7 +171,7 @@ pub fn tour(view: &View) -> Command {
         .enabled(!view.ui.mode.locked)
 }
 
-/// Tools that work on the run.
+/// Returns the available tools that work on the current run.
 pub fn tools(view: &View) -> Vec<Command> {
     let ui = &view.ui;
     let edits = view.ui.mode.offers_editors();
@@ -194,7 +201,7 @@ pub fn tools(view: &View) -> Vec<Command> {
     ])
 }
 
-/// The command that audits the run on the stage.
+/// Returns the command that audits the run on the stage.
 pub fn audit(view: &View) -> Command {
     Command::new(Panel::Audit.title(), Change::Audit(false))
         .keywords(text!(
@@ -204,14 +211,16 @@ pub fn audit(view: &View) -> Command {
         .enabled(is_offered(view.scenario.spec))
 }
 
-/// The command that opens the game, with the cases of another system if this one has none.
+/// Returns the command that opens the game. If the current system has no cases, the game uses those
+/// of another system.
 pub fn game(view: &View) -> Command {
     Command::dialog(view, text!("Find the traitor"), Dialog::Game).keywords(text!(
         "which node is the traitor, game, case, accuse, puzzle"
     ))
 }
 
-/// The command that opens the table of failure models. From the course it goes to Explore first.
+/// Returns the command that opens the table of failure models. In the course, the command first
+/// switches to Explore.
 pub fn failure_table(view: &View) -> Command {
     let show = UiAction::ShowBottomPanel(BottomPanel::Failures);
     let mode = &view.ui.mode;
@@ -228,7 +237,7 @@ pub fn failure_table(view: &View) -> Command {
     ))
 }
 
-/// The command that opens the map of n against f, for a system with a bound on traitors.
+/// Returns the command that opens the map of n against f, for a system with a bound on traitors.
 pub fn bound_map(view: &View) -> Command {
     let show = UiAction::ShowBottomPanel(BottomPanel::Bound);
     Command::new(BottomPanel::Bound.title(), show)
@@ -239,7 +248,8 @@ pub fn bound_map(view: &View) -> Command {
         .enabled(view.offers(BottomPanel::Bound))
 }
 
-/// The command that reopens this scenario's last parameter sweep, or else sweeps over cluster size.
+/// Returns the command that reopens this scenario's last parameter sweep. If there was none, the
+/// command sweeps over the cluster size.
 fn sweep(view: &View) -> Command {
     let last = view
         .ui
@@ -259,7 +269,7 @@ fn sweep(view: &View) -> Command {
             .iter()
             .max_by_key(|role| role.bounds.1)
             .filter(|_| roles.len() > 1);
-        let field = largest.map_or("nodes".into(), |it| format!("cast.{}", it.plural));
+        let field = largest.map_or("nodes".into(), |role| format!("cast.{}", role.plural));
         SweepRequest::new(
             Rc::clone(&view.scenario),
             json!({ "vary": [{ "field": field }] }),
@@ -271,7 +281,7 @@ fn sweep(view: &View) -> Command {
         .enabled(view.ui.may_open(Dialog::Sweep) && view.ui.allows(Fact::Future))
 }
 
-/// Tools for instructors.
+/// Returns the available tools for instructors.
 pub fn teaching(view: &View) -> Vec<Command> {
     available(vec![
         Command::dialog(view, text!("Present as slides"), Dialog::Presentation)
@@ -291,7 +301,7 @@ pub fn teaching(view: &View) -> Vec<Command> {
     ])
 }
 
-/// Appearance and help commands.
+/// Returns the commands for appearance and help.
 pub fn page(view: &View) -> Vec<Command> {
     let projector = view.ui.preferences.projector;
     vec![
@@ -337,7 +347,7 @@ pub const STEP_UNITS: [(StepUnit, &str, [&str; 2]); 4] = [
     ),
 ];
 
-/// Playback commands other than play and step.
+/// Returns the playback commands other than play and step.
 pub fn playback(view: &View) -> Vec<Command> {
     let (from, to) = view.ui.timeline.loop_range;
     let mark = |title, is_set, mark| {
@@ -358,7 +368,7 @@ pub fn playback(view: &View) -> Vec<Command> {
     ])
 }
 
-/// The options of the space-time diagram.
+/// Returns the commands that control the space-time diagram.
 pub fn diagram(view: &View) -> Vec<Command> {
     let follows = view.ui.bottom.window.follow;
     let timestamps = view.shows_timestamps();
@@ -372,7 +382,7 @@ pub fn diagram(view: &View) -> Vec<Command> {
     ]
 }
 
-/// The command that opens the dialog *Files* with all its formats shown.
+/// Returns the command that opens the dialog *Files* with all its formats shown.
 fn more_formats(view: &View) -> Command {
     Command::dialog(view, text!("More formats"), Dialog::Files)
         .then(UiAction::Expand(MORE_FORMATS, true))
@@ -381,7 +391,7 @@ fn more_formats(view: &View) -> Command {
         ))
 }
 
-/// The commands that have a button or a key of their own, and are in no menu.
+/// Returns the commands that are in no menu, because they have a button or a key of their own.
 fn unlisted(view: &View) -> Vec<Command> {
     let editor = |title, start| Command::dialog(view, title, Dialog::Editor(start));
     let mut all = vec![
@@ -439,7 +449,7 @@ fn unlisted(view: &View) -> Vec<Command> {
     all
 }
 
-/// Every available command, once.
+/// Returns every available command without duplicates, for Search.
 pub fn all(view: &View) -> Vec<Command> {
     let groups = [
         unlisted, panel_list, history, tools, teaching, page, playback,
@@ -452,8 +462,8 @@ pub fn all(view: &View) -> Vec<Command> {
     }
     for (panel, title) in view.bottom_panels() {
         let command = Command::new(title, UiAction::ShowBottomPanel(panel));
-        // A view with runs of its own may have a command with keywords already. Such a view can also
-        // be open without being offered, as in a step of the course.
+        // A view with runs of its own may already have a command with keywords. Such a view can
+        // also be open without being offered, as in a step of the course.
         if !panel.has_own_runs() || view.offers(panel) && !all.contains(&command) {
             all.push(command);
         }
@@ -461,7 +471,7 @@ pub fn all(view: &View) -> Vec<Command> {
             all.extend(
                 diagram(view)
                     .into_iter()
-                    .map(|it| it.then(UiAction::ShowBottomPanel(panel))),
+                    .map(|command| command.then(UiAction::ShowBottomPanel(panel))),
             );
         }
     }

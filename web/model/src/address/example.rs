@@ -1,4 +1,7 @@
-//! The example of a glossary term that a figure of the primer shows.
+//! Finds the example of a glossary term among the figures of the primer.
+//!
+//! The primer embeds its figures as links. To show a term's example on the full page, this module
+//! takes the first figure of the term's section, and reads the run and the picture from that link.
 
 use super::{read, share};
 use crate::ui::BottomPanel;
@@ -7,7 +10,7 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_export::link::query_of;
 use std::rc::Rc;
 
-/// The link of a figure, as the full page opens it.
+/// The link of a primer figure, in the form in which the full page opens it.
 #[derive(Clone, Debug)]
 pub struct Example {
     query: Vec<(String, String)>,
@@ -15,8 +18,10 @@ pub struct Example {
 }
 
 impl Example {
-    /// That of a term, if the primer has one. Of two runs, it is the second if that is the term's
-    /// own preset, and else the first.
+    /// Returns the example of `term`, if the primer has a figure for it.
+    ///
+    /// A figure may compare two runs. The example is the second run if that run is the term's own
+    /// preset, and otherwise the first.
     #[must_use]
     pub fn of(term: &Term) -> Option<Self> {
         let figure = term.section()?.figures().next()?;
@@ -36,25 +41,26 @@ impl Example {
         Some(value)
     }
 
-    /// The name of the preset from which its run is derived.
+    /// Returns the name of the preset from which the example's run is derived.
     #[must_use]
     pub fn preset(&self) -> Option<&str> {
         self.parameter("preset")
     }
 
-    /// Its run. The system must be loaded.
+    /// Returns the example's scenario. The system must already be loaded.
     #[must_use]
     pub fn scenario(&self) -> Option<Scenario> {
         Some(read(&self.link).ok()?.scenario)
     }
 
-    /// The panel that has its picture, if that is not on the stage.
+    /// Returns the panel that shows the example's picture, or `None` if the picture is the stage.
     #[must_use]
     pub fn panel(&self, system: &str) -> Option<BottomPanel> {
         BottomPanel::named(self.parameter("chart").or(self.parameter("view"))?, system)
     }
 
-    /// The query that [hands](share::handover) its settings and its picture to *Share*.
+    /// Returns the query that [hands](share::handover) the figure's settings and picture to
+    /// *Share*.
     #[must_use]
     pub fn handover(&self, system: &str) -> Option<Rc<str>> {
         Some(format!("?{}", share::handover(system, &self.query)?).into())

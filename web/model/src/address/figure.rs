@@ -1,4 +1,12 @@
-//! The parameter `figure`: a run as one picture, one sentence and at most three controls.
+//! Parses the URL parameter `figure`, which shows a run as one picture, one sentence and at most
+//! three controls.
+//!
+//! A control is either a setting, such as the number of nodes, or a button that runs an experiment.
+//! The author lists the controls by name, and may give a setting a range, as in
+//! `figure=n,latency:10..200`.
+//!
+//! The valid names and limits depend on the scenario. `Figure` therefore keeps the names as
+//! written, and resolves them when it is given a scenario.
 
 use crate::edit::setup::{Field, ScriptField, limits};
 use crate::ui::TableKind;
@@ -10,33 +18,34 @@ use quorumscope_engine::t;
 use quorumscope_systems::Presentation;
 use quorumscope_systems::bound_map::Cost;
 
-/// The most settings and buttons of a figure.
+/// The maximum number of settings and buttons in a figure, counted together.
 pub(crate) const MAX_SETTINGS: usize = 3;
-/// The most positions that the parameter `then` can list.
+/// The maximum number of positions that the parameter `then` can list.
 pub const MAX_POSITIONS: usize = 6;
-/// The most characters of an author's sentence.
+/// The maximum length of an author's caption, in characters.
 pub const MAX_CAPTION: usize = 200;
 
-/// What an address says about its figure.
+/// The description of a figure, as written in an address.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Figure {
-    /// The names of its buttons and its settings, which may have a range; `None` for the run's first
-    /// setting.
+    /// The names of the figure's buttons and settings. A setting may have a range. `None` selects
+    /// the run's first setting.
     pub settings: Option<Vec<String>>,
-    /// The further positions of its controls, as written: `n:3`, or the name of a button.
+    /// Further positions of the controls, as written in the parameter `then`: `n:3`, or the name of
+    /// a button.
     pub positions: Vec<String>,
-    /// The author's sentence.
+    /// The author's caption.
     pub caption: Option<String>,
-    /// The name of its chart.
+    /// The name of the chart to show.
     pub chart: Option<String>,
-    /// Its second run: a preset's name, or a value of `beside`.
+    /// The second run, shown for comparison: a preset's name, or a value of the parameter `beside`.
     pub twin: Option<String>,
-    /// Whether the table of votes takes the place of its stage.
+    /// Whether the table of votes replaces the stage.
     pub shows_votes: bool,
-    /// The table that takes the place of its run, if one does.
+    /// The table that replaces the run, if any.
     pub table: Option<TableKind>,
-    /// The cost that its map of n and f shows.
+    /// The cost that the map of n and f shows.
     pub cost: Option<Cost>,
 }
 
@@ -46,12 +55,13 @@ pub struct Figure {
 pub struct Offered {
     /// The setting.
     pub field: Field,
-    /// The ends of its slider in the unit of its field, if the author has chosen them.
+    /// The ends of the slider in the field's unit, if the author has chosen them.
     pub range: Option<[u32; 2]>,
 }
 
 impl Figure {
-    /// Reads the value of the parameter; `None` if that turns the figure off.
+    /// Parses the value of the parameter `figure`. Returns `None` if the value turns the figure
+    /// off.
     pub(super) fn read(value: &str) -> Option<Self> {
         let value = value.to_ascii_lowercase();
         let settings = match value.trim() {
@@ -70,7 +80,8 @@ impl Figure {
         })
     }
 
-    /// Reads the value of the parameter `then`. One position too many is kept, so that it is reported.
+    /// Parses the value of the parameter `then`. One position beyond the limit is kept, so that the
+    /// excess can be reported.
     pub(super) fn read_positions(&mut self, value: &str) {
         let entries = value.split(',').map(str::trim);
         let entries = entries.filter(|entry| !entry.is_empty());
@@ -78,19 +89,20 @@ impl Figure {
         self.positions = entries.take(MAX_POSITIONS + 1).map(short).collect();
     }
 
-    /// Its settings in a run, or what is wrong with their names.
+    /// Returns the fields that the figure's settings control in `scenario`, or a message that says
+    /// what is wrong with their names.
     pub fn fields(&self, scenario: &Scenario) -> Result<Vec<Field>, String> {
         let offered = self.offered(scenario)?;
         Ok(offered.iter().map(|setting| setting.field).collect())
     }
 
-    /// Its settings in a run with their ranges, or what is wrong with them. A range is cut to the
-    /// limits of its setting.
+    /// Returns the figure's settings in `scenario` with their ranges, or a message that says what
+    /// is wrong. Each range is cut to the limits of its setting.
     pub fn offered(&self, scenario: &Scenario) -> Result<Vec<Offered>, String> {
         Ok(within_limits(&self.requested(scenario)?, scenario))
     }
 
-    /// Its buttons in a run.
+    /// Returns the experiments that the figure offers as buttons in `scenario`.
     #[must_use]
     pub fn buttons(&self, scenario: &Scenario) -> Vec<&'static Experiment> {
         if self.shows_failures() {
@@ -99,19 +111,22 @@ impl Figure {
         self.named_buttons(scenario)
     }
 
-    /// Whether it shows the failure models. Each row has its own fault, so no control sets one.
+    /// Returns whether the figure is the table of failure models. Each row of that table has its
+    /// own fault, so no control may set a fault.
     const fn shows_failures(&self) -> bool {
         matches!(self.table, Some(TableKind::Failures))
     }
 
-    /// Whether a setting has an effect on its picture.
+    /// Returns whether changing `field` affects the figure's picture.
     const fn is_moved_by(&self, field: Field) -> bool {
         !self.shows_failures() || !matches!(field, Field::Byzantine | Field::Script(_))
     }
 
+    /// Returns the experiments whose names appear in the figure's list of controls.
     fn named_buttons(&self, scenario: &Scenario) -> Vec<&'static Experiment> {
         let entries = self.settings.as_deref().unwrap_or_default();
-        // Only a button has a hyphen in its name, and finding the buttons takes time.
+        // Finding the buttons is slow. Only a button's name has a hyphen, so skip the search if no
+        // entry has one.
         if !entries.iter().any(|entry| entry.contains('-')) {
             return Vec::new();
         }
@@ -120,7 +135,7 @@ impl Figure {
         all
     }
 
-    /// A warning for each range that [`Self::offered`] cuts or leaves out.
+    /// Returns a warning for each range that [`Self::offered`] cuts or leaves out.
     #[must_use]
     pub fn warnings(&self, scenario: &Scenario) -> Vec<String> {
         let requested = self.requested(scenario).unwrap_or_default();
@@ -146,7 +161,8 @@ impl Figure {
         pairs.filter_map(warning).collect()
     }
 
-    /// Its settings with the ranges that their author wrote.
+    /// Resolves the names of the figure's settings, and keeps their ranges as the author wrote
+    /// them.
     fn requested(&self, scenario: &Scenario) -> Result<Vec<Offered>, String> {
         let all = choices(scenario);
         let Some(entries) = &self.settings else {
@@ -184,7 +200,8 @@ impl Figure {
     }
 }
 
-/// The setting among some [`choices`] that a link means by a name.
+/// Finds the setting among some [`choices`] that `name` refers to. A link may use the short name or
+/// the full name, with or without the suffix `_ms`.
 pub(crate) fn named_setting(
     choices: &[(String, Field)],
     name: &str,
@@ -200,10 +217,12 @@ pub(crate) fn named_setting(
     choices.iter().find(is_meant).map(|(_, field)| *field)
 }
 
-/// These settings, each with that part of its range which it can take.
+/// Cuts the range of each setting to the values that the setting can take. A range with fewer than
+/// two values left is dropped.
 fn within_limits(settings: &[Offered], scenario: &Scenario) -> Vec<Offered> {
     let spec = scenario.spec;
-    // Another slider of the figure may add servers, and so room for traitors or a quorum.
+    // Another slider of the figure may add servers, which makes room for more traitors or a larger
+    // quorum. The limits therefore assume the largest cluster.
     let mut servers = u32::from(scenario.servers());
     for setting in settings {
         if let Field::Count(role) = setting.field
@@ -229,7 +248,7 @@ fn within_limits(settings: &[Offered], scenario: &Scenario) -> Vec<Offered> {
     }))
 }
 
-/// The name and the range in `latency:10..200`.
+/// Splits an entry such as `latency:10..200` into its name and its optional range.
 fn split_range(entry: &str) -> Result<(&str, Option<[u32; 2]>), String> {
     let Some((name, range)) = entry.split_once(':') else {
         return Ok((entry, None));
@@ -247,7 +266,7 @@ fn split_range(entry: &str) -> Result<(&str, Option<[u32; 2]>), String> {
     }
 }
 
-/// The experiments that can be buttons of a run's figure.
+/// Returns the experiments that a figure of `scenario` can offer as buttons.
 #[must_use]
 pub fn buttons(scenario: &Scenario) -> Vec<&'static Experiment> {
     let presentation = Presentation::of(scenario);
@@ -263,7 +282,8 @@ pub fn buttons(scenario: &Scenario) -> Vec<&'static Experiment> {
     Vec::from_iter(all.chain(presentation.recoveries()).filter(fits))
 }
 
-/// The name of a button in a link: its English title, as in `crash-the-primary`.
+/// Returns a button's name in links, which is derived from its English title, as in
+/// `crash-the-primary`.
 #[must_use]
 pub fn button_name(experiment: &Experiment) -> String {
     let words = (experiment.title).split(|letter: char| !letter.is_ascii_alphanumeric());
@@ -271,7 +291,8 @@ pub fn button_name(experiment: &Experiment) -> String {
     words.join("-").to_ascii_lowercase()
 }
 
-/// The settings that a figure of a run can have, each with its name in a link. The main ones are first.
+/// Returns the settings that a figure of `scenario` can offer, each with its name in links. The
+/// main settings come first.
 #[must_use]
 pub fn choices(scenario: &Scenario) -> Vec<(String, Field)> {
     let spec = scenario.spec;

@@ -1,8 +1,11 @@
-//! The one description of how a run is viewed. The address, shared links, frames and exported
-//! pictures are all written from it and read into it.
+//! Describes how a run is being viewed: the playback position, the speed, the selection and the
+//! open panels.
 //!
-//! The language, the speed and the pace are query parameters; the rest is packed with the run.
-//! Defaults are omitted, so that the same view gives the same link.
+//! The address, shared links, frames and exported pictures are all written from a `LinkView` and
+//! read into one, so they agree on what can be restored.
+//!
+//! The language, the speed and the pace are query parameters. Everything else is packed into the
+//! fragment with the run. Defaults are omitted, so that the same view always gives the same link.
 
 mod packed;
 
@@ -28,11 +31,13 @@ use serde_json::Value;
 pub struct LinkView {
     /// The playback position.
     pub moment: Option<Time>,
-    /// The number of events up to that position, if the instant has more.
+    /// The number of events up to the playback position. Set only if further events happen at the
+    /// same instant.
     pub event: Option<u64>,
-    /// Set if playback rests there, on the deciding event.
+    /// Set if playback has paused by itself at this position, on the event that decides the
+    /// outcome.
     pub rest: Option<RestPoint>,
-    /// Whether the run plays from that position. `rest` then lies ahead.
+    /// Whether the run starts playing from the position. If so, `rest` refers to a later pause.
     pub plays: bool,
     /// The code of the chosen language.
     pub language: Option<&'static str>,
@@ -40,15 +45,15 @@ pub struct LinkView {
     pub speed: Option<f64>,
     /// Whether playback is paced by events.
     pub by_events: bool,
-    /// The events per second of that pace.
+    /// The number of events per second when playback is paced by events.
     pub rate: Option<f64>,
-    /// How the comparison run differs.
+    /// How the comparison run differs from the main run.
     pub comparison: Option<Variation>,
     /// The selection.
     pub selected: Option<Target>,
     /// The open panels.
     pub tabs: Tabs,
-    /// The document of the open sweep.
+    /// The JSON document that describes the open parameter sweep.
     pub sweep: Option<Value>,
     /// The open case of the game.
     pub case: Option<u64>,
@@ -61,7 +66,7 @@ pub struct Tabs {
     pub side: Option<Panel>,
     /// The panel below the stage.
     pub bottom: Option<BottomPanel>,
-    /// Whether the reason takes its place.
+    /// Whether the reason for the outcome replaces the panel below the stage.
     pub reason: ReasonMode,
     /// The diagram's range, if the user has zoomed or panned it.
     pub zoom: Option<Window>,
@@ -95,7 +100,7 @@ pub struct KeptParts {
 }
 
 impl LinkView {
-    /// The default view at a moment.
+    /// Returns the default view, positioned at `moment`.
     #[must_use]
     pub fn at(moment: Time) -> Self {
         Self {
@@ -110,7 +115,7 @@ impl LinkView {
         let by_events = clock.pace == Pace::Events;
         let has_rate = by_events && (clock.rate - Playback::default().rate()).abs() > 1e-6;
         Self {
-            moment: Some(now).filter(|it| *it > Time::ZERO || clock.within.is_some()),
+            moment: Some(now).filter(|moment| *moment > Time::ZERO || clock.within.is_some()),
             event: clock.within,
             rest: clock.rest.filter(|_| now > Time::ZERO),
             plays: false,
@@ -126,7 +131,7 @@ impl LinkView {
         }
     }
 
-    /// The view with or without its moment, its open tabs and its selection.
+    /// Removes the parts of the view that `kept` does not select.
     #[must_use]
     pub fn keeping(mut self, kept: KeptParts) -> Self {
         if !kept.moment {
@@ -140,7 +145,7 @@ impl LinkView {
         self
     }
 
-    /// The view that plays from an earlier instant, up to its rest if it has one.
+    /// Changes the view to play from the earlier instant `start`, up to its rest if it has one.
     #[must_use]
     pub const fn playing_from(mut self, start: Time) -> Self {
         (self.moment, self.event, self.plays) = (Some(start), None, true);
@@ -148,7 +153,8 @@ impl LinkView {
         self
     }
 
-    /// The view that has no moment, and plays from the start up to its rest if it has one.
+    /// Changes the view to have no position, and to play from the start up to its rest if it has
+    /// one.
     #[must_use]
     pub const fn playing_to_rest(mut self) -> Self {
         (self.moment, self.event, self.plays) = (None, None, self.rest.is_some());
@@ -156,21 +162,22 @@ impl LinkView {
         self
     }
 
-    /// The query parameters that accompany a packed run.
+    /// Returns the query parameters that accompany a packed run.
     pub(super) fn parameters(&self) -> Vec<String> {
         let mut all = self.pacing();
         all.extend(self.language.map(|code| format!("lang={code}")));
         all
     }
 
+    /// Returns the query parameters for the speed and the pace, omitting defaults.
     fn pacing(&self) -> Vec<String> {
         let speed =
-            (self.speed).map(|it| format!("speed={}", millionths((it * 1e6).round() as u64)));
+            (self.speed).map(|speed| format!("speed={}", millionths((speed * 1e6).round() as u64)));
         let pace = self.by_events.then(|| "pace=events".into());
         speed.into_iter().chain(pace).collect()
     }
 
-    /// `address` with this view's speed and pace.
+    /// Returns `address` with this view's speed and pace.
     pub(crate) fn paced(&self, address: &str) -> String {
         let pacing = self.pacing();
         if options(&query_of(address)).view.pacing() == pacing {
@@ -179,22 +186,24 @@ impl LinkView {
         super::with_query(address, &|name| !["speed", "pace"].contains(&name), &pacing)
     }
 
-    /// The end of a typed link's query; `None` if only a packed link can hold this view.
+    /// Returns the parameters that append this view to a typed (readable) link, or `None` if only a
+    /// packed link can hold the view.
     pub(crate) fn typed(&self) -> Option<String> {
         let unsaid = Self {
-            rest: self.rest.filter(|it| it.action.is_some()),
+            rest: self.rest.filter(|rest| rest.action.is_some()),
             event: None,
             ..self.clone()
         };
         let rest = if self.rest.is_some() { "&rest=1" } else { "" };
         let event = self
             .event
-            .map_or(String::new(), |it| format!("&event={it}"));
+            .map_or(String::new(), |event| format!("&event={event}"));
         let moment = (self.moment).map(|at| format!("&t={}{event}{rest}", millionths(at.0)));
         unsaid.pack().is_empty().then(|| moment.unwrap_or_default())
     }
 
-    /// The selection and the viewpoint, if their nodes are among a run's `nodes`.
+    /// Returns the selection and the viewpoint. Each is dropped if it refers to a node that a run
+    /// of `nodes` nodes lacks.
     pub(crate) fn focus(&self, nodes: u16) -> (Option<Target>, Option<NodeId>) {
         (
             self.selected.filter(|target| target.exists_among(nodes)),
@@ -202,7 +211,7 @@ impl LinkView {
         )
     }
 
-    /// Opens the panels and the selection, in a run of `nodes` nodes.
+    /// Restores the panels and the selection into `ui`, for a run of `nodes` nodes.
     pub(crate) fn restore(&self, nodes: u16, ui: &mut Ui) {
         let shows_faults = ui.allows(Fact::Faults);
         let tabs = self.tabs;
@@ -227,7 +236,7 @@ impl LinkView {
         ui.comparison.clone_from(&self.comparison);
     }
 
-    /// Sets the chosen speed and pace.
+    /// Applies this view's speed and pace to `playback`.
     pub(crate) fn set_pacing(&self, playback: &mut Playback) {
         if let Some(speed) = self.speed {
             playback.apply(PlaybackCommand::Choose(Pacing::Speed(speed)));
@@ -245,12 +254,13 @@ impl LinkView {
 }
 
 impl Tabs {
+    /// Describes the open panels, leaving out defaults and the options of panels that are closed.
     fn of(ui: &Ui, scenario: &Scenario) -> Self {
         let bottom = &ui.bottom;
         let is_compared = ui.comparison.is_some();
         let is_named =
             |panel: &Panel| panel.code().is_some() && (*panel != Panel::Comparison || is_compared);
-        let panel = Some(bottom.panel).filter(|it| *it != BottomPanel::default_for(scenario));
+        let panel = Some(bottom.panel).filter(|panel| *panel != BottomPanel::default_for(scenario));
         let window = bottom.window;
         let has_diagram = bottom.panel.has(BottomPanel::SpaceTime);
         let is_zoomed = has_diagram && (window.default_span.is_none() || !window.follow);
@@ -258,7 +268,8 @@ impl Tabs {
             side: Some(ui.side.panel).filter(is_named),
             bottom: panel,
             reason: match bottom.reason {
-                // The reason displaces only the default panel unasked.
+                // The reason appears automatically only in place of the default panel. With another
+                // panel open, a dismissal need not be recorded.
                 ReasonMode::Dismissed if panel.is_some() => ReasonMode::Automatic,
                 mode => mode,
             },
@@ -270,7 +281,7 @@ impl Tabs {
                 .failing
                 .filter(|_| bottom.panel == BottomPanel::Failures),
             cost: bottom.cost.filter(|_| bottom.panel == BottomPanel::Bound),
-            level: Some(ui.preferences.level).filter(|it| *it != Level::Summary),
+            level: Some(ui.preferences.level).filter(|level| *level != Level::Summary),
             viewpoint: ui.visibility().viewpoint(),
             witnesses: ui
                 .visibility()
@@ -279,7 +290,8 @@ impl Tabs {
         }
     }
 
-    /// The value of `view=` for the one panel that a frame has room for; never one that edits the run.
+    /// Returns the value of `view=` for the single panel that a frame has room for. A panel that
+    /// edits the run is never chosen, and an exercise gets no analysis.
     pub(super) fn framed(self, is_exercise: bool) -> Option<&'static str> {
         let is_adjusted = self.zoom.is_some() || self.timestamps.is_some();
         let is_allowed = |content| match content {
@@ -303,13 +315,14 @@ impl Tabs {
     }
 }
 
-/// A window in whole microseconds. Without a left edge, it follows the playhead.
+/// Returns a diagram window rounded to whole microseconds. Without a left edge (`from`), the window
+/// follows the playhead.
 fn zoom(span: f64, from: Option<f64>) -> Window {
     let window = Window {
         from: from.unwrap_or(0.0).round(),
         follow: from.is_none(),
         ..Window::following(span.round())
     };
-    // This limits the width.
+    // Zooming by a factor of 1 clamps the width to its limits.
     window.zoomed(1.0, 0.0)
 }

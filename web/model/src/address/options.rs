@@ -1,8 +1,11 @@
-//! The page's query parameters, named as in embedded video players: the parts and restrictions of
-//! the page, and what the query says about the view.
+//! Parses the query parameters that configure the page.
 //!
-//! Names are case-insensitive, a name without a value means true, and an invalid value is ignored
-//! with a notice. Unknown names are only recorded, since scripts and host pages add their own.
+//! The parameters choose which parts of the page are shown, what the visitor may change, and how
+//! the run is first viewed. They are named like those of embedded video players (`autoplay`,
+//! `controls`, `loop`). The parameters of the scenario itself are read elsewhere.
+//!
+//! Names are case-insensitive, and a name without a value means true. An invalid value is ignored
+//! with a notice. Unknown names are only recorded, because scripts and host pages add their own.
 
 use super::figure::{Figure, MAX_CAPTION};
 use super::link_view::LinkView;
@@ -16,12 +19,12 @@ use quorumscope_export::link::is_parameter;
 use quorumscope_session::playback::SPEEDS;
 use quorumscope_systems::bound_map::Cost;
 
-/// The maximum duration of a run.
+/// The maximum duration of a run, in seconds.
 const MAX_SECONDS: f64 = 1e6;
-/// The highest number of an event.
+/// The largest event number that the parameter `event` accepts.
 const MAX_EVENT: f64 = 1e12;
 
-/// The name of a figure's table of votes in `view`.
+/// The value of `view` that selects a figure's table of votes.
 pub(crate) const VOTES: &str = "votes";
 
 /// Returns the valid values of `view`, in the order in which an error message lists them.
@@ -41,7 +44,8 @@ fn view_names() -> Vec<&'static str> {
     names
 }
 
-/// The former values of `view` and `hide`, each with its present name. Existing links use them.
+/// The former values of `view` and `hide`, each with its current name. Existing links still use the
+/// former values.
 const FORMER_NAMES: [(&str, &str); 8] = [
     ("head", "header"),
     ("ring", "stage"),
@@ -56,12 +60,12 @@ const FORMER_NAMES: [(&str, &str); 8] = [
 /// The links hidden in an exercise, because they would reveal its answer.
 const EXITS: [Part; 1] = [Part::Home];
 
-/// The step at which a figure that is presented begins.
+/// The step at which the presentation of a figure begins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FirstStep {
-    /// That with this index, or else the last.
+    /// The step with this index, or the last step if the index is too large.
     Index(usize),
-    /// That of this moment.
+    /// The step that covers this moment.
     At(Time),
 }
 
@@ -70,13 +74,14 @@ pub enum FirstStep {
 pub struct Options {
     /// The page is embedded in an iframe and shows only the run.
     pub embed: bool,
-    /// The page is a figure.
+    /// The description of the figure, if the page is one.
     pub figure: Option<Figure>,
-    /// The figure fills the window, and one key gives its steps from this one on.
+    /// If set, the figure is presented: it fills the window, and a single key moves through its
+    /// steps, starting at this step.
     pub present: Option<FirstStep>,
     /// Whether playback starts automatically; `None` lets the page decide.
     pub autoplay: Option<bool>,
-    /// The view, without what is packed with the run.
+    /// The view that the query describes, without the parts that are packed with the run.
     pub view: LinkView,
     /// Playback loops at the end of the run.
     pub looping: bool,
@@ -85,10 +90,10 @@ pub struct Options {
     /// The course chapter (name or number) and step to open. An empty name opens the list of
     /// chapters.
     pub lesson: Option<(String, usize)>,
-    /// Whether that page is on the short route.
+    /// Whether the course page in `lesson` is opened as part of the course's short route.
     pub is_on_route: bool,
-    /// Whether the URL names or contains an instructor's lessons, to which `lesson` then refers, or
-    /// contains a result code.
+    /// Whether the URL names or contains an instructor's lessons, or contains a result code. If so,
+    /// `lesson` refers to those lessons.
     pub custom_lesson: bool,
     /// Projector mode: large text and high contrast.
     pub projector: bool,
@@ -108,26 +113,27 @@ pub struct Options {
     pub autoresize: bool,
     /// The only origin whose messages are accepted; `None` accepts any.
     pub origin: Option<String>,
-    /// Whether `origin` is invalid, so that no page is spoken to.
+    /// Whether `origin` is invalid. If so, no messages are exchanged with any host page.
     pub is_host_refused: bool,
     /// The host page's id for this frame, included in outgoing messages.
     pub instance: Option<String>,
     /// Error messages for invalid parameters.
     pub errors: Vec<String>,
-    /// Unrecognized parameter names.
+    /// The names of the parameters that were not recognised.
     pub unknown: Vec<String>,
 }
 
 impl Options {
-    /// Whether the side panel is shown: in a frame, only for a lesson or if `view` names one of its tabs.
+    /// Returns whether the side panel is shown. A frame shows it only for a lesson, or if `view`
+    /// names one of its tabs.
     #[must_use]
     pub fn shows_side(&self) -> bool {
         self.shows(Part::Side, !self.is_bare_frame())
             || self.names_view(Panel::Comparison.name()) && !self.hidden.contains(&Part::Side)
     }
 
-    /// Whether the bottom panel is shown: in a frame, only for a lesson, if `view` names one of its
-    /// tabs, or if nothing else is left.
+    /// Returns whether the bottom panel is shown. A frame shows it only for a lesson, if `view`
+    /// names one of its tabs, or if there is nothing else to show.
     #[must_use]
     pub fn shows_bottom_panel(&self) -> bool {
         let alone =
@@ -136,7 +142,7 @@ impl Options {
             || self.views == [TableKind::Audit.name()]
     }
 
-    /// Whether a frame has the main settings below its playback controls.
+    /// Returns whether a frame shows the main settings below its playback controls.
     #[must_use]
     pub fn shows_sliders(&self) -> bool {
         self.is_bare_frame()
@@ -144,13 +150,14 @@ impl Options {
             && (self.names_view(Panel::Overview.name()) || self.figure.is_some())
     }
 
-    /// Whether the page is a frame without a lesson, which shows only the stage by default.
+    /// Returns whether the page is a frame without a lesson. Such a frame shows only the stage by
+    /// default.
     #[must_use]
     pub const fn is_bare_frame(&self) -> bool {
         self.embed && (self.lesson.is_none() || self.locked)
     }
 
-    /// Notes that the address names or contains an instructor's own lessons.
+    /// Records that the address names or contains an instructor's own lessons.
     pub fn request_custom_lesson(&mut self) {
         self.custom_lesson = true;
         self.lesson.get_or_insert_default();
@@ -161,6 +168,8 @@ impl Options {
         name.is_some_and(|name| self.views.contains(&name))
     }
 
+    /// Returns whether `region` has at least one visible tab. Unless `by_default` is true, a tab is
+    /// visible only if `view` names it.
     fn shows(&self, region: Part, by_default: bool) -> bool {
         let shown = |tab: &Part| {
             !self.hidden.contains(tab) && (by_default || self.views.contains(&tab.name()))
@@ -169,7 +178,8 @@ impl Options {
     }
 }
 
-/// Reads the parameters of an address.
+/// Parses the query parameters of an address, and resolves the conflicts between them. Problems are
+/// collected in [`Options::errors`].
 pub fn options(pairs: &[(String, String)]) -> Options {
     let mut options = Options::default();
     for (name, value) in pairs {
@@ -191,6 +201,7 @@ pub fn options(pairs: &[(String, String)]) -> Options {
         let notice = t!("cost has an effect only with view=bound.");
         options.errors.push(notice.into());
     }
+    // An exercise is always read-only.
     if options.hides_faults {
         options.locked = true;
         options.hidden.extend(EXITS);
@@ -212,7 +223,8 @@ pub fn options(pairs: &[(String, String)]) -> Options {
             .errors
             .push(t!("view=overview has no effect in a lesson.").into());
     }
-    // A host that hides the charts wants no other analysis either, unless it asks for it.
+    // A host that hides the charts also hides every other analysis, unless `view` names that
+    // analysis.
     if options.hidden.contains(&Part::CHARTS) {
         for tab in BottomPanel::tabs() {
             let is_other_analysis = tab.content() != Content::Run && tab != BottomPanel::Chart(0);
@@ -229,7 +241,8 @@ pub fn options(pairs: &[(String, String)]) -> Options {
     options
 }
 
-/// Gives a figure its sentence and its one picture, and reports what has no effect with or without it.
+/// Completes a figure with its caption and its single picture. Reports parameters that need a
+/// figure when there is none, and parameters that a figure ignores.
 fn complete_figure(options: &mut Options, pairs: &[(String, String)]) {
     let given = |wanted: &str| {
         let pair = pairs
@@ -239,7 +252,7 @@ fn complete_figure(options: &mut Options, pairs: &[(String, String)]) {
             .filter(|value| !value.is_empty())
     };
     let errors = &mut options.errors;
-    // A figure's sentence would give away what an exercise or a lesson asks for.
+    // A figure's caption would give away the answer to an exercise or a lesson.
     if (options.hides_faults || options.lesson.is_some()) && options.figure.take().is_some() {
         options.embed = true;
         errors.push(t!("figure has no effect in an exercise or a lesson.").into());
@@ -292,11 +305,12 @@ fn complete_figure(options: &mut Options, pairs: &[(String, String)]) {
         errors.push(t!("beside has no effect in a figure. Use twin.").into());
     }
     options.embed = true;
-    // Its sentence takes the place of the captions and the notes.
+    // The figure's own sentence replaces the usual captions and notes.
     options.hidden.push(Part::Caption);
 }
 
-/// Gives a figure the table that is its only view, if it has one. A table has no twin.
+/// Sets the figure's table, if the only view that the address names is a table. A table cannot have
+/// a twin (a second run).
 fn choose_table(figure: &mut Figure, views: &[&str], errors: &mut Vec<String>) {
     figure.table = match views {
         [view] if figure.chart.is_none() => TableKind::named(view),
@@ -310,7 +324,8 @@ fn choose_table(figure: &mut Figure, views: &[&str], errors: &mut Vec<String>) {
     }
 }
 
-/// The one view of a figure, among those that its address names.
+/// Chooses the single view of a figure from the `views` that its address names. Reports an error
+/// and falls back to the default if they do not fit a figure.
 fn only_view(views: &[&'static str], figure: &Figure, errors: &mut Vec<String>) -> &'static str {
     let usual = if figure.chart.is_some() {
         "charts"
@@ -319,7 +334,7 @@ fn only_view(views: &[&'static str], figure: &Figure, errors: &mut Vec<String>) 
     };
     match *views {
         [] => usual,
-        // The table is drawn on the stage.
+        // The table of votes is drawn on the stage.
         _ if figure.shows_votes => "stage",
         ["charts"] => "charts",
         [view] if figure.table.is_some() => view,
@@ -333,7 +348,8 @@ fn only_view(views: &[&'static str], figure: &Figure, errors: &mut Vec<String>) 
     }
 }
 
-/// The tabs to hide because `views` names others of their group.
+/// Returns the tabs to hide. If `views` names some tabs of a panel, the panel's other tabs are
+/// hidden.
 fn displaced_tabs(views: &[&'static str]) -> Vec<Part> {
     let is_named = |part: &Part| views.contains(&part.name());
     let mut displaced = Vec::new();
@@ -347,7 +363,7 @@ fn displaced_tabs(views: &[&'static str]) -> Vec<Part> {
     displaced
 }
 
-/// Parses one parameter; the error describes the expected value.
+/// Parses one parameter into `options`. The error describes the expected value.
 fn read(options: &mut Options, name: &str, value: &str) -> Result<(), String> {
     match name {
         "embed" => options.embed = parse_bool(value)?,
@@ -397,24 +413,24 @@ fn read(options: &mut Options, name: &str, value: &str) -> Result<(), String> {
             options.origin = Some(origin(value)?);
         }
         "instance" => options.instance = Some(value.chars().take(100).collect()),
-        // The loader applies these before the wasm module loads.
+        // The loader applies these parameters before the wasm module loads.
         "theme" => drop(one_of(&["light", "dark", "auto"], value)?),
         "lang" => {
             let codes = LANGUAGES.map(|(code, _)| code);
             options.view.language = Some(one_of(&codes, strip_region(value))?);
         }
         "runonclick" => drop(parse_bool(value)?),
-        // These open dialogs, or are read elsewhere.
+        // The following parameters open dialogs, or are read elsewhere.
         "controls" | "s" | "term" | "editor" | "lesson-editor" | "checker" => {}
-        // The game reads this.
+        // The game reads the case, so it is only validated here.
         "case" if value.is_empty() => {}
         "case" => drop(number(1.0, MAX_CASE.into(), value)?),
-        // A step reads this, to lead back to a section of the primer.
+        // A lesson's step reads this parameter, to lead back to a section of the primer.
         "primer" => {}
         super::share::HANDOVER => {}
-        // A sweep reads these.
+        // A sweep reads these parameters.
         "vary" | "seeds" | "metric" => {}
-        // The course reads these.
+        // The course reads these parameters.
         other if super::ASSIGNMENT_PARAMETERS.contains(&other) => {}
         other if is_parameter(other) => {}
         other => options.unknown.push(other.into()),
@@ -422,7 +438,7 @@ fn read(options: &mut Options, name: &str, value: &str) -> Result<(), String> {
     Ok(())
 }
 
-/// Parses the number of a step, or a moment such as `2.5s`.
+/// Parses the value of `present`: a step number counted from 1, or a moment such as `2.5s`.
 fn first_step(value: &str) -> Result<FirstStep, String> {
     Ok(match value.strip_suffix('s') {
         Some(seconds) => FirstStep::At(from_seconds(number(0.0, MAX_SECONDS, seconds)?)),
@@ -449,6 +465,7 @@ fn parse_bool(value: &str) -> Result<bool, String> {
     }
 }
 
+/// Parses a number between `from` and `to`, inclusive.
 fn number(from: f64, to: f64, value: &str) -> Result<f64, String> {
     let number = parse_lenient(value).ok();
     let number = number.filter(|number| (from..=to).contains(number));
@@ -471,6 +488,7 @@ fn loop_range(from: &str, to: &str) -> Result<(f64, f64), String> {
         .ok_or_else(|| t!("two times of a run in seconds, the earlier one first").into())
 }
 
+/// Finds `value` among the `known` names, ignoring case.
 fn one_of(known: &[&'static str], value: &str) -> Result<&'static str, String> {
     let value = value.trim();
     let found = known.iter().find(|name| name.eq_ignore_ascii_case(value));
@@ -482,7 +500,9 @@ fn one_of(known: &[&'static str], value: &str) -> Result<&'static str, String> {
 /// Parses a comma-separated list of known names.
 fn names(known: &[&'static str], value: &str) -> Result<Vec<&'static str>, String> {
     let given = value.split(',').filter(|name| !name.is_empty());
-    given.map(|it| one_of(known, present_name(it))).collect()
+    given
+        .map(|name| one_of(known, present_name(name)))
+        .collect()
 }
 
 /// Parses a comma-separated list of parts.
@@ -493,7 +513,8 @@ fn parts(value: &str) -> Result<impl Iterator<Item = Part>, String> {
     Ok(given.filter_map(move |name| all.iter().copied().find(|part| part.name() == name)))
 }
 
-/// Replaces a former name of a part of the page with the present one.
+/// Translates a former name of a part of the page to its current name. Other names are returned
+/// unchanged.
 fn present_name(name: &str) -> &str {
     let mut renamed = FORMER_NAMES.iter();
     let found = renamed.find(|(former, _)| former.eq_ignore_ascii_case(name.trim()));

@@ -1,8 +1,12 @@
-//! The address of a run that has changed since its notes were written.
+//! Writes and reads the link of a run that has changed since its notes were written.
 //!
-//! The link's scenario has only the notes that still fit, so a figure, the command line and an older
-//! page never show a false one. The run that the notes were written for is packed with the view, as
-//! the top-level fields in which it differs. So the author loses no note, in any tab.
+//! An author's note may no longer be true once the scenario is edited. The link's scenario
+//! therefore has only the notes that still fit, so that a figure, the command line or an older page
+//! never shows a false note.
+//!
+//! The author should not lose the other notes, in any tab. The scenario for which they were written
+//! is packed with the view, stored as the top-level fields in which it differs from the link's
+//! scenario.
 
 use super::extras;
 use quorumscope_engine::base::problem::Problem;
@@ -11,10 +15,11 @@ use quorumscope_export::link::{LinkExtras, fragment};
 use quorumscope_session::trail::Trail;
 use serde_json::{Map, Value};
 
-/// The key in a link's view object.
+/// The key of the differences in a link's view object.
 const KEY: &str = "annotated";
 
-/// The fragment of `run`, whose outdated notes are left out, and were written for `annotated`.
+/// Returns the URL fragment for `run`, from which the outdated notes have been left out.
+/// `annotated` is the scenario for which the notes were written.
 pub(crate) fn link(
     run: &Scenario,
     annotated: &Scenario,
@@ -26,7 +31,7 @@ pub(crate) fn link(
     let mut differences = Map::new();
     for name in fields.flat_map(Map::keys) {
         if present[name] != former[name] {
-            // A field that the former run lacks becomes `null`.
+            // A field that the annotated scenario lacks becomes `null`.
             differences.insert(name.clone(), former[name].clone());
         }
     }
@@ -35,7 +40,8 @@ pub(crate) fn link(
     fragment(run, &extras)
 }
 
-/// The run that the notes of a link were written for, if that is not the link's own `run`.
+/// Rebuilds the scenario for which a link's notes were written. Returns `None` if the link stores
+/// no such scenario besides its own `run`.
 pub(super) fn read(run: &Scenario, extras: &LinkExtras) -> Option<Scenario> {
     let differences = extras.view.as_ref()?[KEY].as_object()?;
     let mut document = run.canonical();

@@ -1,4 +1,13 @@
-//! Builds share links and formats them as HTML, Markdown, Jupyter or LaTeX.
+//! Builds the links that the dialog *Share* offers, and formats them as HTML, Markdown, Jupyter or
+//! LaTeX.
+//!
+//! A run can be shared as a full page, as an embedded frame (`Frame`), as a figure
+//! (`FigureOptions`) or as a presentation. Each link consists of the page's base URL, query
+//! parameters for the chosen form, and a fragment that packs the run.
+//!
+//! This module also defines the *handover*. When a reader opens a figure in the full page, a
+//! parameter carries the figure's picture and settings along, so that *Share* starts from the same
+//! figure.
 
 use super::figure::Figure;
 use super::link_view::{LinkView, Tabs};
@@ -24,15 +33,15 @@ use serde_json::Value;
 /// The options of an embedded frame.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Frame {
-    /// Its width and height, in CSS pixels.
+    /// The frame's width and height, in CSS pixels.
     pub size: (u16, u16),
     /// Whether playback starts automatically.
     pub autoplay: bool,
-    /// Whether it has buttons and a scrubber.
+    /// Whether the frame has playback buttons and a scrubber.
     pub controls: bool,
-    /// Whether it hides the injected faults.
+    /// Whether the frame is an exercise, which hides the injected faults.
     pub exercise: bool,
-    /// Whether it has the main settings, unless it is an exercise.
+    /// Whether the frame shows the main settings. An exercise never does.
     pub sliders: bool,
 }
 
@@ -49,7 +58,7 @@ impl Default for Frame {
 }
 
 impl Frame {
-    /// The query parameters of a frame that has the panels of `view`.
+    /// Returns the query parameters for this frame, showing the panels that are open in `view`.
     fn parameters(&self, view: &LinkView) -> Vec<String> {
         let sliders = (self.sliders && !self.exercise).then_some("overview");
         let parts = Vec::from_iter(sliders.into_iter().chain(view.tabs.framed(self.exercise)));
@@ -61,7 +70,10 @@ impl Frame {
             (!self.controls, "controls=0"),
             (self.exercise, "reveal=0"),
         ];
-        all.iter().filter(|it| it.0).map(|it| it.1.into()).collect()
+        all.iter()
+            .filter(|parameter| parameter.0)
+            .map(|parameter| parameter.1.into())
+            .collect()
     }
 }
 
@@ -75,18 +87,20 @@ pub fn link(
     view: &LinkView,
     frame: Option<&Frame>,
 ) -> Result<String, Problem> {
-    let mut parameters = frame.map(|it| it.parameters(view)).unwrap_or_default();
+    let mut parameters = frame
+        .map(|frame| frame.parameters(view))
+        .unwrap_or_default();
     parameters.extend(view.parameters());
     Ok(with_query(base, &|_| true, &parameters) + &view.fragment(run)?)
 }
 
-/// The fragment `run` with a remark, as a note at an instant.
+/// Returns the fragment `run` with `remark` added as a note at the instant `at`.
 ///
 /// # Errors
 /// Fails as [`link`] does.
 pub fn with_remark(run: &str, at: Time, remark: &str) -> Result<String, Problem> {
     let (mut scenario, extras) = decode(find_in(run).unwrap_or_default())?;
-    // A pasted text may have characters that a note must not have.
+    // Pasted text may contain control characters, which a note must not have.
     let text = remark.replace(char::is_control, " ");
     if !text.trim().is_empty() {
         (scenario.commentary).add_note(Note::new(at, text.trim(), false));
@@ -113,20 +127,23 @@ pub enum Shown {
 /// What an author has chosen for a figure.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct FigureOptions {
-    /// The name of its setting, or `none`; empty for the run's first one.
+    /// The name of the figure's setting, or `none`. An empty string selects the run's first
+    /// setting.
     pub setting: String,
-    /// The further positions of its controls. A value without a name is one of its only setting.
+    /// The further positions of the figure's controls. A value without a name belongs to the
+    /// figure's only setting.
     pub then: String,
-    /// Its picture.
+    /// The figure's picture.
     pub shown: Shown,
-    /// Its sentence; empty for the run's own.
+    /// The figure's caption. An empty string selects the run's own sentence.
     pub caption: String,
-    /// Whether it leaves out the run that stands beside the main one.
+    /// Whether the figure leaves out the comparison run.
     pub is_alone: bool,
 }
 
 impl FigureOptions {
-    /// What an author starts from: the figure that opened the page, or else the preset's point.
+    /// Returns the options that an author starts from. These are the options of the figure that
+    /// opened the page, or otherwise those that show the preset's main point.
     #[must_use]
     pub fn initial(address: &str, scenario: &Scenario, preset: Option<&Preset>) -> Self {
         let point =
@@ -150,7 +167,8 @@ impl FigureOptions {
         }
     }
 
-    /// What an address [hands over](handover), as far as this run has it.
+    /// Reads the options that an address [hands over](handover), keeping only those that apply to
+    /// `scenario`. Returns `None` if there is no handover for this system.
     fn handed_over(address: &str, scenario: &Scenario) -> Option<Self> {
         let query = query_of(address);
         let value = query.iter().rfind(|(name, _)| name == HANDOVER);
@@ -186,13 +204,14 @@ impl FigureOptions {
         })
     }
 
-    /// The name of its control, if it has only one.
+    /// Returns the name of the figure's control, if the figure has exactly one.
     #[must_use]
     pub fn only_control(&self) -> Option<&str> {
         only_control(&self.setting)
     }
 
-    /// What a link with these options says about the figure's controls.
+    /// Returns the figure's controls and their positions, as a link with these options would
+    /// describe them.
     #[must_use]
     pub fn controls(&self) -> Figure {
         let mut figure = Figure::read(&self.setting).unwrap_or_default();
@@ -206,14 +225,15 @@ impl FigureOptions {
         figure
     }
 
-    /// The second run of a view, if a figure can have it as its twin.
+    /// Returns the comparison run of `view`, if a figure can show it as its twin (its second run).
     #[must_use]
     pub fn possible_twin(view: &LinkView) -> Option<&Variation> {
         let second = view.comparison.as_ref();
         second.filter(|variation| variation.systems().len() < 2)
     }
 
-    /// Its twin.
+    /// Returns the figure's twin. There is none if the author left it out, or if the figure is a
+    /// table.
     #[must_use]
     pub fn twin<'a>(&self, view: &'a LinkView) -> Option<&'a Variation> {
         let is_table = matches!(self.shown, Shown::Table(_));
@@ -221,13 +241,15 @@ impl FigureOptions {
     }
 }
 
-/// The name in a value of the parameter `figure` that has exactly one, without its range.
+/// Returns the only name in a value of the parameter `figure`, without its range. Returns `None` if
+/// the value has no name or several.
 fn only_control(settings: &str) -> Option<&str> {
     let name = settings.split(':').next()?;
     (!settings.contains(',') && !["", "none"].contains(&name)).then_some(name)
 }
 
-/// A value of the parameter `then` as an author types it in *Share*: `2, 3` for `n:2,n:3`.
+/// Shortens a value of the parameter `then` to the form that an author types in *Share*: `n:2,n:3`
+/// becomes `2, 3`.
 fn short_positions(positions: &str, settings: &str) -> String {
     let prefix = only_control(settings).map(|name| format!("{name}:"));
     let prefix = prefix.unwrap_or_default();
@@ -235,25 +257,30 @@ fn short_positions(positions: &str, settings: &str) -> String {
     Vec::from_iter(entries.map(|entry| entry.strip_prefix(&prefix).unwrap_or(entry))).join(", ")
 }
 
-/// A value of the parameter `then` in an address. Its colons and commas read better without escapes.
+/// Encodes a value of the parameter `then` for an address. Colons and commas stay unescaped, which
+/// is easier to read.
 pub(crate) fn encoded_positions(positions: &str) -> String {
     encoded(positions).replace("%3A", ":").replace("%2C", ",")
 }
 
-/// The parameter by which a figure's *Open* tells *Share* its picture and its settings. Its value is
-/// `SYSTEM/PICTURE/SETTINGS`, and `/POSITIONS` after that if the figure has further positions.
+/// The parameter with which a figure's *Open* button passes the figure's picture and settings to
+/// *Share*.
+///
+/// The value is `SYSTEM/PICTURE/SETTINGS`, followed by `/POSITIONS` if the figure has further
+/// positions.
 pub(crate) const HANDOVER: &str = "from_figure";
-/// What precedes the name of a chart in that value.
+/// The prefix that marks the picture in a handover as the name of a chart.
 const CHART: &str = "chart.";
 
-/// That parameter, for the figure with this query; `None` if it has chosen neither.
+/// Builds the handover parameter for the figure that `query` describes. Returns `None` if the query
+/// describes no figure, or chooses no picture, settings or positions.
 #[must_use]
 pub fn handover(system: &str, query: &[(String, String)]) -> Option<String> {
     let given = |wanted: &str| {
         let pair = (query.iter()).rfind(|(name, _)| name.eq_ignore_ascii_case(wanted));
         pair.map(|(_, value)| value.trim().to_ascii_lowercase())
     };
-    // A chart may have the name of a view.
+    // The prefix is needed because a chart may have the same name as a view.
     let chart = given("chart").map(|name| format!("{CHART}{name}"));
     let picture = chart.or_else(|| given("view"));
     let settings = Figure::read(&given("figure")?)?.settings;
@@ -264,7 +291,8 @@ pub fn handover(system: &str, query: &[(String, String)]) -> Option<String> {
     let positions = given("then").map(|value| format!("/{}", encoded_positions(&value)));
     (picture.is_some() || settings.is_some() || positions.is_some()).then(|| {
         let picture = encoded(picture.as_deref().unwrap_or("stage"));
-        // The run alone shows nothing of a table's other runs, so the page opens the table too.
+        // A table summarises many runs, which the single run on the stage does not show. The page
+        // therefore opens the table too.
         let view = match (&*picture, given("cost")) {
             ("bound", Some(cost)) => Some(format!("view=bound&cost={}&", encoded(&cost))),
             _ if TableKind::named(&picture).is_some_and(|kind| kind.panel().is_tab()) => {
@@ -281,17 +309,17 @@ pub fn handover(system: &str, query: &[(String, String)]) -> Option<String> {
     })
 }
 
-/// The height of a figure with twins, in CSS pixels.
+/// The height of a figure that shows two runs, in CSS pixels.
 pub const TWIN_HEIGHT: u16 = 480;
 
-/// A text as the value of a parameter.
+/// Escapes a text for use as the value of a query parameter.
 #[must_use]
 pub fn encoded(value: &str) -> String {
     String::from_iter(form_urlencoded::byte_serialize(value.as_bytes())).replace('*', "%2A")
 }
 
-/// Builds the address of a live figure. Of a view, a figure has only the moment, the language and
-/// the second run.
+/// Builds the address of a live figure. A figure keeps only the moment, the language and the second
+/// run of `view`.
 ///
 /// # Errors
 /// Fails as [`link`] does.
@@ -330,17 +358,17 @@ pub fn figure_link(
     Ok(with_query(base, &|_| true, &parameters) + &view.fragment(run)?)
 }
 
-/// A moment as the seconds of a parameter.
+/// Formats a moment as seconds, for use in a query parameter.
 #[must_use]
 pub fn seconds(at: Time) -> String {
     millionths(at.0)
 }
 
-/// The address that presents the run on the stage, from the step of the present moment on.
+/// Builds the address that presents the run on the stage as slides, starting at the step of the
+/// current moment.
 ///
 /// # Errors
-///
-/// If the run is too long for a link.
+/// Fails if the run is too long for a link.
 pub fn presentation_link(base: &str, address: &str, view: &View) -> Result<String, Problem> {
     let mut figure = FigureOptions::initial(address, &view.scenario, view.preset);
     if let Some(kind) = TableKind::of(view.ui.bottom.panel) {
@@ -393,10 +421,10 @@ pub fn lesson_link(
     with_query(&link, &|_| true, &view.parameters())
 }
 
-/// Some chats, mail programs and spreadsheets cut a longer link short.
+/// The length above which some chats, mail programs and spreadsheets cut a link short.
 pub const LONG_LINK: usize = 2_000;
 
-/// Whether a link contains lessons, and is so long that their file should be hosted instead.
+/// Returns whether a link contains lessons and is so long that their file should be hosted instead.
 #[must_use]
 pub fn is_long_lesson_link(link: &str) -> bool {
     link.len() > LONG_LINK && link.contains("#l=")
@@ -433,13 +461,13 @@ impl Format {
         Self::Description,
     ];
 
-    /// Whether the dialog keeps it behind *More*.
+    /// Returns whether the dialog hides this format behind *More*.
     #[must_use]
     pub const fn is_rare(self) -> bool {
         matches!(self, Self::Jupyter | Self::Latex | Self::Description)
     }
 
-    /// Its title, in English.
+    /// Returns the format's title, in English.
     #[must_use]
     pub const fn title(self) -> &'static str {
         match self {
@@ -454,7 +482,8 @@ impl Format {
     }
 }
 
-/// Formats a link. The size applies to frames, and the name of an image file to a picture.
+/// Formats a link for pasting elsewhere. The width and height apply only to frames, and `image`
+/// names the file that [`Format::Picture`] shows.
 #[must_use]
 pub fn format_link(
     format: Format,
@@ -506,7 +535,7 @@ pub fn format_link(
     }
 }
 
-/// A picture inside a link, in Markdown.
+/// Returns the Markdown for a picture inside a link.
 #[must_use]
 pub(crate) fn linked_picture(text: &str, picture: &str, link: &str) -> String {
     let picture = markdown_address(picture);
@@ -514,13 +543,15 @@ pub(crate) fn linked_picture(text: &str, picture: &str, link: &str) -> String {
     format!("[![{}]({picture})]({link})", markdown_text(text))
 }
 
-/// A text on one line, of which Markdown and its extensions read nothing as markup.
+/// Puts a text on one line, and escapes everything that Markdown or its extensions would read as
+/// markup.
 #[must_use]
 pub fn markdown_text(text: &str) -> String {
     let mut escaped = String::with_capacity(text.len());
     for letter in replace_chars(text, &[('\n', " "), ('\r', "")]).chars() {
         match letter {
-            // Python-Markdown would show a backslash before these.
+            // Python-Markdown would print a backslash before these characters, so they become
+            // character references.
             '<' | '&' | '~' | '$' | '|' => escaped += &format!("&#{};", u32::from(letter)),
             '\\' | '[' | ']' | '*' | '`' | '_' | '{' => escaped.extend(['\\', letter]),
             _ => escaped.push(letter),
@@ -549,6 +580,7 @@ fn escape_latex(text: &str) -> String {
     replace_chars(text, &escapes)
 }
 
+/// Replaces each character listed in `escapes` with its replacement.
 fn replace_chars(text: &str, escapes: &[(char, &str)]) -> String {
     let mut escaped = String::with_capacity(text.len());
     for ch in text.chars() {

@@ -15,7 +15,8 @@ const LINE: f32 = 15.0;
 const MARGIN: f32 = 8.0;
 
 impl Survey {
-    /// One line for each run. The costs have the names of the sweep's metrics.
+    /// Returns a CSV table with one line for each finished run. The cost columns are named after
+    /// the metrics of a sweep.
     #[must_use]
     pub fn csv(&self) -> String {
         let costs = Vec::from_iter(Cost::ALL.into_iter().filter_map(|cost| {
@@ -50,7 +51,8 @@ impl Survey {
         table
     }
 
-    /// The picture for a slide or a column of text, with the conditions of its runs below it.
+    /// Returns the map as an SVG image for a slide or a column of text, with the conditions of the
+    /// runs below it.
     #[must_use]
     pub fn svg(&self, cost: Option<Cost>, size: Size) -> String {
         let (width, most_height) = figure::room(size);

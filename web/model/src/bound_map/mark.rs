@@ -66,7 +66,7 @@ impl Mark {
         }
     }
 
-    /// What it says about a cell.
+    /// Returns the legend's explanation of the mark.
     #[must_use]
     pub fn meaning(self) -> &'static str {
         match self {
@@ -90,7 +90,8 @@ impl Mark {
         }
     }
 
-    /// The lines of its sign, each as a list of points in a square of the side [`BOX`].
+    /// Returns the lines of the mark's sign, each as a list of points in a square whose side is
+    /// [`BOX`].
     const fn strokes(self) -> &'static [&'static [[u8; 2]]] {
         match self {
             Self::Tolerated => &[&[[5, 12], [10, 17], [19, 7]]],
@@ -115,7 +116,8 @@ impl Mark {
         }
     }
 
-    /// The mark's sign around a point, in a square of this side.
+    /// Returns the path of the mark's sign, in a square of length `side` that is centred on
+    /// `middle`.
     pub(super) fn sign(self, middle: Point, side: f32) -> Vec<Seg> {
         let offset = |value: u8| (f32::from(value) / BOX - 0.5) * side;
         let mut segments = Vec::new();

@@ -1,5 +1,8 @@
-//! The map as a picture, for a figure and for a file. All cells have their place from the start,
-//! and each step of a figure fills one row.
+//! Draws the map "Which n and f work?" for figures and exported files.
+//!
+//! The picture is a grid with n along the horizontal axis and f along the vertical axis. A line
+//! marks the theoretical bound, and a legend below the grid explains the signs. All cells have
+//! their place from the start, and each step of a figure fills one row.
 
 use super::{Mark, Survey, short_number};
 use quorumscope_scene::geometry::{Point, Rect, at, rect};
@@ -7,7 +10,7 @@ use quorumscope_scene::measure::{SMALL, width, wrap};
 use quorumscope_scene::{Align, Ink, Scene};
 use quorumscope_systems::bound_map::{Cell, Cost};
 
-/// The height of a line of text, in sizes of its type.
+/// The height of a line of text, as a multiple of the font size.
 const LINE: f32 = 1.4;
 /// The opacity of a cell's colour.
 const TINT: f32 = 0.18;
@@ -25,7 +28,7 @@ pub(crate) struct Contents {
 
 /// An entry of the legend.
 struct LegendEntry {
-    /// The mark that it explains; `None` for the line of the bound.
+    /// The mark that the entry explains, or `None` for the line of the bound.
     mark: Option<Mark>,
     text: String,
     /// The left edge of the entry, and the number of its line.
@@ -53,7 +56,7 @@ impl MapGrid {
 }
 
 impl Survey {
-    /// The picture, in an area of this width and height.
+    /// Draws the map with its axes and legend, in an area of width `w` and height `h`.
     pub(crate) fn picture(&self, contents: Contents, w: f32, h: f32) -> Scene {
         let mut scene = Scene::default();
         let size = (w / 50.0).min(h / 23.0).max(SMALL);
@@ -93,7 +96,7 @@ impl Survey {
         scene
     }
 
-    /// The entries of the legend, in as many lines as they need.
+    /// Lays out the legend's entries in lines of width `room`, for the font size `size`.
     fn keys(&self, size: f32, room: f32) -> Vec<LegendEntry> {
         let marks = self.marks().into_iter();
         let mut entries = vec![(None, self.line_meaning())];
@@ -140,6 +143,7 @@ impl Survey {
         }
     }
 
+    /// Draws the cells, the line of the bound, and a frame around the current cell.
     fn draw_cells(&self, scene: &mut Scene, grid: &MapGrid, contents: Contents, size: f32) {
         let gap = size / 7.0;
         for cell in self.cells() {
@@ -193,7 +197,8 @@ impl Survey {
     }
 }
 
-/// The colour of a cell. That of a warning's text is a brown, which would not stand out from red.
+/// Returns the background colour of a cell. The colour of warning text is a brown that would not
+/// stand out from red, so warnings get another colour.
 const fn tint(mark: Mark) -> Ink {
     match mark.ink() {
         Ink::Warn => Ink::Kind(7),

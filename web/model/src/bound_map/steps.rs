@@ -1,4 +1,7 @@
-//! The sentences of the map as a figure: one for each value of f, and then its point.
+//! Writes the captions for a figure that shows the map "Which n and f work?".
+//!
+//! The figure fills in the map row by row. It has one caption for each number of traitors f, and
+//! then a conclusion about the whole map.
 
 use super::{Mark, Survey};
 use quorumscope_engine::t;
@@ -11,12 +14,12 @@ impl Survey {
             .is_some_and(|run| run.mark() == Mark::Tolerated)
     }
 
-    /// The smallest n that tolerates every attack of `f` traitors.
+    /// Returns the smallest n that tolerates every attack of `f` traitors.
     fn smallest(&self, f: u16) -> Option<u16> {
         self.map.sizes().find(|&n| self.is_tolerated(Cell { n, f }))
     }
 
-    /// The sentence of the step that adds the row of `f` traitors.
+    /// Returns the caption of the step that adds the row of `f` traitors.
     pub(crate) fn step(&self, f: u16) -> String {
         if f == 0 {
             let nodes = t(self.map.scenario().spec.roles[0].nouns());
@@ -46,13 +49,14 @@ impl Survey {
         }
     }
 
-    /// What the whole map shows.
+    /// Returns the figure's conclusion: the range of `cost`, if it was measured, or else a
+    /// comparison with theory.
     pub(crate) fn point(&self, cost: Option<Cost>) -> String {
         cost.and_then(|cost| self.range_of(cost))
             .unwrap_or_else(|| self.comparison_with_theory())
     }
 
-    /// The least and the greatest value of a cost, each with its cell.
+    /// Returns a sentence with the least and the greatest value of a cost, each with its cell.
     fn range_of(&self, cost: Cost) -> Option<String> {
         let metric = self.metric(cost)?;
         let measured = || {
@@ -73,6 +77,7 @@ impl Survey {
         ))
     }
 
+    /// Returns a sentence that says how well the measured cells agree with the theoretical bound.
     fn comparison_with_theory(&self) -> String {
         let measured = self.shown_runs().filter(|run| run.mark() != Mark::Unknown);
         let cells = Vec::from_iter(measured.map(|run| run.attempt.cell));
@@ -94,7 +99,7 @@ impl Survey {
         )
     }
 
-    /// The result of one cell, for a reader who has moved n or f there.
+    /// Describes the result of one cell, for a reader who has moved n or f there.
     pub(crate) fn result_in(&self, cell: Cell, cost: Option<Cost>) -> Option<String> {
         let run = self.worst(cell)?;
         let label = self.label(cell, cost);
@@ -106,7 +111,7 @@ impl Survey {
         Some(format!("{label} {attack}"))
     }
 
-    /// The rows up to `last`, for a reader who cannot see the picture.
+    /// Describes the rows up to `last`, for a reader who cannot see the picture.
     pub(crate) fn describe(&self, last: u16, cost: Option<Cost>) -> String {
         let mut sentences = vec![self.subject(cost)];
         for f in self.map.traitors().filter(|f| *f <= last) {

@@ -11,7 +11,7 @@ use quorumscope_engine::text::template::list;
 use quorumscope_scene::text::quantity;
 use quorumscope_systems::bound_map::{Attempt, Cell, Cost, Measurement};
 
-/// A cost in at most four characters, so that it fits into a cell: `87`, `1.2k` or `250k`.
+/// Formats a cost in at most four characters, so that it fits into a cell: `87`, `1.2k` or `250k`.
 #[must_use]
 pub fn short_number(value: f64) -> String {
     match value {
@@ -30,7 +30,8 @@ impl Survey {
         [format!("{servers}, n"), t!("Traitors, f").into()]
     }
 
-    /// A cell's place, and on which side of the bound that is.
+    /// Returns a label with a cell's n and f, which also says on which side of the bound the cell
+    /// lies.
     #[must_use]
     pub fn place(&self, cell: Cell) -> String {
         let Cell { n, f } = cell;
@@ -61,7 +62,7 @@ impl Survey {
         names
     }
 
-    /// The outcome of a run, which may not have been made yet.
+    /// Describes the outcome of a run. `None` stands for a run that has not been made yet.
     #[must_use]
     pub fn outcome(&self, run: Option<MapRun<'_>>) -> String {
         match run.map(|run| run.measurement) {
@@ -83,7 +84,7 @@ impl Survey {
         Some(t!("{name}: {value}", name = t(metric.title), value))
     }
 
-    /// A cell in sentences: its place, its worst outcome, and its cost if the map shows one.
+    /// Describes a cell: its position, its worst outcome, and its cost if the map shows one.
     #[must_use]
     pub fn label(&self, cell: Cell, cost: Option<Cost>) -> String {
         let run = self.worst(cell);
@@ -95,7 +96,7 @@ impl Survey {
         }
     }
 
-    /// Why a cell was not run, if it was not.
+    /// Explains why a cell's scenario was rejected, or returns `None` if it was not.
     #[must_use]
     pub fn refusal(&self, cell: Cell) -> Option<String> {
         let is_rejected = |run: &MapRun<'_>| matches!(run.measurement, Measurement::Rejected);
@@ -105,7 +106,8 @@ impl Survey {
         Some(t!("n = {n}, f = {f} is not run: {problem}.", n, f, problem))
     }
 
-    /// What the cells show. With a cost, it names the attacks under which that was measured.
+    /// Returns a sentence that says what the cells show. With a cost, the sentence names the
+    /// attacks under which the cost was measured.
     #[must_use]
     pub fn subject(&self, cost: Option<Cost>) -> String {
         let Some(metric) = cost.and_then(|cost| self.metric(cost)) else {
@@ -134,7 +136,8 @@ impl Survey {
         )
     }
 
-    /// The formula of the line, from the least n for one traitor and for two.
+    /// Derives the formula of the bound, such as "n ≥ 3f + 1", from the least n for one traitor and
+    /// for two.
     pub(super) fn formula(&self) -> Option<String> {
         let least = |f| {
             let mut sizes = self.map.sizes();
@@ -147,7 +150,7 @@ impl Survey {
         })
     }
 
-    /// What the line stands for.
+    /// Returns the legend's explanation of the line of the bound.
     #[must_use]
     pub fn line_meaning(&self) -> String {
         match self.formula() {
@@ -156,7 +159,7 @@ impl Survey {
         }
     }
 
-    /// What all runs have in common, and why some cells are not run.
+    /// Describes what all runs have in common, and why some cells are not run.
     #[must_use]
     pub fn conditions(&self) -> String {
         let scenario = self.map.scenario();

@@ -1,4 +1,7 @@
-//! The view as it is packed with a run. Its keys never change, and unknown values are ignored.
+//! Converts a `LinkView` to and from the JSON object that a link packs with its run.
+//!
+//! Shared links must keep working, so the keys and names in this file never change, even where the
+//! code now uses other words. Unknown values are ignored when a link is read.
 
 use super::{LinkView, Tabs, zoom};
 use crate::ui::{BottomPanel, Panel, RestPoint};
@@ -23,11 +26,11 @@ const REASONS: [(&str, ReasonMode); 2] = [
     ("open", ReasonMode::Asked),
     ("closed", ReasonMode::Dismissed),
 ];
-/// No run lasts longer, in microseconds.
+/// An upper bound on the length of any run, in microseconds.
 const MAX_MICROS: u64 = 1 << 50;
 
 impl LinkView {
-    /// The fragment `run` with this view.
+    /// Returns the fragment `run` with this view packed into it.
     pub(crate) fn fragment(&self, run: &str) -> Result<String, Problem> {
         let (scenario, mut extras) = decode(find_in(run).unwrap_or_default())?;
         let mut view = match extras.view {
@@ -40,6 +43,7 @@ impl LinkView {
         fragment(&scenario, &extras)
     }
 
+    /// Converts the view to a JSON object, omitting everything that has its default value.
     pub(super) fn pack(&self) -> Map<String, Value> {
         let tabs = self.tabs;
         let mut view = Map::new();
@@ -55,7 +59,7 @@ impl LinkView {
                 (!window.follow).then_some(window.from as u64)
             ])
         };
-        let rest = |it: RestPoint| it.action.map_or(true.into(), Value::from);
+        let rest = |rest: RestPoint| rest.action.map_or(true.into(), Value::from);
         put("panel", tabs.side.and_then(Panel::code).map(Value::from));
         put("level", name(&LEVELS, tabs.level));
         put(
@@ -70,7 +74,7 @@ impl LinkView {
             "request",
             tabs.request.map(|request| json!([request.0.0, request.1])),
         );
-        put("failing", tabs.failing.map(|it| it.0.into()));
+        put("failing", tabs.failing.map(|node| node.0.into()));
         put("cost", tabs.cost.map(|cost| cost.name().into()));
         put("audit", tabs.witnesses.map(pooled));
         put(
@@ -93,7 +97,8 @@ impl LinkView {
         view
     }
 
-    /// Adds what a link to `scenario` has packed, which takes precedence over its query.
+    /// Reads the view that a link to `scenario` has packed. Packed values take precedence over
+    /// those from the query.
     pub(in crate::address) fn unpack(&mut self, extras: &LinkExtras, scenario: &Scenario) {
         if extras.moment.is_some() {
             (self.moment, self.event, self.rest) = (extras.moment, None, None);
@@ -121,12 +126,12 @@ impl LinkView {
                 let pooled = pooled
                     .iter()
                     .filter_map(node)
-                    .filter(|it| it.0 < scenario.total_nodes().min(64));
+                    .filter(|node| node.0 < scenario.total_nodes().min(64));
                 pooled.fold(0, |all, node| all | 1 << node.0)
             }),
         };
         let action =
-            (0..scenario.script.len()).find(|it| view["rest"].as_u64() == Some(*it as u64));
+            (0..scenario.script.len()).find(|index| view["rest"].as_u64() == Some(*index as u64));
         if action.is_some() || view["rest"].as_bool() == Some(true) {
             self.rest = Some(RestPoint { action });
         }
@@ -144,9 +149,10 @@ fn name<T: Copy + PartialEq>(names: &[(&str, T)], value: Option<T>) -> Option<Va
 }
 
 fn named<T: Copy>(names: &[(&str, T)], name: &Value) -> Option<T> {
-    Some(names.iter().find(|it| name.as_str() == Some(it.0))?.1)
+    Some(names.iter().find(|entry| name.as_str() == Some(entry.0))?.1)
 }
 
+/// Encodes a selection as an array of its kind and its ids.
 fn selection(target: Target) -> Value {
     match target {
         Target::Node(node) => json!(["node", node.0]),
@@ -161,6 +167,7 @@ fn node(value: &Value) -> Option<NodeId> {
     value.as_u64()?.try_into().ok().map(NodeId)
 }
 
+/// Decodes an array written by `selection`. Returns `None` if the array is malformed.
 fn target(selection: &Value) -> Option<Target> {
     let number = |index: usize| selection[index].as_u64();
     Some(match selection[0].as_str()? {

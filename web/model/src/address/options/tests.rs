@@ -1,4 +1,4 @@
-//! The parameters of an address, with wrong values too.
+//! Tests the parsing of an address's parameters, including invalid values.
 
 use super::*;
 use quorumscope_export::link::query_of;

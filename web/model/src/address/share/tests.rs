@@ -1,4 +1,4 @@
-//! Share links and their forms.
+//! Tests share links and their formats.
 
 use super::*;
 use crate::address;
