@@ -1,4 +1,7 @@
-//! The form for a scenario's title, description, notes and node names, checked by the scenario parser.
+//! The form for a scenario's annotations: its title, description, notes and node names.
+//!
+//! The form has no rules of its own beyond reading numbers. It writes its texts into a scenario
+//! document, lets the scenario parser check that document, and maps each error back to a field.
 
 use crate::edit::number::parse_lenient;
 use quorumscope_engine::model::protocol::NodeId;
@@ -29,14 +32,14 @@ pub struct FieldError {
     pub message: String,
 }
 
-/// A note as it is typed. One without text is left out of the scenario.
+/// A note as typed into the form. A note without text is left out of the scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NoteRow {
-    /// Its time in milliseconds.
+    /// The note's time in milliseconds.
     pub time: String,
-    /// Its text.
+    /// The note's text.
     pub text: String,
-    /// Whether playback pauses there.
+    /// Whether playback pauses at the note.
     pub pause: bool,
 }
 
@@ -89,7 +92,7 @@ impl Form {
         }
     }
 
-    /// The annotated scenario.
+    /// Returns the scenario with the form's annotations.
     ///
     /// # Errors
     /// Lists every field that is invalid.
@@ -115,7 +118,8 @@ impl Form {
         }
     }
 
-    /// The scenario document, and the row of each of its notes.
+    /// Returns the scenario as JSON, and the form row of each note in it. Times that are not
+    /// numbers are added to `errors`.
     fn document(&self, errors: &mut Vec<FieldError>) -> (Value, Vec<usize>) {
         let mut notes = Vec::new();
         let mut rows = Vec::new();

@@ -33,7 +33,8 @@ pub struct ApplicableFault {
     pub variants: Vec<(String, FormDraft)>,
 }
 
-/// All faults that fit what is selected, or those of the whole run if nothing is.
+/// Returns all faults that apply to the selected `target`, or the faults of the whole run if
+/// nothing is selected.
 #[must_use]
 pub fn applicable(target: Option<Target>, scenario: &Scenario) -> Vec<ApplicableFault> {
     let fitting = actions::accepted_by(scenario.spec).filter(|fault| fits(fault, target, scenario));
@@ -42,7 +43,7 @@ pub fn applicable(target: Option<Target>, scenario: &Scenario) -> Vec<Applicable
         .collect()
 }
 
-/// One fault, with the selection as its target.
+/// Prepares the form and the variants of a fault for the selected `target`.
 #[must_use]
 pub(crate) fn for_target(
     fault: &'static Fault,
@@ -66,7 +67,8 @@ fn named(name: &'static str) -> impl Fn(&Parameter) -> bool {
     move |parameter| parameter.name == name
 }
 
-/// Whether the selection is a service, a link of one or a message to one. No fault reaches these.
+/// Returns whether the target is a service, a link of a service, or a message to a service. No
+/// fault applies to these targets.
 fn is_service(target: Option<Target>, scenario: &Scenario) -> bool {
     let node = match target {
         Some(Target::Node(node) | Target::Cell(node, _) | Target::Message(_, node)) => node,
@@ -93,7 +95,7 @@ pub fn fits(fault: &Fault, target: Option<Target>, scenario: &Scenario) -> bool 
             })
     };
     match target {
-        // A lie has no form: the menu lists those that the sender can tell.
+        // A Byzantine lie has no form. Instead, the menu lists the lies that the sender can tell.
         Some(Target::Message(..)) => message && fault.family != Family::Byzantine,
         Some(Target::Link(..)) => ends,
         Some(Target::Node(id) | Target::Cell(id, _)) => !message && (ends || node(id)),
@@ -111,7 +113,7 @@ pub fn fits(fault: &Fault, target: Option<Target>, scenario: &Scenario) -> bool 
     }
 }
 
-/// The variants that need no further input: one per choice, or per direction of a link.
+/// Returns the variants that need no further input: one per choice, or one per direction of a link.
 fn ready_variants(
     fault: &'static Fault,
     draft: &FormDraft,
@@ -122,7 +124,9 @@ fn ready_variants(
         Some(Target::Link(from, to)) => directions(draft, from, to, scenario),
         // A system-specific action that requires more than a node needs the form.
         _ if scenario.spec.owns(fault)
-            && has(fault, |it| it.is_required() && it.name != "node") =>
+            && has(fault, |parameter| {
+                parameter.is_required() && parameter.name != "node"
+            }) =>
         {
             Vec::new()
         }
@@ -164,7 +168,8 @@ fn directions(
     ]
 }
 
-/// One variant per value if the fault has exactly one choice parameter; otherwise the draft itself.
+/// Returns one variant per value if the fault has exactly one choice parameter. Otherwise the draft
+/// itself is the only variant.
 fn choices(fault: &'static Fault, draft: &FormDraft, spec: &Spec) -> Vec<(String, FormDraft)> {
     let mut offered = parameters(fault, draft, spec)
         .into_iter()

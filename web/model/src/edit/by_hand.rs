@@ -1,7 +1,12 @@
-//! The faults that a visitor makes on the stage, their repairs, and the work that they need.
+//! Offers the faults and repairs that a visitor applies on the stage, and keeps the run busy enough
+//! to show their effect.
 //!
-//! A fault shows nothing once the work is done. So clients get further requests, and a system that
-//! runs once gets the fault earlier. Both become part of the scenario, which a link holds.
+//! [`offers`] lists what can be done to a node. Each offer holds an [`Intervention`], which the
+//! page applies to the run.
+//!
+//! A fault has no visible effect once the workload is done. Clients therefore get further requests
+//! after a fault, and the time limit is raised. A system that runs only once gets the fault earlier
+//! instead. These changes become part of the scenario, so that a link reproduces them.
 
 use super::faults::{NodeFault, slowdown};
 use super::setup::traitors::behaviour_for;
@@ -24,14 +29,16 @@ use quorumscope_systems::Presentation;
 use quorumscope_systems::comparison::leading;
 use serde_json::{Value, json};
 
-/// How many requests follow a fault: one that suffers, and two that show the cluster afterwards.
+/// How many requests follow a fault: one that suffers from the fault, and two that show the cluster
+/// afterwards.
 const REQUESTS: usize = 3;
-/// The message delays before the first of them, and between two.
+/// The wait before the first added request, in message delays. `GAP_DELAYS` is the wait between two
+/// rounds of requests.
 const LEAD_DELAYS: u64 = 2;
 const GAP_DELAYS: u64 = 15;
 /// How long an open loop goes on after a fault, in seconds.
 const LOAD_SECONDS: usize = 3;
-/// Of more clients, only so many get requests.
+/// The largest number of clients that get added requests.
 const MAX_CLIENTS: usize = 8;
 /// A run lasts at least this many message delays after a fault.
 const AFTERMATH_DELAYS: u64 = 250;
@@ -56,26 +63,27 @@ pub enum Intervention {
 /// A fault for a node, or its repair.
 #[derive(Clone, Debug)]
 pub struct Offer {
-    /// The script action of the fault. Its repair has the same.
+    /// The name of the fault's script action. A repair has the name of the fault that it ends.
     pub fault: &'static str,
     /// The name of the fault or of the repair.
     pub title: &'static str,
-    /// What it does, in a line.
+    /// A one-line description of the effect.
     pub description: String,
-    /// Whether it is the repair.
+    /// Whether the offer is a repair.
     pub is_repair: bool,
-    /// What it does to the run.
+    /// The change that accepting the offer makes to the run.
     pub intervention: Intervention,
 }
 
-/// The indices of the lasting faults that are in effect and `wanted`.
+/// Returns the script indices of the lasting faults that are in effect and for which `wanted`
+/// holds.
 pub fn in_effect(world: &dyn World, wanted: impl Fn(&FaultInjection) -> bool) -> Vec<usize> {
     let lasting = world.ongoing_faults().into_iter();
     let chosen = lasting.filter(|(_, action)| wanted(action));
     chosen.map(|(index, _)| index).collect()
 }
 
-/// The offer to add a script action.
+/// Returns an offer to add the script action `entry`, or `None` if the action is unknown.
 fn offer(description: &str, entry: Value) -> Option<Offer> {
     let fault = actions::find(entry["do"].as_str()?)?;
     Some(Offer {
@@ -87,7 +95,8 @@ fn offer(description: &str, entry: Value) -> Option<Offer> {
     })
 }
 
-/// The offer to end a node's faults of these names, if it has one.
+/// Returns an offer to end the node's faults with one of these `names`, if such a fault is in
+/// effect.
 fn repair(
     world: &dyn World,
     node: NodeId,
@@ -107,8 +116,10 @@ fn repair(
     })
 }
 
-/// The common faults of a node, with the repair in place of each that it has. Without a `world`,
-/// whose faults may be hidden, the node counts as healthy.
+/// Returns the common faults of a node. A fault that the node already has is replaced by its
+/// repair.
+///
+/// Without a `world`, as when the run's faults are hidden, the node counts as healthy.
 #[must_use]
 pub fn offers(node: NodeId, scenario: &Scenario, world: Option<&dyn World>) -> Vec<Offer> {
     let mut all = Vec::new();
@@ -123,10 +134,10 @@ pub fn offers(node: NodeId, scenario: &Scenario, world: Option<&dyn World>) -> V
     } else {
         let description = t!("It recovers with the state on its disk.");
         let restart = offer(description, json!({ "do": "restart", "node": node.0 }));
-        restart.map(|it| Offer {
+        restart.map(|restart| Offer {
             fault: names::CRASH,
             is_repair: true,
-            ..it
+            ..restart
         })
     });
     let others = [
@@ -172,8 +183,10 @@ pub fn offers(node: NodeId, scenario: &Scenario, world: Option<&dyn World>) -> V
     all
 }
 
-/// The offers that a lesson leaves. Its run keeps its start, and its goal counts the actions that
-/// were added, so the only repair of a lasting fault is the action that ends them all.
+/// Restricts the offers to those that a lesson allows.
+///
+/// A lesson's run must keep its start, and the lesson's goal counts the actions that were added.
+/// The only repair of a lasting fault is therefore the action `heal`, which ends them all.
 #[must_use]
 pub fn in_lesson(mut offers: Vec<Offer>) -> Vec<Offer> {
     let ends = |offer: &Offer| matches!(offer.intervention, Intervention::End(_));
@@ -183,13 +196,14 @@ pub fn in_lesson(mut offers: Vec<Offer>) -> Vec<Offer> {
     );
     let heal = heal.filter(|_| offers.iter().any(ends));
     offers.retain(|offer| !ends(offer) && offer.fault != names::CORRUPT);
-    offers.extend(heal.map(|it| Offer {
+    offers.extend(heal.map(|heal| Offer {
         is_repair: true,
-        ..it
+        ..heal
     }));
     offers
 }
 
+/// Returns the offer to make a server Byzantine, or correct again, if the scenario allows that.
 fn byzantine_offer(node: NodeId, scenario: &Scenario) -> Option<Offer> {
     let behaviour = scenario.spec.behaviour(behaviour_for(scenario, node))?;
     let allows = |filter| scenario.membership.allows(node, filter);
@@ -197,7 +211,9 @@ fn byzantine_offer(node: NodeId, scenario: &Scenario) -> Option<Offer> {
         && !scenario.membership.is_client(node)
         && allows(behaviour.by)
         && allows(NodeFilter::Corruptible);
-    let is_repair = byzantine_nodes(scenario).iter().any(|it| it.0 == node);
+    let is_repair = byzantine_nodes(scenario)
+        .iter()
+        .any(|traitor| traitor.0 == node);
     let (title, description) = if is_repair {
         (
             t!("Make correct"),
@@ -215,7 +231,8 @@ fn byzantine_offer(node: NodeId, scenario: &Scenario) -> Option<Offer> {
     })
 }
 
-/// Whether an action begins or ends a failure of nodes or links, and so has a story.
+/// Returns whether an action begins or ends a failure of nodes or links, so that the captions can
+/// tell its story.
 #[must_use]
 pub(crate) fn has_story(action: &FaultInjection) -> bool {
     // A single message is in flight now, and at no other time.
@@ -223,8 +240,8 @@ pub(crate) fn has_story(action: &FaultInjection) -> bool {
     (action.fault.family != Family::Control || action.fault.name == names::HEAL) && !is_on_message
 }
 
-/// The entry with its node named by its role, if that survives a change of the settings better than
-/// a number does: the leader, or the crashed leader that it restarts.
+/// Returns a script entry that names its node by role, where a role survives a change of the
+/// settings better than a number. The roles are the leader and, for a restart, the crashed leader.
 #[must_use]
 pub(crate) fn by_role(entry: &Value, world: &dyn World) -> Value {
     let mut entry = entry.clone();
@@ -246,18 +263,19 @@ pub(crate) fn by_role(entry: &Value, world: &dyn World) -> Value {
     entry
 }
 
-/// Whether any server may come to lead. Other leaders, such as a coordinator or a commander, have
-/// their role by their number.
+/// Returns whether any server may become the leader. Other leaders, such as a coordinator or a
+/// commander, are fixed by their node number.
 ///
-/// A specification tells the two apart only by its word for the leader. That word is never
-/// translated here, and a system with another one merely keeps the number, which names the same node.
+/// A specification tells the two kinds apart only by its word for the leader, which is never
+/// translated here. A system with another word merely keeps the number, which names the same node.
 fn has_changing_leader(scenario: &Scenario) -> bool {
     let spec = scenario.spec;
     let server_roles = spec.roles.iter().filter(|role| role.serves);
     matches!(spec.words.leads, Some("leader" | "primary" | "proposer")) && server_roles.count() == 1
 }
 
-/// The node of the latest node fault, if that is a crash which named it by its role.
+/// Returns the node of the latest node fault, if that fault is a crash that named the node by its
+/// role.
 fn crashed_by_role(world: &dyn World) -> Option<NodeId> {
     // With random crashes, "crashed" could come to mean another node.
     let script = &world.scenario().script;
@@ -277,7 +295,7 @@ fn asking_clients(world: &dyn World) -> Vec<NodeId> {
     correct.take(MAX_CLIENTS).collect()
 }
 
-/// The requests to add, so that the clients go on after a fault at the present instant.
+/// Returns the requests to add, so that the clients stay busy after a fault at `at`.
 #[must_use]
 pub(crate) fn further_requests(world: &dyn World, at: Time) -> Vec<FaultInjection> {
     let missing = missing_requests(world, at);
@@ -285,8 +303,9 @@ pub(crate) fn further_requests(world: &dyn World, at: Time) -> Vec<FaultInjectio
         .unwrap_or_else(|| requests(world, at, missing, Spacing::Together))
 }
 
-/// What lets an open loop go on at its own rate, for at least `count` requests; `None` for other
-/// workloads. Single requests at fixed times would not follow a change of that rate.
+/// Returns the script actions that let an open-loop workload continue at its own rate for at least
+/// `count` requests, or `None` for other workloads. Single requests at fixed times would not follow
+/// a change of that rate.
 pub(crate) fn further_load(
     world: &dyn World,
     at: Time,
@@ -320,7 +339,8 @@ pub(crate) fn further_load(
     ))
 }
 
-/// How many those are.
+/// Returns how many requests must be added after `at`, beyond those that are already planned or
+/// open.
 pub(crate) fn missing_requests(world: &dyn World, at: Time) -> usize {
     let scenario = world.scenario();
     let is_request = |action: &&FaultInjection| {
@@ -338,7 +358,7 @@ pub(crate) fn missing_requests(world: &dyn World, at: Time) -> usize {
     let planned = unissued(world) + scripted.count() + open.count();
     // A steady load goes on while the run has later requests.
     let asked = world.event_log().requests.iter().flatten();
-    let is_loaded = is_steady(world) && asked.filter(|it| it.at > at).count() >= REQUESTS;
+    let is_loaded = is_steady(world) && asked.filter(|request| request.at > at).count() >= REQUESTS;
     let wanted = match asking_clients(world).len() {
         _ if is_loaded || scenario.spec.is_programmable() => 0,
         count @ (0 | 1) if count == 0 || scenario.spec.words.jobs => count,
@@ -355,7 +375,7 @@ pub(crate) enum Spacing {
     Even,
 }
 
-/// A number of requests after an instant, from each client in turn.
+/// Returns script actions for `count` requests after `at`, from each client in turn.
 pub(crate) fn requests(
     world: &dyn World,
     at: Time,
@@ -385,7 +405,8 @@ pub(crate) fn requests(
     requests.collect()
 }
 
-/// The instant of an action that is added now: the events of the present one have happened.
+/// Returns the instant for an action that is added at `now`. Except at the start, the events at
+/// `now` have already happened, so the action comes just after them.
 pub(crate) fn next_instant(now: Time) -> Time {
     if now == Time::ZERO {
         now
@@ -394,8 +415,8 @@ pub(crate) fn next_instant(now: Time) -> Time {
     }
 }
 
-/// The time limit that leaves a fault at an instant its whole story. It rises in large steps, since
-/// each rise replays the run.
+/// Returns a time limit that leaves room for the whole aftermath of a fault at `at`. The limit
+/// rises in large steps, since each rise replays the run.
 #[must_use]
 pub(crate) fn time_limit(scenario: &Scenario, at: Time) -> Time {
     let usual = Scenario::of(scenario.spec).until.since(Time::ZERO);
@@ -411,10 +432,11 @@ pub(crate) fn time_limit(scenario: &Scenario, at: Time) -> Time {
     Time(rounded.min(Span::MAX.0))
 }
 
-/// The time limit that a small run needs for its work, so that no limit decides what a fault did.
+/// Returns the time limit that a small run needs to finish its work, so that the limit does not
+/// decide a fault's outcome. Other runs keep their limit.
 #[must_use]
 pub(crate) fn needed_limit(scenario: &Scenario) -> Time {
-    /// A press of a button pays for the replay.
+    /// The limit on the replay, which runs while a button press is handled.
     const MAX_STEPS: u64 = 20_000;
     let is_quick = !scenario.spec.is_programmable();
     match is_quick
@@ -426,9 +448,11 @@ pub(crate) fn needed_limit(scenario: &Scenario) -> Time {
     }
 }
 
-/// For a system that runs once: an earlier instant, if the `nodes` have nothing left to send at
-/// `now`. It is just before their first answer to a message, or else the start. The world must have
-/// been simulated ahead.
+/// Returns an earlier instant for a fault in a system that runs only once, if the `nodes` have
+/// nothing left to send at `now`.
+///
+/// The instant is just before the nodes' first answer to a message, or else the start of the run.
+/// The world must have been simulated ahead.
 #[must_use]
 pub(crate) fn in_time(world: &dyn World, nodes: &[NodeId], now: Time) -> Option<Time> {
     let scenario = world.scenario();
@@ -443,18 +467,18 @@ pub(crate) fn in_time(world: &dyn World, nodes: &[NodeId], now: Time) -> Option<
         .matching(NodeFilter::Requesting)
         .next()
         .is_some();
-    if has_clients || sent.clone().next_back().is_some_and(|it| it.at > now) {
+    if has_clients || sent.clone().next_back().is_some_and(|last| last.at > now) {
         return None;
     }
-    let is_answer = |it: &&Event| {
-        let causes = std::iter::successors(Some(*it), |it| log.event(it.cause));
+    let is_answer = |event: &&Event| {
+        let causes = std::iter::successors(Some(*event), |effect| log.event(effect.cause));
         causes
-            .take_while(|cause| cause.at == it.at)
+            .take_while(|cause| cause.at == event.at)
             .any(|cause| matches!(cause.kind, EventKind::Delivered(_)))
     };
     let lead = scenario.latency.sampled_mean().0 / 2;
     let at = sent
         .find(is_answer)
-        .map_or(0, |it| it.at.0.saturating_sub(lead));
-    Some(Time(at)).filter(|it| *it < now)
+        .map_or(0, |answer| answer.at.0.saturating_sub(lead));
+    Some(Time(at)).filter(|earlier| *earlier < now)
 }

@@ -12,9 +12,9 @@ use quorumscope_export::yaml::may_have_comments;
 pub struct SourceProblem {
     /// What is wrong.
     pub message: String,
-    /// Its line and column, both from 1; columns count characters.
+    /// The error's line and column, both counted from 1. Columns count characters.
     pub position: Option<(usize, usize)>,
-    /// The errors that follow it in the text, each with its position.
+    /// The later errors in the text, each with its position.
     pub further: Vec<String>,
 }
 
@@ -42,11 +42,13 @@ pub struct EditorDraft {
     pub source: String,
     /// Whether the source is newer or older than the form.
     pub state: SourceState,
-    /// The error of the last check. It stays until the next, so that it does not flicker.
+    /// The error from the last check. The error stays until the next check, so that it does not
+    /// flicker.
     pub problem: Option<SourceProblem>,
     /// Whether anything was entered that has not been applied.
     pub modified: bool,
-    /// Whether its source was ever edited, and not only written from the form.
+    /// Whether the user has ever edited the source, as opposed to having it generated from the
+    /// form.
     is_typed: bool,
 }
 
@@ -83,7 +85,7 @@ impl EditorDraft {
         (self.source, self.state) = (text, SourceState::Current);
     }
 
-    /// Takes the result of checking the source.
+    /// Records the result of checking the source. A valid scenario also replaces the form.
     pub fn checked(&mut self, result: Result<Scenario, SourceProblem>) {
         (self.state, self.problem) = match result {
             Ok(scenario) => {
@@ -95,7 +97,8 @@ impl EditorDraft {
         };
     }
 
-    /// Whether it has text that a run does not keep: unapplied changes, or perhaps comments.
+    /// Returns whether the draft has text that a run would not keep: unapplied changes, or possibly
+    /// comments.
     #[must_use]
     pub fn has_own_text(&self) -> bool {
         self.modified || self.is_typed && may_have_comments(&self.source)
@@ -108,7 +111,7 @@ impl EditorDraft {
     }
 }
 
-/// The offset of a line and column in a text, in the UTF-16 units that a text area counts.
+/// Converts a line and column in a text to an offset, in the UTF-16 units that a text area counts.
 #[must_use]
 pub fn caret(text: &str, position: (usize, usize)) -> usize {
     let (line, column) = position;

@@ -1,4 +1,7 @@
-//! The one-click experiments that fit a scenario.
+//! Chooses the one-click experiments that the page offers for a scenario.
+//!
+//! An experiment either starts the run over with other settings, or injects an action into the
+//! current run. Only experiments that can take effect in the scenario are offered.
 
 pub(crate) mod changes;
 pub(crate) mod moment;
@@ -8,15 +11,17 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_session::session::trial::comes_to;
 use quorumscope_systems::Presentation;
 
-/// Up to three experiments. The recovery from the last fault comes last, so that the others keep their places.
+/// Returns up to three experiments that fit the scenario. The recovery from the last fault comes
+/// last, so that the others keep their places.
 ///
-/// An experiment that starts over must give a run with messages, which comes to the state that it
-/// waits for, such as a violation. A fault of the leader needs a run that has one at some time.
+/// An experiment that starts over must give a run that sends messages and reaches the state that
+/// the experiment waits for, such as a violation. A fault of the leader needs a run that has a
+/// leader at some time.
 pub fn fitting(scenario: &Scenario) -> Vec<&'static Experiment> {
     offered(scenario).collect()
 }
 
-/// The same one by one, for a caller that needs only the first.
+/// Returns the experiments of [`fitting`] lazily, for a caller that needs only the first.
 pub fn offered(scenario: &Scenario) -> impl Iterator<Item = &'static Experiment> {
     let presentation = Presentation::of(scenario);
     let fits = move |experiment: &&Experiment| match experiment.plan(scenario) {
@@ -52,7 +57,7 @@ mod tests {
                     bound.holds
                         && Field::primary(&Scenario::of(spec))
                             .iter()
-                            .any(|it| it.name(spec) == bound.setting),
+                            .any(|field| field.name(spec) == bound.setting),
                     "{bound:?}"
                 );
             }

@@ -1,7 +1,7 @@
-//! The one list of faults: their groups, and the strength of each that needs no form.
+//! Defines how faults are grouped in menus, and the default strength of those that need no form.
 //!
-//! A node's buttons, the context menu, the *Faults* panel and the table of failure models read it.
-//! A fault's name is its `Fault::title`.
+//! A node's buttons, the context menu, the *Faults* panel and the table of failure models all read
+//! these definitions. A fault's name is its `Fault::title`.
 
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::drawing::stage::duration;
@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 
 /// Slow messages take this many message delays longer, which is more than a timeout.
 const SLOW_DELAYS: u64 = 50;
-/// The share of its messages that a node or a link loses.
+/// The percentage of messages that a lossy node or link loses.
 pub(crate) const LOSS_PERCENT: u16 = 50;
 const _: () = assert!(LOSS_PERCENT == 50, "the descriptions say \"half\"");
 /// What a user's program handles first after a pause, as it would under Node.js.
@@ -30,7 +30,7 @@ pub(crate) enum NodeFault {
 }
 
 impl NodeFault {
-    /// Its script action for a node of a scenario.
+    /// Returns the script action that applies this fault to a node of `scenario`.
     pub(crate) fn entry(self, NodeId(node): NodeId, scenario: &Scenario) -> Value {
         match self {
             Self::Crash => json!({ "do": "crash", "node": node }),
@@ -46,7 +46,7 @@ impl NodeFault {
         }
     }
 
-    /// What it does, in a line.
+    /// Describes the fault's effect in one line.
     pub(crate) fn description(self) -> String {
         match self {
             Self::Crash => t!("It stops until you restart it.").into(),
@@ -62,7 +62,7 @@ impl NodeFault {
     }
 }
 
-/// A number of message delays, rounded to one digit.
+/// Returns `count` times the mean message delay, rounded to one significant digit.
 pub(crate) fn delays(scenario: &Scenario, count: u64) -> Span {
     let micros = scenario.latency.sampled_mean().0 * count;
     let unit = 10_u64.pow(micros.ilog10());
@@ -74,7 +74,7 @@ pub(crate) fn slowdown(scenario: &Scenario) -> Span {
     delays(scenario, SLOW_DELAYS)
 }
 
-/// The field of a fault's form that sets its strength, and its text at first.
+/// Returns the name and the initial text of the form field that sets a fault's strength.
 pub(crate) fn strength(fault: &Fault, scenario: &Scenario) -> Option<(&'static str, String)> {
     match fault.name {
         names::SLOW => Some(("extra_ms", slowdown(scenario).ms().to_string())),
@@ -93,7 +93,7 @@ pub fn is_offered(fault: &Fault, scenario: &Scenario) -> bool {
         && (fault.name != names::WEAKEN || scenario.uses_cpu(NodeId(0)))
 }
 
-/// The faults by failure model, after the common ones.
+/// Groups the faults under headings: first the common faults, then the rest by failure model.
 #[must_use]
 pub fn grouped(all: &[&'static Fault]) -> Vec<(&'static str, Vec<&'static Fault>)> {
     const COMMON: [&str; 7] = [
@@ -115,12 +115,12 @@ pub fn grouped(all: &[&'static Fault]) -> Vec<(&'static str, Vec<&'static Fault>
     ];
     let common = COMMON
         .iter()
-        .filter_map(|name| all.iter().find(|it| it.name == *name));
+        .filter_map(|name| all.iter().find(|fault| fault.name == *name));
     let mut groups = vec![(text!("Common faults"), common.copied().collect())];
     for (family, title) in MODELS {
         let own = all
             .iter()
-            .filter(|it| it.family == family && !COMMON.contains(&it.name));
+            .filter(|fault| fault.family == family && !COMMON.contains(&fault.name));
         groups.push((title, own.copied().collect::<Vec<_>>()));
     }
     groups.retain(|group| !group.1.is_empty());

@@ -1,4 +1,8 @@
-//! Fault forms, generated from each fault's parameters and parsed into script entries.
+//! Generates the form for each fault, and converts a filled-in form into a script entry.
+//!
+//! No fault has a hand-written form. [`parameters`] derives the fields from the fault's declared
+//! parameters, and a [`FormDraft`] holds the text typed into them. [`entry`] parses that text into
+//! the JSON of a script action, or names the field that is wrong.
 
 pub mod node_lists;
 mod validation;
@@ -26,7 +30,7 @@ pub const DURATION_FIELD: &str = "until_ms";
 pub struct FormDraft(Vec<(&'static str, String)>);
 
 impl FormDraft {
-    /// The text of a field; empty if unset.
+    /// Returns the text of a field, or an empty string if the field is unset.
     #[must_use]
     pub fn get(&self, name: &str) -> &str {
         let found = self.0.iter().find(|(parameter, _)| *parameter == name);
@@ -42,7 +46,8 @@ impl FormDraft {
     }
 }
 
-/// The currently applicable parameters of the fault and of its chosen Byzantine behaviour.
+/// Returns the parameters that the form currently shows: those of the fault and of its chosen
+/// Byzantine behaviour, if they apply to the draft.
 #[must_use]
 pub fn parameters(
     fault: &'static Fault,
@@ -64,9 +69,9 @@ pub fn parameters(
     all
 }
 
-/// The initial form values, from defaults and the selection.
+/// Returns the initial form values, from the defaults and the selection.
 ///
-/// The node has no default, so that none is crashed by accident.
+/// The node has no default, so that no node is crashed by accident.
 #[must_use]
 pub fn initial_draft(
     fault: &'static Fault,
@@ -98,6 +103,7 @@ pub fn initial_draft(
     if let Some(target) = selected {
         apply_target(fault, &mut draft, target, &scenario.membership);
     }
+    // Prefer the first behaviour that the chosen node is allowed to have.
     let is_allowed = |by| {
         let node = draft.get("node").parse().map(NodeId);
         node.is_ok_and(|node| scenario.membership.allows(node, by))
@@ -128,7 +134,7 @@ pub(crate) fn apply_target(
         .filter(|parameter| parameter.is_required() && ["node", "to"].contains(&parameter.name))
         .count()
         == 2;
-    // It never fills a third party, such as the member through which the node joins.
+    // The target never fills in a third party, such as the member through which the node joins.
     let has_node = fault
         .parameters
         .iter()
@@ -153,7 +159,7 @@ pub(crate) fn apply_target(
     }
 }
 
-/// A parameter's value for the target, if it has one.
+/// Returns the text that the target supplies for a parameter, if any.
 fn target_value(parameter: &Parameter, target: Target, membership: &Membership) -> Option<String> {
     let text = match (parameter.value_type, parameter.name, target) {
         (_, "message", Target::Message(message, _)) => message.0.to_string(),
@@ -174,7 +180,7 @@ fn target_value(parameter: &Parameter, target: Target, membership: &Membership) 
     Some(text)
 }
 
-/// The servers split into two groups, in the form's syntax.
+/// Splits the servers into two halves, in the syntax of the partition form.
 fn halves(membership: &Membership) -> String {
     let list = |from: u16, to: u16| {
         // A custom name may contain separator characters.
@@ -233,7 +239,8 @@ pub fn entry(
     Ok(Value::Object(entry))
 }
 
-/// The end time in milliseconds of a fault that starts now and has this duration.
+/// Returns the end time in milliseconds of a fault that starts at `now` and lasts for the typed
+/// `duration`.
 fn end_time_ms(duration: &str, now: Time) -> Result<f64, String> {
     let ms = parse_ms(duration, MAX_MS)?;
     if ms <= 0.0 {
@@ -298,7 +305,7 @@ fn parse_nodes(text: &str) -> Value {
     nodes.into()
 }
 
-/// A node's number, or a name for the scenario parser to resolve.
+/// Parses a node's number. Any other text is kept as a name for the scenario parser to resolve.
 fn parse_node(text: &str) -> Value {
     text.parse::<u16>()
         .map_or_else(|_| text.into(), Value::from)
@@ -330,6 +337,7 @@ fn parse_percent(text: &str, min: i64, max: i64, units_per_percent: i64) -> Resu
     ))
 }
 
+/// Parses a number of milliseconds from 0 to `most`, with at most three decimals.
 fn parse_ms(text: &str, most: f64) -> Result<f64, String> {
     let ms = parse_lenient(text)?;
     if !(0.0..=most).contains(&ms) {

@@ -1,4 +1,8 @@
-//! The settings that a goal offers as controls in the lesson itself.
+//! Chooses the settings that a lesson shows as controls below a goal.
+//!
+//! A goal may let the student change settings. The lesson shows the few that matter, so that the
+//! student need not search the Settings panel. They are inferred from the goal's `allow` list, its
+//! solution and its score.
 
 use super::setup::Field;
 use quorumscope_course::lesson::Step;
@@ -7,7 +11,8 @@ use quorumscope_engine::scenario::{Scenario, top_level};
 /// The most controls under a goal; the rest stay in the Settings panel.
 const MAX_FIELDS: usize = 6;
 
-/// The paths by which a lesson may name a field; none for one that edits the script.
+/// Returns the dotted paths by which a lesson may name a field. A field that edits the script has
+/// none.
 fn paths(field: Field, scenario: &Scenario) -> Vec<String> {
     let spec = scenario.spec;
     let name = field.name(scenario.spec);
@@ -22,24 +27,29 @@ fn paths(field: Field, scenario: &Scenario) -> Vec<String> {
         }
         Field::Workload(_) => vec![format!("workload.{name}")],
         Field::System(_) => vec![format!("settings.{name}"), name.into()],
-        _ => Vec::from_iter(top_level::find(name).map(|it| it.name.into())),
+        _ => Vec::from_iter(top_level::find(name).map(|entry| entry.name.into())),
     }
 }
 
-/// Whether one dotted path lies below another.
+/// Returns whether the dotted `path` lies below `parent`.
 fn is_below(path: &str, parent: &str) -> bool {
     path.strip_prefix(parent)
         .is_some_and(|rest| rest.starts_with('.'))
 }
 
-/// The fields that a goal is likely to need: those that its solution changes or its score reads.
+/// Returns the fields that a goal is likely to need: those that its solution changes or its score
+/// reads.
 ///
 /// If the solution resizes the cluster, all sizes and the quorum are offered, so that the choice of
-/// controls is not the answer. Without a solution, the system's main settings stand in.
+/// controls does not reveal the answer. Without a solution, the system's main settings are used.
 fn likely(step: &Step, given: &Scenario) -> Vec<Field> {
     let spec = given.spec;
     let mut fields = Field::all(given.spec);
-    let solution = step.solution().ok().flatten().filter(|it| it.spec == spec);
+    let solution = step
+        .solution()
+        .ok()
+        .flatten()
+        .filter(|solution| solution.spec == spec);
     let is_needed = |field: Field| match &solution {
         Some(solution) => field.differs(given, solution),
         None => Field::primary(given).contains(&field),
@@ -57,9 +67,10 @@ fn likely(step: &Step, given: &Scenario) -> Vec<Field> {
     fields
 }
 
-/// The controls of a step's goal, whose first run is `given`.
+/// Returns the controls for a step's goal, where `given` is the scenario that the step starts with.
 ///
-/// They are the fields that `allow` names, and the likely ones of a section that it names whole.
+/// The controls are the fields that `allow` names. Where `allow` names a whole section, only the
+/// section's likely fields are included.
 #[must_use]
 pub fn goal_fields(step: &Step, given: &Scenario) -> Vec<Field> {
     let Some(goal) = step.goal().filter(|goal| goal.allows_settings()) else {
@@ -72,8 +83,11 @@ pub fn goal_fields(step: &Step, given: &Scenario) -> Vec<Field> {
         let is_likely = likely.contains(field);
         let offers = |path: &String| match &allowed {
             None => is_likely,
-            Some(allowed) => (allowed.iter())
-                .any(|it| it == path || is_below(it, path) || is_likely && is_below(path, it)),
+            Some(allowed) => (allowed.iter()).any(|permitted| {
+                permitted == path
+                    || is_below(permitted, path)
+                    || is_likely && is_below(path, permitted)
+            }),
         };
         paths(*field, given).iter().any(offers)
     });
@@ -104,8 +118,8 @@ mod tests {
             let solution = step.solution().unwrap();
             let offered = goal_fields(&step, given);
             let mut needed = Field::all(given.spec);
-            needed.retain(|it| it.differs(given, solution.as_ref().unwrap()));
-            let suffice = needed.iter().all(|it| offered.contains(it));
+            needed.retain(|field| field.differs(given, solution.as_ref().unwrap()));
+            let suffice = needed.iter().all(|field| offered.contains(field));
             assert!(suffice && !needed.is_empty(), "{}: {needed:?}", step.name);
             println!("{} {:?}", step.name, names(&step));
             count += 1;
@@ -119,7 +133,7 @@ mod tests {
         // The time limit's control is only in the Settings panel.
         for field in ALL
             .iter()
-            .filter(|it| it.purpose == Purpose::SetUp && it.name != "until_ms")
+            .filter(|field| field.purpose == Purpose::SetUp && field.name != "until_ms")
         {
             for word in field.words.iter().chain(field.aliases) {
                 let text = format!(

@@ -1,17 +1,18 @@
-//! Which of a scenario's ignored inputs the page warns of.
+//! Selects the ignored inputs of a scenario that the page warns about.
 
 use super::setup::opening_run;
 use quorumscope_engine::replay::ignored::{Ignored, inputs};
 use quorumscope_engine::scenario::Scenario;
 
-/// The ignored inputs, except the settings of the system's opening run, which the user never chose.
+/// Returns the ignored inputs, except the settings of the system's opening run, which the user
+/// never chose.
 #[must_use]
 pub fn ignored_inputs(scenario: &Scenario) -> Vec<Ignored> {
     let opening = opening_run(scenario.spec).canonical();
     let stated = scenario.canonical();
     let mut all = inputs(scenario);
-    all.retain(|it| {
-        let field = it
+    all.retain(|input| {
+        let field = input
             .path
             .split_once('.')
             .filter(|(section, _)| stated[section].is_object());

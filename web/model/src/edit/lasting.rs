@@ -1,6 +1,8 @@
-//! A fault that the visitor made stays made, whichever setting changes afterwards.
+//! Keeps a visitor's faults effective when the settings change afterwards.
 //!
-//! The field `must_act` sees to its node. This module writes that field, and sees to its work.
+//! A change of settings shifts the run's timing, so a fault could miss its node or come after all
+//! work is done. An action's `must_act` field ensures that the action finds its node. This module
+//! sets that field, and adds requests for faults that would otherwise strike an idle cluster.
 
 use super::by_hand::{further_requests, has_story};
 use quorumscope_engine::analysis::requests::is_steady;
@@ -12,10 +14,10 @@ use quorumscope_engine::world::World;
 use quorumscope_session::session::point::replayed_to;
 use quorumscope_systems::comparison::leading;
 
-/// A move of a slider pays for the replay up to each fault.
+/// The limit on the replay up to each fault, which runs whenever a slider moves.
 const MAX_STEPS: u64 = 200_000;
 
-/// A fault or repair that is added to a run now, as one that must act.
+/// Marks a fault or repair that is being added to the run as one that must act, where that applies.
 pub(crate) fn with_required_effect(
     mut action: FaultInjection,
     world: &dyn World,
@@ -24,7 +26,8 @@ pub(crate) fn with_required_effect(
     if !has_story(&action) || action.fault.family == Family::Byzantine {
         return action;
     }
-    // "The leader" would wait for the successor of one that is paused or cut off.
+    // An action on "the leader" would wait for the successor of a leader that is paused or cut off,
+    // so it names that node by number.
     let ongoing = world.ongoing_faults();
     let sidelined =
         leading(world).filter(|node| ongoing.iter().any(|(_, old)| old.sidelines(*node)));
@@ -36,13 +39,15 @@ pub(crate) fn with_required_effect(
         }
     }
     action.must_act = true;
-    // It would queue behind a fault whose leader may never come without this repair.
+    // The action would queue behind a fault that waits for a leader, and that leader may never come
+    // without this repair.
     if action.follows_in_order() && has_waiting_fault(world) {
         action.must_act = false;
     }
     action
 }
 
+/// Returns whether a `must_act` action is due but has not yet taken effect.
 fn has_waiting_fault(world: &dyn World) -> bool {
     let mut script = world.scenario().script.iter();
     script.any(|action| {
@@ -51,7 +56,8 @@ fn has_waiting_fault(world: &dyn World) -> bool {
     })
 }
 
-/// The run with further requests for each of the visitor's faults that now comes after its work.
+/// Returns the scenario with further requests for each of the visitor's faults that now comes after
+/// the end of the workload.
 pub(crate) fn with_work_for_faults(mut run: Scenario) -> Scenario {
     let own = run.script.iter().filter(|action| action.must_act);
     let starts = Vec::from_iter(own.map(FaultInjection::written_at));
@@ -67,7 +73,8 @@ pub(crate) fn with_work_for_faults(mut run: Scenario) -> Scenario {
             world = Some(replay);
             continue;
         }
-        // As after a fault by hand, the fault stays last, where the offer to repair it looks.
+        // Insert the requests before the fault. As when a fault is added by hand, the fault stays
+        // last, where the offer to repair it looks.
         let is_own = |action: &FaultInjection| action.must_act && action.written_at() == at;
         let index = run.script.iter().position(is_own).unwrap_or_default();
         run.script.splice(index..index, requests);

@@ -1,8 +1,9 @@
-//! What becomes of a run's later faults and repairs when the visitor adds an earlier one.
+//! Decides what happens to a run's later faults and repairs when the visitor adds an earlier fault.
 //!
-//! A preset's later faults are removed, because their stories would run into that of the new fault.
-//! All others stay: the visitor has made them on the stage, in a form or in the editor. A link does
-//! not say who wrote an action, so an action counts as a preset's if a preset has exactly that action.
+//! A preset's later faults are removed, because their effects would get mixed up with those of the
+//! new fault. All other faults stay, since the visitor made them on the stage, in a form or in the
+//! editor. A link does not say who wrote an action, so an action counts as a preset's if a preset
+//! has exactly that action.
 
 use super::experiments::moment::trial;
 use quorumscope_engine::base::time::Time;
@@ -13,8 +14,8 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::scenario::resize::resized;
 use quorumscope_engine::world::World;
 
-/// The indices of the temporary faults that have begun, but have had no effect so far. To a visitor
-/// they are still to come.
+/// Returns the script indices of the temporary faults that have begun but have had no effect so
+/// far. To a visitor, these faults are still to come.
 #[must_use]
 pub(crate) fn yet_to_act(world: &dyn World) -> Vec<usize> {
     let begun = world.begun_actions().into_iter();
@@ -26,7 +27,7 @@ pub(crate) fn yet_to_act(world: &dyn World) -> Vec<usize> {
     idle.map(|begun| begun.index).collect()
 }
 
-/// The actions of all presets of a run's system, for the nodes that the run has.
+/// Returns the actions of all presets of the run's system, adapted to the run's nodes.
 fn actions_of_presets(run: &Scenario) -> Vec<FaultInjection> {
     let presets = registry::system(run.spec.name).presets().iter();
     presets
@@ -34,7 +35,7 @@ fn actions_of_presets(run: &Scenario) -> Vec<FaultInjection> {
         .collect()
 }
 
-/// The indices of a preset's faults and repairs that begin or end after an instant.
+/// Returns the script indices of a preset's faults and repairs that begin or end after `now`.
 fn removable(run: &Scenario, now: Time) -> Vec<usize> {
     let script = &run.script;
     let mut indices = Vec::from_iter((0..script.len()).filter(|index| {
@@ -43,7 +44,7 @@ fn removable(run: &Scenario, now: Time) -> Vec<usize> {
             && action.until.unwrap_or(action.at) > now
             && !action.must_act
     }));
-    // Most runs have none, and need not read the presets.
+    // Most runs have no later faults, so they need not read the presets.
     if indices.is_empty() {
         return indices;
     }
@@ -58,7 +59,8 @@ fn removable(run: &Scenario, now: Time) -> Vec<usize> {
     indices
 }
 
-/// Whether one action is a restart, and the other an earlier crash that may be of the same node.
+/// Returns whether `restart` is a restart, and `crash` an earlier crash that may be of the same
+/// node.
 fn may_end(restart: &FaultInjection, crash: &FaultInjection) -> bool {
     let nodes = [restart, crash].map(|action| action.unbound().args.fixed_node("node"));
     restart.fault.name == names::RESTART
@@ -67,8 +69,8 @@ fn may_end(restart: &FaultInjection, crash: &FaultInjection) -> bool {
         && (nodes[0] == nodes[1] || nodes.contains(&None))
 }
 
-/// Drops a preset's faults and repairs that have not begun by an instant, and those at the `idle`
-/// indices. Returns whether there were any.
+/// Removes a preset's faults and repairs that have not begun by `now`, and those at the `idle`
+/// indices. Returns whether the scenario changed.
 pub(crate) fn drop_future(scenario: &mut Scenario, now: Time, idle: &[usize]) -> bool {
     let removable = removable(scenario, now);
     let mut delayed = scenario.clone();
@@ -79,7 +81,8 @@ pub(crate) fn drop_future(scenario: &mut Scenario, now: Time, idle: &[usize]) ->
     let mut changed = scenario.clone();
     for index in removable {
         let action = &postponed.script[index];
-        // A fault of certain messages aims at one step. Without its end, it would hit every round.
+        // A fault on certain message kinds aims at one protocol step. Without its end, it would hit
+        // every round.
         if action.is_postponed() || action.args.names("kinds").is_empty() {
             changed.script[index] = action.clone();
         }
@@ -87,8 +90,9 @@ pub(crate) fn drop_future(scenario: &mut Scenario, now: Time, idle: &[usize]) ->
     if changed == *scenario {
         return false;
     }
-    // Those actions are only postponed so far. The draws of a random fault depend on its index, so
-    // the ones before the last such fault must stay, or it would have struck other messages.
+    // So far, the dropped actions are only postponed. A random fault's draws depend on its script
+    // index, so the actions before the last random fault must stay. Otherwise that fault would have
+    // struck other messages.
     let last_random = changed
         .script
         .iter()
@@ -96,7 +100,8 @@ pub(crate) fn drop_future(scenario: &mut Scenario, now: Time, idle: &[usize]) ->
     let mut later = changed.script.split_off(last_random.unwrap_or(0));
     later.retain(|action| !action.is_postponed());
     changed.script.append(&mut later);
-    // Title, description and notes are one account of the run, which is false without its future.
+    // The title, description and notes describe the run as a whole, so they become false when its
+    // future is removed.
     let has_notes = changed.note_times().any(|at| at > now);
     *scenario = if has_notes {
         changed.without_commentary()

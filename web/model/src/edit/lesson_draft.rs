@@ -1,4 +1,8 @@
-//! The files that the lesson editor works on, and their form in the browser's storage.
+//! Holds the files that the lesson editor works on, and converts them for the browser's storage.
+//!
+//! A [`LessonDraft`] is a bundle of Markdown files and images, together with the open file and the
+//! options for handing the lesson out. Texts and images are stored separately, because images are
+//! large and rarely change.
 
 use quorumscope_course::curriculum::Bundle;
 use quorumscope_course::lesson::{TEMPLATE, with_own_id};
@@ -15,35 +19,35 @@ const MAX_IMAGE_URLS: usize = 2_700_000;
 /// A lesson or course that is being written.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LessonDraft {
-    /// Its files.
+    /// The draft's Markdown files and images.
     pub bundle: Bundle,
     /// The Markdown file that is open.
     pub file: String,
-    /// How it is handed out.
+    /// How the lesson is handed out.
     pub terms: HandoutOptions,
-    /// Whether it was changed since it was opened, so that it may exist nowhere else.
+    /// Whether the draft has changed since it was opened, in which case no other copy may exist.
     pub modified: bool,
 }
 
 /// How a lesson is handed out.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HandoutOptions {
-    /// The keyword that makes it an assignment; may be empty.
+    /// The keyword that makes the lesson an assignment. May be empty.
     pub keyword: String,
-    /// Whether the key stays in despite a keyword.
+    /// Whether the answer key is included even though there is a keyword.
     pub is_practice: bool,
-    /// Whether the key is left out without a keyword.
+    /// Whether the answer key is left out even though there is no keyword.
     pub omits_key: bool,
 }
 
 impl HandoutOptions {
-    /// Whether it is an assignment.
+    /// Returns whether the lesson has a keyword, which makes it an assignment.
     #[must_use]
     pub fn has_keyword(&self) -> bool {
         !self.keyword.trim().is_empty()
     }
 
-    /// Whether students get a copy without the key.
+    /// Returns whether students get a copy without the answer key.
     #[must_use]
     pub fn is_withheld(&self) -> bool {
         if self.has_keyword() {
@@ -70,13 +74,14 @@ pub fn is_image(path: &str) -> bool {
 }
 
 impl LessonDraft {
-    /// The template, with an identifier made from `random`.
+    /// Creates a draft from the lesson template, with an identifier made from `random`.
     #[must_use]
     pub fn lesson(random: u32) -> Self {
         Self::of(Bundle::new("my-lesson.md", &with_own_id(TEMPLATE, random)))
     }
 
-    /// An unmodified draft of these files, with line endings normalized to LF as in a text area.
+    /// Creates an unmodified draft of these files, with line endings normalised to LF as in a text
+    /// area.
     #[must_use]
     pub fn of(mut bundle: Bundle) -> Self {
         for text in bundle.files.values_mut() {
@@ -90,7 +95,7 @@ impl LessonDraft {
         }
     }
 
-    /// A course of the template lesson and a built-in chapter.
+    /// Creates a draft of a course that contains the template lesson and a built-in chapter.
     #[must_use]
     pub fn course(random: u32) -> Self {
         let title = t!("My course");
@@ -112,7 +117,8 @@ impl LessonDraft {
         Self::of(bundle)
     }
 
-    /// A draft of chosen files, by name and content; `None` if none of them is Markdown.
+    /// Creates a draft from the names and contents of chosen files. Returns `None` if none of the
+    /// files is Markdown.
     ///
     /// # Errors
     /// Fails as [`Self::add`] does.
@@ -184,7 +190,8 @@ impl LessonDraft {
         Ok(added)
     }
 
-    /// A path for a new file that needs no escaping in a link. An image goes beside the open file.
+    /// Returns a path for a new file that needs no escaping in a link. An image goes beside the
+    /// open file.
     fn unused_path(&self, name: &str) -> String {
         let (stem, extension) = name.rsplit_once('.').unwrap_or((name, ""));
         let stem = stem.replace(
@@ -208,7 +215,7 @@ impl LessonDraft {
             .unwrap_or_default()
     }
 
-    /// The draft without its images, which are large and rarely change.
+    /// Returns the draft as JSON, without its images, which are large and rarely change.
     #[must_use]
     pub fn texts(&self) -> Value {
         let files = self.files(false);
@@ -216,19 +223,20 @@ impl LessonDraft {
             "terms": self.terms })
     }
 
-    /// Its images.
+    /// Returns the draft's images as JSON.
     #[must_use]
     pub fn images(&self) -> Value {
         self.files(true)
     }
 
+    /// Returns either the images or the other files, as a JSON object keyed by path.
     fn files(&self, images: bool) -> Value {
         let files = self.bundle.files.iter();
         let files =
             files.filter(|(path, _)| images == (is_image(path) && **path != self.bundle.main));
         Value::Object(
             files
-                .map(|(path, it)| (path.clone(), it.as_str().into()))
+                .map(|(path, content)| (path.clone(), content.as_str().into()))
                 .collect(),
         )
     }
@@ -254,9 +262,11 @@ fn with_line_feeds(text: &str) -> String {
     text.replace("\r\n", "\n").replace('\r', "\n")
 }
 
-/// Whether a text is meant as a lesson or course: it has a `run` block, or front matter that says so.
+/// Returns whether a text is meant as a lesson or course, which it shows by a `run` block or by its
+/// front matter.
 ///
-/// The Markdown parser is not loaded yet, and a lesson with an error must be recognized too.
+/// This check does not use the Markdown parser, because the parser is not loaded yet and a lesson
+/// with an error must be recognised too.
 pub fn is_lesson(text: &str) -> bool {
     let mut lines = text.trim_start_matches('\u{feff}').lines().map(str::trim);
     let opens_run = |line: &str| {

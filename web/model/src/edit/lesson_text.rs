@@ -1,6 +1,8 @@
-//! The structure of a lesson's Markdown by lines, and the edits that the lesson editor makes to it.
+//! Computes the edits that the lesson editor's buttons make to a lesson's Markdown.
 //!
-//! Unlike the parser, this accepts any text, because a draft is invalid much of the time.
+//! Each command, such as adding a step or capturing the current run, returns a single [`TextEdit`].
+//! The commands find their place with an [`Outline`], which scans the text line by line. Unlike the
+//! lesson parser, the outline accepts any text, because a draft is invalid much of the time.
 
 mod outline;
 mod skeleton;
@@ -19,7 +21,7 @@ use quorumscope_engine::trace::EventId;
 use quorumscope_export::yaml;
 use std::ops::Range;
 
-/// One replacement in a text, so that one undo reverts it. Offsets count bytes.
+/// A single replacement in a text, which one undo reverts. Offsets count bytes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TextEdit {
     /// The replaced range.
@@ -65,7 +67,7 @@ impl Capture {
 }
 
 impl TextEdit {
-    /// The text after the edit.
+    /// Returns `text` with the edit applied.
     #[must_use]
     pub fn applied(&self, text: &str) -> String {
         let before = &text[..self.range.start];
@@ -100,7 +102,8 @@ impl TextEdit {
     }
 }
 
-/// Gives the step at the caret the captured run, moment and view. Outside a step, adds one.
+/// Writes the captured run, moment and view into the step at the caret. If the caret is outside any
+/// step, adds a new step.
 #[must_use]
 pub fn use_capture(text: &str, caret: usize, capture: &Capture) -> TextEdit {
     let outline = Outline::of(text);
@@ -115,7 +118,7 @@ pub fn use_capture(text: &str, caret: usize, capture: &Capture) -> TextEdit {
     let run = Outline::of(&step)
         .blocks()
         .find_map(Block::as_run)
-        .map(|it| it.range.start);
+        .map(|block| block.range.start);
     let caret = part.range.start + run.unwrap_or(0);
     TextEdit {
         range: part.range.clone(),
@@ -164,13 +167,14 @@ pub fn byte_offset(text: &str, units: u32) -> usize {
     beyond.next().map_or(text.len(), |(offset, _)| offset)
 }
 
+/// Returns the first identifier of the form `step-N` that the text does not use.
 fn unused_id(text: &str) -> String {
     let mut ids = (1..=usize::MAX).map(|number| format!("step-{number}"));
     ids.find(|id| !text.contains(&format!("#{id}}}")))
         .unwrap_or_default()
 }
 
-/// A fenced block whose fence is longer than any in its content.
+/// Wraps `content` in a fenced block whose fence is longer than any in the content.
 fn fenced(info: &str, content: &str) -> String {
     let longest = content
         .split(|character| character != '`')
@@ -197,7 +201,7 @@ fn with_run(step: &str, capture: &Capture) -> String {
     step
 }
 
-/// A step with the captured `stop` and `view` in its task block.
+/// Returns a step with the captured `stop` and `view` in its task block, which is added if missing.
 fn with_task(step: &str, capture: &Capture) -> String {
     let set = |fields: &str| {
         let fields = with_field(fields, "stop", capture.stop.as_deref());

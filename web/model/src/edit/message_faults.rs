@@ -1,4 +1,8 @@
-//! The faults of one message: it is dropped, delayed or duplicated, or its sender lies in it.
+//! Offers the faults that apply to a single message.
+//!
+//! The network can drop, delay or duplicate a message, and the sender can lie in it. The message
+//! may already have arrived, in which case the fault is placed in the past. The module also lists a
+//! node's recent messages, from which the visitor picks one.
 
 use super::by_hand::{Intervention, Offer};
 use super::faults::delays;
@@ -17,11 +21,13 @@ use serde_json::json;
 
 /// How many of a node's messages its menu lists.
 const LISTED: usize = 24;
-/// How many events back they are looked for.
+/// How many past events are searched for those messages.
 const SCANNED: usize = 40_000;
 
-/// What the network can do to a message. `in_flight` is the present, unless it has arrived: the run
-/// then goes back to just after its sending.
+/// Returns the offers to drop, delay or duplicate a message.
+///
+/// `in_flight` is the present time if the message is still in flight. If it is `None`, the run goes
+/// back to just after the message was sent.
 #[must_use]
 pub fn of_network(transit: Transit, in_flight: Option<Time>, scenario: &Scenario) -> Vec<Offer> {
     if scenario.membership.services().contains(&transit.to.0) {
@@ -51,9 +57,11 @@ pub fn of_network(transit: Transit, in_flight: Option<Time>, scenario: &Scenario
     ways.map(offer).into()
 }
 
-/// The lies that the sender could have told in a message, each with its own result.
+/// Returns the lies that the sender could have told in a message, leaving out lies with the same
+/// result.
 ///
-/// What a node can sign depends on its state at the sending, so each is tried in a replay.
+/// What a node can sign depends on its state when it sends the message, so each lie is tried in a
+/// replay.
 #[must_use]
 pub fn lies(transit: Transit, scenario: &Scenario) -> Vec<Offer> {
     let is_lie = |choice: &&Choice| !matches!(choice.name, "genuine" | "withhold");
@@ -87,7 +95,7 @@ pub fn lies(transit: Transit, scenario: &Scenario) -> Vec<Offer> {
     choices.into_iter().filter_map(offer).collect()
 }
 
-/// The latest messages that a node has sent, newest first.
+/// Returns the latest messages that a node has sent, newest first.
 #[must_use]
 pub fn sent_by(node: NodeId, world: &dyn World) -> Vec<Transit> {
     let events = &world.event_log().events;

@@ -1,5 +1,8 @@
-//! The one next step that follows from a run's outcome. It is offered only after a trial run has
-//! shown that it does what it says.
+//! Suggests one next step after a run has ended, such as "Raise the timeout" or "Add a traitor".
+//!
+//! The run's outcome selects a list of candidate changes to the scenario. Each candidate has a
+//! [`Promise`], which states what its title leads the user to expect. The candidates are simulated
+//! in turn, and the first whose trial run keeps its promise is offered.
 
 use super::experiments::fitting;
 use super::rules;
@@ -19,19 +22,20 @@ use std::rc::Rc;
 
 /// How long after a fault its recovery comes.
 const OUTAGE: Span = Span::from_ms(2_000);
-/// For how many events an experiment waits for its occasion.
+/// The most events for which an experiment waits until the run is ready for it.
 const MAX_WAIT: u64 = 20_000;
 
 /// A change that answers the question which an outcome raises.
 #[derive(Clone, Debug)]
 pub struct NextStep {
-    /// The label of its button.
+    /// The label of the step's button.
     pub title: String,
     /// The scenario that was tried.
     pub scenario: Rc<Scenario>,
-    /// What its run does.
+    /// What the scenario's run is promised to do.
     pub promise: Promise,
-    /// The experiment that it stands for, if any. A press adds that to the run on the screen.
+    /// The experiment that the step stands for, if any. Pressing the button adds that experiment to
+    /// the run on the screen.
     pub experiment: Option<&'static Experiment>,
 }
 
@@ -63,6 +67,8 @@ impl NextStep {
         }
     }
 
+    /// Runs the step's scenario, and returns whether the outcome is as promised. With
+    /// `needs_faults`, a run whose faults had no effect does not count as a cure.
     async fn keeps_promise(
         &self,
         original: &Scenario,
@@ -91,8 +97,8 @@ impl NextStep {
 
 type Candidates = fn(&Scenario) -> Vec<NextStep>;
 
-/// The first step that fits this outcome and keeps its promise. After a run that went well, that
-/// may be one of the system's experiments.
+/// Returns the first step that fits the outcome and keeps its promise. After a run that went well,
+/// the step may be one of the system's experiments.
 pub async fn next_step(scenario: &Scenario, outcome: &Outcome) -> Option<NextStep> {
     let has_faulty_cause = outcome
         .causes()
@@ -100,7 +106,8 @@ pub async fn next_step(scenario: &Scenario, outcome: &Outcome) -> Option<NextSte
         .any(|cause| cause.action(scenario).is_some());
     let sources: &[Candidates] = match outcome.kind() {
         _ if !outcome.is_confirmed() => return None,
-        // Other timing can make an attack miss, which is no cure for it.
+        // Different timing can make an attack miss, but that is no cure, so timeouts are not raised
+        // here.
         OutcomeKind::Violated
             if has_faulty_cause || outcome.quorums().is_some() && scenario.quorums().is_some() =>
         {
@@ -143,11 +150,18 @@ pub async fn next_step(scenario: &Scenario, outcome: &Outcome) -> Option<NextSte
     None
 }
 
-/// The scenario with an experiment, whose action comes as soon as the run is ready for it.
+/// Returns the scenario with an experiment applied. An injected action comes as soon as the run is
+/// ready for it.
 async fn with_experiment(scenario: &Scenario, experiment: &Experiment) -> Option<Scenario> {
     let mut action = match experiment.plan(scenario)? {
         Plan::Rerun(changed) => return Some(*changed),
-        Plan::Inject(_) if RECOVERIES.iter().any(|it| it.title == experiment.title) => return None,
+        Plan::Inject(_)
+            if RECOVERIES
+                .iter()
+                .any(|recovery| recovery.title == experiment.title) =>
+        {
+            return None;
+        }
         Plan::Inject(action) => action,
     };
     let scenario = &experiment.start(scenario);
@@ -168,6 +182,7 @@ fn with_action(scenario: &Scenario, action: &Value, at: Time) -> Option<Scenario
     Some(changed)
 }
 
+/// Proposes each recovery that applies, a while after the latest fault.
 fn recover(scenario: &Scenario) -> Vec<NextStep> {
     let step = |recovery: &Experiment| {
         let Plan::Inject(action) = recovery.plan(scenario)? else {
@@ -181,22 +196,36 @@ fn recover(scenario: &Scenario) -> Vec<NextStep> {
     RECOVERIES.iter().filter_map(step).collect()
 }
 
+/// Proposes the same run with the removed protocol rule restored.
 fn restore_rule(scenario: &Scenario) -> Vec<NextStep> {
     let restored = rules::removed(scenario).map(|_| rules::without(scenario, None));
-    Vec::from_iter(
-        restored.map(|it| NextStep::new(t!("The same run with the rule"), &it, Promise::Survives)),
-    )
+    Vec::from_iter(restored.map(|restored| {
+        NextStep::new(
+            t!("The same run with the rule"),
+            &restored,
+            Promise::Survives,
+        )
+    }))
 }
 
+/// Proposes longer timeouts, first with the same time limit and then with later limits.
 fn raise_timeouts(scenario: &Scenario) -> Vec<NextStep> {
     let timeouts = registry::system(scenario.spec.name).timeouts();
-    let raised =
-        [1, 4].map(|it| scaled(scenario, timeouts, it * fitting_factor(scenario, timeouts)));
+    let raised = [1, 4].map(|margin| {
+        scaled(
+            scenario,
+            timeouts,
+            margin * fitting_factor(scenario, timeouts),
+        )
+    });
     let both = t!("Raise the timeout and run longer");
     let mut steps = Vec::new();
     for (title, factor) in [(t!("Raise the timeout"), 1), (both, 4), (both, 16)] {
-        let changed = raised.iter().filter(|it| *it != scenario);
-        steps.extend(changed.map(|it| NextStep::new(title, &longer(it, factor), Promise::Cures)));
+        let changed = raised.iter().filter(|candidate| *candidate != scenario);
+        steps.extend(
+            changed
+                .map(|candidate| NextStep::new(title, &longer(candidate, factor), Promise::Cures)),
+        );
     }
     steps
 }
@@ -204,11 +233,11 @@ fn raise_timeouts(scenario: &Scenario) -> Vec<NextStep> {
 async fn run_longer(scenario: &Scenario) -> Option<NextStep> {
     let later = with_limit(scenario, time_limit::finishing(scenario).await?);
     check(&later).ok()?;
-    // The search has made the trial run.
+    // The search for the time limit has already served as the trial run.
     Some(NextStep::new(t!("Run longer"), &later, Promise::Finishes))
 }
 
-/// The same attack on the smallest cluster that is within the system's bound on traitors.
+/// Proposes the same attack on the smallest cluster that is within the system's bound on traitors.
 fn more_servers(scenario: &Scenario) -> Vec<NextStep> {
     let bound = systems::bound;
     let traitors = byzantine_nodes(scenario).len() as u32;
@@ -232,7 +261,8 @@ fn more_servers(scenario: &Scenario) -> Vec<NextStep> {
     Vec::from_iter(enough.filter(|n| *n > scenario.servers()).map(step))
 }
 
-/// As many traitors with their own behaviour and its occasion, or with one of the plain attacks.
+/// Proposes runs with the same number of traitors, one for each of the system's leading attacks. If
+/// the promise is only that the faults act, the traitors' own behaviour is tried first.
 fn attacks(scenario: &Scenario, title: &str, promise: Promise) -> Vec<NextStep> {
     let traitors = byzantine_nodes(scenario);
     let Some((_, own)) = traitors.first() else {
@@ -266,7 +296,7 @@ fn let_traitors_act(scenario: &Scenario) -> Vec<NextStep> {
     attacks(scenario, t!("Let the traitor act"), Promise::Acts)
 }
 
-/// One more traitor, in a system whose main settings include their number.
+/// Proposes one more traitor, in a system whose main settings include the number of traitors.
 fn add_traitor(scenario: &Scenario) -> Vec<NextStep> {
     let traitors = byzantine_nodes(scenario);
     let (title, behaviour) = match traitors.first() {
@@ -279,5 +309,5 @@ fn add_traitor(scenario: &Scenario) -> Vec<NextStep> {
     let more = behaviour
         .filter(|_| fits)
         .map(|behaviour| attack::with_traitors(scenario, count, behaviour));
-    Vec::from_iter(more.map(|it| NextStep::new(title, &it, Promise::Acts)))
+    Vec::from_iter(more.map(|attacked| NextStep::new(title, &attacked, Promise::Acts)))
 }

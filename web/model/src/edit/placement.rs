@@ -1,4 +1,7 @@
-//! Trial runs for each region: the latency with the leader there, and with its servers down.
+//! Measures how the placement of servers in regions affects latency.
+//!
+//! Each region gets two trial runs: one with the leader moved into the region, and one with the
+//! region's servers crashed.
 
 use super::setup::regions::{moved, to_each};
 use super::setup::{check, parse_actions};
@@ -19,9 +22,11 @@ pub type Trial = (Rc<Scenario>, Measured);
 pub struct RegionTrials {
     /// The region's title.
     pub title: String,
-    /// The leader has swapped places with one of its servers; `None` if either is missing.
+    /// The trial in which the leader swaps places with a server of the region. `None` if either is
+    /// missing.
     pub with_leader: Option<Trial>,
-    /// Its servers crash at the start; `None` if it has none that run.
+    /// The trial in which the region's servers crash at the start. `None` if the region has no
+    /// running server.
     pub crashed: Option<Trial>,
 }
 
@@ -38,7 +43,8 @@ pub struct Placement {
     pub regions: Vec<RegionTrials>,
 }
 
-/// Runs the trials; `None` without two regions, and for a user's program, whose steps are slow.
+/// Runs the trials of all regions. Returns `None` for fewer than two regions, and for a user's
+/// program, whose steps are slow.
 pub(crate) async fn placement(scenario: Rc<Scenario>) -> Option<Placement> {
     let Latency::Regions(regions) = &scenario.latency else {
         return None;
@@ -55,7 +61,7 @@ pub(crate) async fn placement(scenario: Rc<Scenario>) -> Option<Placement> {
     for (index, name) in regions.names.iter().enumerate() {
         let servers = (0..scenario.servers()).map(NodeId);
         let servers = servers.filter(|server| regions.region_of(*server) == index);
-        // The role moves, and each region keeps its number of servers.
+        // Swap two servers, so that the leader moves and each region keeps its number of servers.
         let swapped = leader.zip(servers.clone().next()).map(|(leader, other)| {
             let left = moved(&scenario, other, regions.region_of(leader));
             moved(&left, leader, index).with_timeouts_following(&scenario)
@@ -74,7 +80,8 @@ pub(crate) async fn placement(scenario: Rc<Scenario>) -> Option<Placement> {
     })
 }
 
-/// The scenario in which these servers crash at the start, unless they all do already.
+/// Returns the scenario in which these servers crash at the start, or `None` if they all do so
+/// already.
 fn crashed(scenario: &Scenario, servers: impl Iterator<Item = NodeId>) -> Option<Scenario> {
     let running = running_at_start(scenario, servers);
     let mut changed = scenario.clone();

@@ -1,7 +1,8 @@
-//! The stored drafts of programs.
+//! Stores the user's drafts of JavaScript programs.
 //!
-//! An edit replaces only the draft that it continues, which it finds by content. So neither a link
-//! nor another tab overwrites a draft.
+//! All drafts are kept in one list in local storage. A draft has no identifier, and is matched by
+//! its content instead. Saving an edit replaces only the draft that the edit continues, so neither
+//! opening a link nor working in another tab overwrites a draft.
 
 use quorumscope_engine::base::fnv;
 use serde::{Deserialize, Serialize};
@@ -9,7 +10,7 @@ use serde::{Deserialize, Serialize};
 /// The key in local storage.
 pub const KEY: &str = "quorumscope.program-drafts.v1";
 
-/// Names and texts; the main file is the first.
+/// The name and text of each file of a program. The main file comes first.
 pub type Files = Vec<(String, String)>;
 
 /// A program that the user has edited.
@@ -17,22 +18,22 @@ pub type Files = Vec<(String, String)>;
 pub struct ProgramDraft {
     /// The files of the program.
     pub files: Files,
-    /// The fingerprint of the program that it began as.
+    /// The fingerprint of the program from which the draft started.
     pub origin: String,
-    /// The fingerprint of the program that ran during its last edit.
+    /// The fingerprint of the program that was running during the last edit.
     pub running: String,
-    /// The title of its lesson, if it has one.
+    /// The title of the draft's lesson, if it belongs to one.
     pub lesson: Option<String>,
-    /// The time of its last edit, in milliseconds since 1970.
+    /// The time of the last edit, in milliseconds since 1970.
     pub edited_ms: u64,
-    /// The [student](crate::study::work::student) who alone is shown it. It is empty for practice, and
-    /// missing in a draft of version 0.21 or earlier.
+    /// The only [student](crate::study::work::student) to whom the draft is shown. The name is
+    /// empty for practice, and missing in a draft of version 0.21 or earlier.
     #[serde(default)]
     pub owner: Option<String>,
 }
 
 impl ProgramDraft {
-    /// An unedited program.
+    /// Creates a draft of a program that has not been edited yet.
     pub fn of(files: &[(String, String)]) -> Self {
         Self {
             files: files.to_vec(),
@@ -50,7 +51,8 @@ impl ProgramDraft {
     }
 }
 
-/// The FNV-1a hash of a program. It is stored, so it never changes.
+/// Returns the FNV-1a hash of a program's files. Fingerprints are stored, so this function must
+/// never change.
 pub fn fingerprint(files: &[(String, String)]) -> String {
     let mut sorted: Vec<_> = files.iter().collect();
     sorted.sort_unstable();
@@ -64,7 +66,7 @@ pub fn fingerprint(files: &[(String, String)]) -> String {
 pub struct Drafts(pub Vec<ProgramDraft>);
 
 impl Drafts {
-    /// Only those of one student.
+    /// Keeps only the drafts that belong to `student`.
     #[must_use]
     pub fn of(mut self, student: &str) -> Self {
         self.0.retain(|draft| draft.owner() == student);
@@ -89,13 +91,16 @@ impl Drafts {
         }
     }
 
-    /// What the editor shows when this program comes on stage: its latest draft, or else itself.
+    /// Returns what the editor shows when this program is opened: its latest draft, or else the
+    /// program itself.
     pub fn resume(&self, files: &[(String, String)]) -> ProgramDraft {
         let key = fingerprint(files);
         let mut all = self.0.iter();
-        all.find(|it| it.origin == key || it.running == key || fingerprint(&it.files) == key)
-            .cloned()
-            .unwrap_or_else(|| ProgramDraft::of(files))
+        all.find(|draft| {
+            draft.origin == key || draft.running == key || fingerprint(&draft.files) == key
+        })
+        .cloned()
+        .unwrap_or_else(|| ProgramDraft::of(files))
     }
 
     /// Adds a draft, in place of the one that it `continues`.
@@ -107,7 +112,7 @@ impl Drafts {
 
     /// Deletes a draft.
     pub fn remove(&mut self, draft: &ProgramDraft) {
-        self.0.retain(|it| !it.is_same(draft));
+        self.0.retain(|stored| !stored.is_same(draft));
     }
 }
 

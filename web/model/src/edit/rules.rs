@@ -10,20 +10,21 @@ use quorumscope_engine::registry;
 use quorumscope_engine::scenario::{Commentary, Scenario};
 use quorumscope_engine::t;
 
-/// A rule of a system, by its name.
+/// Looks up a system's removable rule by name.
 #[must_use]
 pub fn find(spec: &Spec, name: &str) -> Option<&'static RemovableRule> {
     let mut all = registry::system(spec.name).removable().iter();
     all.find(|rule| rule.name == name)
 }
 
-/// The rule that a scenario removes.
+/// Returns the rule that a scenario removes, if any.
 #[must_use]
 pub fn removed(scenario: &Scenario) -> Option<&'static RemovableRule> {
     find(scenario.spec, removable::removed(&scenario.settings)?)
 }
 
-/// The translated name that all menus give the removable rule `name`, or the choice to remove none.
+/// Returns the translated menu title of the removable rule `name`, or of the choice to remove no
+/// rule.
 #[must_use]
 pub fn title(spec: &Spec, name: &str) -> String {
     match find(spec, name) {
@@ -33,7 +34,7 @@ pub fn title(spec: &Spec, name: &str) -> String {
     }
 }
 
-/// The translated label of any setting's value, that of a removed rule included.
+/// Returns the translated label of a setting's value, which may be the name of a removed rule.
 #[must_use]
 pub(crate) fn choice_label(spec: &Spec, setting: &str, value: &str) -> String {
     match setting {
@@ -42,7 +43,7 @@ pub(crate) fn choice_label(spec: &Spec, setting: &str, value: &str) -> String {
     }
 }
 
-/// The scenario without this rule, or with all rules for `None`.
+/// Returns the scenario with `rule` removed, or with all rules restored if `rule` is `None`.
 ///
 /// A counterexample loses its title and notes, because they describe a violation that may no longer
 /// occur.
@@ -62,13 +63,14 @@ pub fn without(scenario: &Scenario, rule: Option<&'static str>) -> Scenario {
     changed
 }
 
-/// The comparison run with all rules restored.
+/// Returns the variation that restores all rules, for a comparison run.
 #[must_use]
 pub fn restored() -> Variation {
     Variation::Setting(SETTING.into(), removable::NONE.into())
 }
 
-/// The starting scenario, with `rule` removed, in which the user tries to cause a violation.
+/// Returns the starting scenario, with `rule` removed, in which the user tries to cause a
+/// violation.
 ///
 /// # Errors
 /// Rejects a rule whose set-up is invalid.

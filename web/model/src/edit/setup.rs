@@ -1,4 +1,9 @@
-//! Scenario edits made by the side panel.
+//! The edits that the side panel makes to a scenario, such as resizing the cluster or choosing
+//! traitors.
+//!
+//! An edit takes a scenario and returns a changed copy. Each kind of setting has a submodule, and
+//! [`Field`] lists the settings that the panel shows. This module also defines the run with which
+//! each system opens, and [`check`], which validates an edited scenario.
 
 mod behaviour_category;
 mod choices;
@@ -40,7 +45,8 @@ use quorumscope_engine::scenario::{Scenario, action_from_value};
 use quorumscope_systems::attack::leading;
 use quorumscope_systems::{self as systems, presets};
 
-/// The run of the bare address. Its latency is constant, so that its phases are distinct.
+/// Returns the run that the page opens when its address has no parameters. The latency is constant,
+/// so that the protocol's phases are distinct.
 #[must_use]
 pub fn first_run() -> Scenario {
     Scenario {
@@ -49,7 +55,7 @@ pub fn first_run() -> Scenario {
     }
 }
 
-/// The run with which a system opens.
+/// Returns the run with which a system opens.
 #[must_use]
 pub fn opening_run(spec: &'static Spec) -> Scenario {
     match registry::system(spec.name)
@@ -63,7 +69,7 @@ pub fn opening_run(spec: &'static Spec) -> Scenario {
     }
 }
 
-/// Whether a preset plays at the speed that its system's opening declares.
+/// Returns whether a preset plays at the speed that its system's opening declares.
 pub(crate) fn has_opening_speed(system: &str, preset: &str) -> bool {
     registry::system(system).opening().preset == Some(preset)
         || registry::system(system).means(preset, Meaning::OpeningSpeed)
@@ -93,7 +99,7 @@ pub(crate) fn parse_actions(
     Ok(known.script.split_off(scenario.script.len()))
 }
 
-/// The servers that are Byzantine from the start, with their behaviours.
+/// Returns the servers that are Byzantine from the start, with their behaviours.
 #[must_use]
 pub fn byzantine_nodes(scenario: &Scenario) -> Vec<(NodeId, &'static str)> {
     let from_start = scenario.byzantine_by(Time::ZERO);
@@ -121,7 +127,7 @@ pub fn with_action_at(scenario: &Scenario, index: usize, at: Time) -> Scenario {
     changed
 }
 
-/// The behaviour of the first Byzantine server, or else the system's default.
+/// Returns the behaviour of the first Byzantine server, or else the system's default behaviour.
 #[must_use]
 pub(crate) fn current_behaviour(scenario: &Scenario) -> &'static str {
     let found = byzantine_nodes(scenario).first().map(|found| found.1);
@@ -196,7 +202,8 @@ pub(super) mod tests {
     #[test]
     fn toggles_give_the_same_attack_as_the_count() {
         let toggled = |nodes: &[u16]| {
-            let toggle = |it: Scenario, node: &u16| with_traitor_toggled(&it, NodeId(*node));
+            let toggle =
+                |scenario: Scenario, node: &u16| with_traitor_toggled(&scenario, NodeId(*node));
             nodes.iter().fold(plain(4), toggle)
         };
         assert_eq!(toggled(&[0, 3]), with_traitors(&plain(4), 2, "two-faced"));

@@ -1,4 +1,9 @@
-//! A move of a main setting: it sets one field of the run's `Setup`, which gives the next run.
+//! Turns the move of a slider into the next scenario.
+//!
+//! The sliders show a run's main settings, such as n, f and the latency. A [`Move`] does not edit
+//! the scenario directly. It sets one field of the run's `Setup`, from which the scenario is built
+//! afresh, so the result does not depend on earlier moves. The new run may also need a later time
+//! limit, which is searched for afterwards.
 
 mod limit;
 mod setup;
@@ -21,7 +26,7 @@ pub enum Move {
     Size(u16),
     /// The number of traitors, f.
     Traitors(usize),
-    /// Their behaviour.
+    /// The traitors' behaviour.
     Behaviour(String),
     /// The mean latency.
     Latency(Span),
@@ -32,7 +37,7 @@ pub enum Move {
 }
 
 impl Move {
-    /// Whether its field is among the main settings of this run.
+    /// Returns whether the moved field is among the main settings of this run.
     fn is_main(&self, run: &Scenario) -> bool {
         Field::main(run).contains(&match self {
             Self::Size(_) => Field::Count(run.spec.main_role()),
@@ -49,14 +54,14 @@ pub(crate) struct Edited {
     pub(crate) scenario: Scenario,
     /// Whether the field is a main setting of the run.
     pub(crate) is_main: bool,
-    /// The setup that gives the scenario, after a move.
+    /// The setup from which the scenario was built, if the edit was a move.
     pub(crate) setup: Option<Setup>,
-    /// The search for the time limit, if the scenario's is provisional. It has not begun.
+    /// The search for the time limit, not yet begun, if the scenario's limit is provisional.
     pub(crate) search: Option<Sliced<'static, Time>>,
 }
 
 impl Edited {
-    /// The result of an edit that is no move.
+    /// Returns the result of an edit that is not the move of a slider.
     pub(crate) fn plain(before: &Scenario, changed: Scenario) -> Self {
         Self {
             scenario: changed.with_timeouts_following(before),
@@ -70,18 +75,18 @@ impl Edited {
 /// What the workspace knows when a slider moves.
 #[derive(Default)]
 pub(crate) struct Sliders<'a> {
-    /// The setup of the run on the stage. Without one, it is guessed.
+    /// The setup of the run on the stage. If this is `None`, the setup is guessed.
     pub(crate) setup: Option<&'a Setup>,
     /// The preset that a guess tries first.
     pub(crate) preset: Option<&'a str>,
     /// The kind of traitors for a run that has none yet.
     pub(crate) next_traitors: Option<&'a Traitors>,
-    /// Whether the time limit is a lesson's.
+    /// Whether a lesson fixes the time limit.
     pub(crate) keeps_limit: bool,
 }
 
 impl Sliders<'_> {
-    /// Makes a move. `before` is the run from before this slider began to move.
+    /// Applies a move. `before` is the run from before this slider began to move.
     pub(crate) fn moved(&self, before: &Scenario, change: &Move) -> Result<Edited, Problem> {
         let guess = || Setup::guess(before, self.preset);
         let mut setup = self.setup.cloned().unwrap_or_else(guess);

@@ -1,11 +1,12 @@
-//! The values of a slider that spans several orders of magnitude.
+//! Computes the stops of a slider that spans several orders of magnitude. A stop is a value at
+//! which the slider can rest.
 
 /// The round values of one decade, in tenths.
 const DECADE: [u8; 16] = [
     10, 12, 14, 16, 18, 20, 25, 30, 35, 40, 45, 50, 60, 70, 80, 90,
 ];
 
-/// Round whole numbers from `min` to `reach`, about evenly spaced on a logarithmic scale.
+/// Returns round whole numbers from `min` to `reach`, about evenly spaced on a logarithmic scale.
 pub fn stops(min: f64, reach: f64) -> Vec<f64> {
     let mut all = Vec::from_iter((min <= 0.0).then_some(0.0));
     let mut unit = 1.0;
@@ -21,15 +22,15 @@ pub fn stops(min: f64, reach: f64) -> Vec<f64> {
     all
 }
 
-/// The stops of one slider: the round values, and the last other value that it had. Without that one,
-/// a run that opens with 26 ms or 64 nodes could not be reached again.
+/// The stops of one slider: the round values, and the last non-round value that the slider had.
+/// Without that extra stop, a run that opens with 26 ms or 64 nodes could not be reached again.
 #[derive(Default)]
 pub struct Scale {
     extra: Option<f64>,
 }
 
 impl Scale {
-    /// The stops from `min` to `reach`, for a slider that now has this value.
+    /// Returns the stops from `min` to `reach`, for a slider that is now at `value`.
     pub fn stops(&mut self, min: f64, reach: f64, value: f64) -> Vec<f64> {
         let mut all = stops(min, reach);
         let is_missing = |number: &f64| (min..=reach).contains(number) && !all.contains(number);
@@ -43,7 +44,7 @@ impl Scale {
     }
 }
 
-/// The index of the last stop that is not above a value; NaN is above all.
+/// Returns the index of the last stop that is not above `value`. NaN counts as above all stops.
 pub fn position(stops: &[f64], value: f64) -> usize {
     stops
         .iter()

@@ -1,4 +1,8 @@
-//! The parameter `twin`: the second run of a figure, which follows the settings of the first.
+//! Builds the "twin" of a figure: a second run that is shown beside the first for comparison.
+//!
+//! The link parameter `twin` names either a preset or a variation of the first run, such as
+//! `nodes:7`. When the reader changes a setting of the first run, the twin gets the same change, so
+//! that the two runs differ only as the author intended.
 
 use super::setup::check;
 use super::variation::{Variation, apply_variation, setting_of, title};
@@ -10,15 +14,15 @@ use quorumscope_export::link::{differences, find_in, missing_systems, query_of, 
 use quorumscope_systems::comparison::{short_title, title_alone};
 use quorumscope_systems::{Absent, presets};
 
-/// How the second run of a figure comes from the first.
+/// How the second run of a figure is derived from the first.
 #[derive(Clone, Debug)]
 pub(crate) enum Twin {
-    /// A preset, which takes over how the first run differs from `base`.
+    /// A preset, to which the differences between `base` and the first run are applied.
     Preset {
         preset: &'static Preset,
         base: Box<Scenario>,
     },
-    /// As in *Side by side*.
+    /// A variation of the first run, as in *Side by side*.
     Variation(Variation),
 }
 
@@ -26,14 +30,14 @@ pub(crate) enum Twin {
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct TwinRun {
-    /// The run.
+    /// The second run's scenario.
     pub scenario: Scenario,
-    /// What tells the first run from it, and it from the first.
+    /// The titles that tell the two runs apart, the first run's title first.
     pub titles: [String; 2],
 }
 
 impl Twin {
-    /// What must be loaded before a value of the parameter can be read.
+    /// Returns what must still be loaded before this value of `twin` can be read.
     pub(crate) fn missing(value: &str) -> Option<Absent> {
         let of_preset = missing_systems(&format!("?preset={value}"));
         of_preset
@@ -42,7 +46,7 @@ impl Twin {
             .or_else(|| registry::system(value).missing_to_run())
     }
 
-    /// Reads a value of the parameter. `authors` is the run that `link` opens.
+    /// Parses a value of `twin`. `authors` is the author's run, which `link` opens.
     pub(crate) fn read(value: &str, link: &str, authors: &Scenario) -> Result<Self, String> {
         if let Some(preset) = presets::find(value) {
             let base = named_preset(link).map_or_else(|| authors.clone(), Preset::scenario);
@@ -62,7 +66,7 @@ impl Twin {
         }
     }
 
-    /// The value of `beside` that shows it in the full page, if there is one.
+    /// Returns the value of `beside` that shows this twin in the full page, if there is one.
     pub(crate) const fn variation(&self) -> Option<&Variation> {
         match self {
             Self::Variation(variation) => Some(variation),
@@ -70,7 +74,7 @@ impl Twin {
         }
     }
 
-    /// The twin of a run, or why it has none.
+    /// Builds the twin of the run `first`, or returns a message that says why it cannot be built.
     pub(crate) fn run(&self, first: &Scenario) -> Result<TwinRun, String> {
         let run = match self {
             Self::Preset { preset, base } => {
@@ -95,18 +99,18 @@ impl Twin {
     }
 }
 
-/// The preset that a typed link begins with.
+/// Returns the preset on which a typed link is based.
 fn named_preset(link: &str) -> Option<&'static Preset> {
     let mut query = query_of(link).into_iter();
     let (_, name) = query.rfind(|(name, _)| name.eq_ignore_ascii_case("preset"))?;
     presets::find(name.trim()).filter(|_| find_in(link).is_none())
 }
 
-/// `twin` with the changes that lead from `base` to `first`. It keeps its own script, and
-/// ignores a setting or a node that it lacks.
+/// Returns `twin` with the changes that lead from `base` to `first`. The twin keeps its own script,
+/// and ignores a setting or a node that it lacks.
 fn merged(base: &Scenario, first: &Scenario, twin: &Scenario) -> Scenario {
     let mut merged = twin.clone();
-    // No parameter has every model of latency.
+    // Link parameters cannot express every latency model, so copy the model directly.
     if first.latency != base.latency {
         merged.latency = first.latency.clone();
         merged = merged.with_timeouts_following(twin);
@@ -124,7 +128,8 @@ fn merged(base: &Scenario, first: &Scenario, twin: &Scenario) -> Scenario {
             merged.settings = merged.spec.with(&merged.settings, parameter.name, None);
         }
     }
-    // A button appends its fault and its requests. In one run alone, they would be a second difference.
+    // A button appends its fault and its requests to the first run. Copy them, or the runs would
+    // differ in a second way.
     for added in first.script.iter().skip(resized.script.len()) {
         let mut longer = merged.clone();
         longer.script.push(added.unbound());
@@ -143,7 +148,7 @@ fn preset_title(preset: &Preset, run: &Scenario) -> String {
         .into()
 }
 
-/// The author's title, or else that of the run's preset or system.
+/// Returns the author's title for a run, or else the title of the run's preset or system.
 fn run_title(run: &Scenario) -> String {
     let mut presets = registry::system(run.spec.name).presets().iter();
     match (run.title(), presets.find(|own| own.scenario() == *run)) {
@@ -153,6 +158,7 @@ fn run_title(run: &Scenario) -> String {
     }
 }
 
+/// Returns the titles of both runs, in terms of what the variation changes.
 fn varied_titles(first: &Scenario, second: &Scenario, variation: &Variation) -> [String; 2] {
     let own = match variation {
         Variation::System(_) => return [first, second].map(|run| short_title(run.spec).into()),

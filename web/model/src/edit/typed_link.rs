@@ -1,7 +1,9 @@
-//! The link that a person would type for a run, such as `?n=7&f=2&attack=silent&latency=200`.
+//! Finds the link that a person would type for a run, such as `?n=7&f=2&attack=silent&latency=200`.
 //!
-//! Given its origin and its traitors, a link follows from the run. A `Setup` knows both; for any other
-//! run they are guessed. Either way, a link counts only if reading it gives the same scenario.
+//! A typed link names an origin, which is a preset or a system's defaults, and lists the parameters
+//! in which the run differs from that origin. Given the origin and the traitors, the link follows
+//! from the run. A `Setup` knows both, and for any other run they are guessed. Either way, a link
+//! is accepted only if reading it gives the same scenario.
 
 use crate::edit::setup::{byzantine_nodes, current_behaviour, loss, with_loss, with_traitors};
 use quorumscope_engine::model::spec::Spec;
@@ -14,7 +16,7 @@ use quorumscope_systems::{self as systems, presets};
 /// The parameters of a link, with their values.
 pub(crate) type Words = Vec<(String, String)>;
 
-/// The value of a parameter.
+/// Returns the value of the last parameter with this name.
 pub(crate) fn get<'a>(words: &'a Words, name: &str) -> Option<&'a str> {
     words
         .iter()
@@ -31,7 +33,7 @@ pub(super) enum BaseRun {
 
 impl BaseRun {
     pub(super) fn preset(name: &str) -> Option<Self> {
-        presets::find(name).map(|it| Self::Preset(it.name))
+        presets::find(name).map(|preset| Self::Preset(preset.name))
     }
 
     fn words(self, spec: &Spec) -> Words {
@@ -46,13 +48,14 @@ impl BaseRun {
 /// Which nodes become traitors.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum TraitorPlacement {
-    /// `attack=`: those that the behaviour needs, together with its occasion.
+    /// `attack=`: the nodes that the behaviour needs, together with the situation that lets them
+    /// act.
     Attack,
-    /// `behaviour=`: the first ones, and nothing else changes.
+    /// `behaviour=`: the first nodes, with no other change to the run.
     FirstNodes,
 }
 
-/// The traitors of a link. They have a behaviour even if there are none.
+/// The traitors of a link. There is a behaviour even if `count` is 0.
 #[derive(Clone, PartialEq, Eq)]
 pub(crate) struct Traitors {
     pub(crate) count: usize,
@@ -61,7 +64,7 @@ pub(crate) struct Traitors {
 }
 
 impl Traitors {
-    /// A run's traitors, taken as an attack.
+    /// Returns a run's traitors, assuming that they were placed as an attack.
     pub(super) fn of(run: &Scenario) -> Self {
         Self {
             count: byzantine_nodes(run).len(),
@@ -70,20 +73,21 @@ impl Traitors {
         }
     }
 
-    /// The traitors that a query has given to its run, if it names any.
+    /// Returns the traitors that a query has given to its run, if the query names any.
     pub(crate) fn from_query(query: &Words, run: &Scenario) -> Option<Self> {
         let mut traitors = Self::of(run);
         let attack = get(query, "attack");
         let named = attack.or(get(query, "behaviour"));
         if traitors.count == 0 {
-            // The sliders count servers, so a client's attack is a part of the script to them.
+            // The sliders count only servers, so they treat a client's attack as part of the
+            // script.
             let behaviour = run.spec.behaviour(named?);
             traitors.behaviour = behaviour
                 .filter(|known| known.by != NodeFilter::Requesting)?
                 .name
                 .into();
         }
-        // Alone, `f` keeps the attack of a preset.
+        // Without a behaviour, the parameter `f` keeps the attack of a preset.
         let preset = get(query, "preset").and_then(presets::find);
         let is_kept = named.is_none()
             && preset.is_some_and(|preset| !byzantine_nodes(&preset.scenario()).is_empty());
@@ -93,7 +97,7 @@ impl Traitors {
         (named.is_some() || get(query, "f").is_some()).then_some(traitors)
     }
 
-    /// The parameters for `count` traitors of this kind.
+    /// Returns the link parameters for `count` traitors of this kind.
     pub(crate) fn words(&self, count: usize) -> Words {
         let name = match self.placement {
             TraitorPlacement::Attack => "attack",
@@ -115,8 +119,8 @@ pub(crate) struct TypedLink {
 }
 
 impl TypedLink {
-    /// The link to a run with this origin and these traitors. `None` if parameters cannot express the
-    /// rest, such as a script or a text.
+    /// Returns the link to a run with this origin and these traitors, or `None` if parameters
+    /// cannot express the rest of the run, such as a script or a text.
     pub(super) fn new(run: &Scenario, origin: BaseRun, traitors: Option<Traitors>) -> Option<Self> {
         let mut words = origin.words(run.spec);
         let (base, _) = read_query(&words);
@@ -137,7 +141,8 @@ impl TypedLink {
                 .find(|difference| difference.0 == "n"),
         );
         let (mut sized, _) = read_query(&words);
-        // Nor does what the attack takes away from the base, such as the clients of its occasion.
+        // No parameter is needed either for what the attack removes from the base, such as the
+        // clients of its occasion.
         if traitors.as_ref().map(|own| own.placement) == Some(TraitorPlacement::Attack) {
             sized = with_traitors(&sized, 0, "");
         }
@@ -149,7 +154,8 @@ impl TypedLink {
         if loss(run) != loss(&base) {
             words.push(word("loss", &millionths(u64::from(loss(run)) * 100_000)));
         }
-        let is_plain = |it: u8| it.is_ascii_alphanumeric() || b".,-_".contains(&it);
+        // Accept the link only if it reads back as the same run and needs no escaping.
+        let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b".,-_".contains(&byte);
         let (read, notices) = read_query(&words);
         let is_same = notices.is_empty() && read.canonical() == run.canonical();
         (is_same && words.iter().all(|word| word.1.bytes().all(is_plain))).then_some(Self {
@@ -161,8 +167,8 @@ impl TypedLink {
         })
     }
 
-    /// A link to a run: on top of `preset`, or else of its system's defaults or opening preset,
-    /// whichever needs fewer parameters.
+    /// Guesses a link to a run. The link is based on `preset` if possible, and otherwise on the
+    /// system's defaults or opening preset, whichever needs fewer parameters.
     pub(crate) fn guess(run: &Scenario, preset: Option<&str>) -> Option<Self> {
         let over = |origin| Self::guess_traitors(run, origin);
         preset.and_then(BaseRun::preset).and_then(over).or_else(|| {
@@ -171,10 +177,12 @@ impl TypedLink {
                 .preset
                 .and_then(BaseRun::preset);
             let origins = [BaseRun::Defaults].into_iter().chain(opening);
-            origins.filter_map(over).min_by_key(|it| it.words.len())
+            origins.filter_map(over).min_by_key(|link| link.words.len())
         })
     }
 
+    /// Returns a link on top of `origin`, trying no traitor parameters first, then `attack=`, then
+    /// `behaviour=`.
     fn guess_traitors(run: &Scenario, origin: BaseRun) -> Option<Self> {
         if let Some(link) = Self::new(run, origin, None) {
             return Some(link);
@@ -196,12 +204,12 @@ impl TypedLink {
     }
 }
 
-/// One parameter.
+/// Returns a link parameter as a pair of name and value.
 pub(crate) fn word(name: &str, value: &dyn ToString) -> (String, String) {
     (name.into(), value.to_string())
 }
 
-/// The query with these parameters.
+/// Joins parameters into a query string.
 pub(crate) fn query(words: &Words) -> String {
     let pairs = Vec::from_iter(words.iter().map(|(name, value)| format!("{name}={value}")));
     if pairs.is_empty() {
@@ -211,7 +219,7 @@ pub(crate) fn query(words: &Words) -> String {
     format!("?{}", pairs.join("&"))
 }
 
-/// A number of millionths as a decimal.
+/// Formats a number of millionths as a decimal.
 pub(crate) fn millionths(count: u64) -> String {
     let digits = format!("{}.{:06}", count / 1_000_000, count % 1_000_000);
     digits.trim_end_matches('0').trim_end_matches('.').into()

@@ -1,4 +1,9 @@
-//! The comparison run: same seed, workload and faults, with one difference.
+//! Derives the comparison run that the page shows beside the main run.
+//!
+//! The comparison run has the same seed, workload and faults as the first run, but differs in one
+//! respect, which a [`Variation`] names: the system, the cluster size, a setting, or a missing
+//! fault. Not every fault carries over to another system or size. The result therefore also lists
+//! the script actions that were adapted or omitted.
 
 mod relatives;
 
@@ -46,7 +51,7 @@ pub enum Variation {
 }
 
 impl Variation {
-    /// The run without these causes of an outcome.
+    /// Returns the variation that omits these causes of an outcome.
     #[must_use]
     pub fn without(causes: &[Cause]) -> Self {
         match causes {
@@ -55,7 +60,8 @@ impl Variation {
         }
     }
 
-    /// The other two systems of a family of three.
+    /// Returns the variation with the other two systems, if the scenario's system belongs to a
+    /// family of three.
     #[must_use]
     pub fn relatives(first: &Scenario) -> Option<Self> {
         let mut others = family(first.spec.name);
@@ -65,7 +71,8 @@ impl Variation {
         ))
     }
 
-    /// How the second run differs and, if there is one, the third.
+    /// Splits the variation into the variation of the second run and, if there is a third run, that
+    /// of the third.
     #[must_use]
     pub fn runs(&self) -> (Self, Option<Self>) {
         match self.clone() {
@@ -74,7 +81,7 @@ impl Variation {
         }
     }
 
-    /// The names of the systems that it needs.
+    /// Returns the names of the other systems that the variation needs.
     #[must_use]
     pub fn systems(&self) -> &[Rc<str>] {
         match self {
@@ -202,7 +209,7 @@ pub fn apply_variation(first: &Scenario, variation: &Variation) -> Result<Varied
     check(&varied.scenario).map(|()| varied)
 }
 
-/// The value that [`Variation::Setting`] of this name replaces.
+/// Returns the value that a [`Variation::Setting`] of this name replaces.
 pub(super) fn setting_of(run: &Scenario, name: &str) -> Json {
     match name {
         QUORUM => run.votes().quorum.into(),
@@ -210,6 +217,7 @@ pub(super) fn setting_of(run: &Scenario, name: &str) -> Json {
     }
 }
 
+/// Resizes the first role to `count` nodes, and lists the actions that lose their nodes.
 fn with_size(first: &Scenario, count: u16) -> VariedScenario {
     let lost = script_losses(first, first.membership.with(0, count)).into_iter();
     let reason = |loss| match loss {
@@ -226,6 +234,8 @@ fn with_size(first: &Scenario, count: u16) -> VariedScenario {
     }
 }
 
+/// Builds the equivalent of `first` in the system `name`. The seed, network, workload and faults
+/// carry over as far as that system supports them.
 fn with_system(first: &Scenario, name: &str) -> Result<VariedScenario, Problem> {
     let spec = systems::find(name)
         .ok_or_else(|| Problem::new("protocol", t!("is a system that is not here yet")))?;
@@ -255,7 +265,8 @@ fn with_system(first: &Scenario, name: &str) -> Result<VariedScenario, Problem> 
             scenario.workload.0.insert(parameter.name, value.clone());
         }
     }
-    // One system's workload or region map may be invalid in another.
+    // A workload or region map may be invalid in the other system, which then keeps its own
+    // defaults.
     if check(&scenario).is_err() {
         scenario.workload = defaults.workload;
     }
@@ -286,7 +297,8 @@ fn with_system(first: &Scenario, name: &str) -> Result<VariedScenario, Problem> 
     })
 }
 
-/// Matches the server and client counts where each has a single role.
+/// Returns `defaults` with the server and client counts of `first`, where both have a single role
+/// of that kind.
 fn matching_membership(first: &Membership, defaults: Membership) -> Membership {
     let parts = |membership: &Membership, serves: bool| {
         let parts = membership.role_ranges().enumerate();
@@ -311,7 +323,7 @@ fn matching_membership(first: &Membership, defaults: Membership) -> Membership {
         })
 }
 
-/// A short title for a variation.
+/// Returns a short title for a variation.
 #[must_use]
 pub fn title(first: &Scenario, variation: &Variation) -> String {
     match variation {
@@ -355,7 +367,8 @@ pub fn title(first: &Scenario, variation: &Variation) -> String {
     }
 }
 
-/// The offered variations with their titles, in groups.
+/// Returns the variations on offer for a scenario, each as its group's heading, the variation and
+/// its title.
 #[must_use]
 pub fn available_variations(first: &Scenario) -> Vec<(&'static str, Variation, String)> {
     let mut all: Vec<(&'static str, Variation, String)> = Vec::new();
@@ -396,7 +409,7 @@ pub fn available_variations(first: &Scenario) -> Vec<(&'static str, Variation, S
     all
 }
 
-/// Variations of the settings that have few values: flags, choices and quorum sizes.
+/// Returns variations of the settings that have few values: flags, choices and quorum sizes.
 fn setting_variations(first: &Scenario) -> Vec<Variation> {
     let mut all = Vec::new();
     for parameter in first.spec.parameters {

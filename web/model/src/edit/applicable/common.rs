@@ -15,26 +15,26 @@ use quorumscope_session::target::Target;
 /// A fault with all its values chosen.
 #[derive(Clone, Debug)]
 pub struct CommonFault {
-    /// What the menu calls it.
+    /// The fault's name in the menu.
     pub title: String,
-    /// What it does, in a line.
+    /// A one-line description of the fault's effect.
     pub description: String,
     /// The fault.
     pub fault: &'static Fault,
-    /// Its values.
+    /// The values of the fault's parameters.
     pub draft: FormDraft,
 }
 
 /// A builder of the list of common faults.
 struct List<'a> {
     scenario: &'a Scenario,
-    /// The delay of the whole network, which a timeout should outlast.
+    /// The extra delay of a slow network, which a timeout should outlast.
     delay: Span,
     all: Vec<CommonFault>,
 }
 
-/// Up to four faults for a target. `actors` tell the present state of the nodes; without them,
-/// every node counts as healthy.
+/// Returns up to four common faults for a target. `actors` gives the present state of the nodes. If
+/// it is empty, every node counts as healthy.
 #[must_use]
 pub fn common(target: Option<Target>, scenario: &Scenario, actors: &[Actor]) -> Vec<CommonFault> {
     let mut list = List {
@@ -57,6 +57,7 @@ fn title(action: &str) -> &'static str {
 }
 
 impl List<'_> {
+    /// Appends the fault named `fault`, with `values` as the texts of its form's fields.
     fn add(
         &mut self,
         title: &str,
@@ -88,7 +89,8 @@ impl List<'_> {
         self.add(title, description, "slow", &values);
     }
 
-    /// Two groups of nodes, in the form's syntax.
+    /// Splits the nodes into those for which `apart` holds and the rest, in the syntax of the
+    /// partition form.
     fn groups(&self, apart: &dyn Fn(u16) -> bool) -> String {
         let mut groups = [String::new(), String::new()];
         for node in 0..self.scenario.membership.total() {
@@ -97,7 +99,8 @@ impl List<'_> {
         groups.join("|")
     }
 
-    /// The other ways to restart a node. Its common faults are those of [`by_hand`](crate::edit::by_hand).
+    /// Adds the other ways to restart a node that is down. A node's common faults come from
+    /// [`by_hand`](crate::edit::by_hand).
     fn node(&mut self, node: NodeId, actors: &[Actor]) {
         if actors.get(node.index()).is_none_or(|actor| actor.status.up) {
             return;
@@ -124,6 +127,8 @@ impl List<'_> {
         }
     }
 
+    /// Adds the common faults of a link: a cut in both directions or in one, a delay, and message
+    /// loss.
     fn link(&mut self, from: NodeId, to: NodeId) {
         let sender = from.to_string();
         let recipient = to.to_string();
@@ -154,6 +159,7 @@ impl List<'_> {
         self.add(title("omit"), &description, "omit", &values);
     }
 
+    /// Adds the common faults of the whole network, and the action that heals them.
     fn run(&mut self) {
         let servers = self.scenario.membership.servers();
         if servers > 1 {

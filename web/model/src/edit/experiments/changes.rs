@@ -7,8 +7,8 @@ use quorumscope_engine::model::parameter::{Args, Value};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 
-/// Names the settings that differ, with their new values, and the loss of faults. Where neither
-/// applies, it repeats the experiment's `title`.
+/// Returns a line that names the changed settings with their new values, and says whether faults
+/// were removed. If neither applies, the line repeats the experiment's `title`.
 pub(crate) fn line(before: &Scenario, after: &Scenario, title: &'static str) -> String {
     let mut changes = Vec::new();
     for field in Field::all(after.spec) {
@@ -33,7 +33,7 @@ pub(crate) fn line(before: &Scenario, after: &Scenario, title: &'static str) -> 
     )
 }
 
-/// The number of faults, without the traitors of the main setting.
+/// Counts the scenario's faults, except for the nodes that are Byzantine from the start.
 fn fault_count(run: &Scenario) -> usize {
     let is_traitor = |action: &FaultInjection| {
         action.args.name("behaviour").is_some() && action.at == Time::ZERO
@@ -42,7 +42,8 @@ fn fault_count(run: &Scenario) -> usize {
     faults.filter(|action| !is_traitor(action)).count()
 }
 
-/// The value of a field, if it has changed. The latency changes only with the nodes on a map.
+/// Returns a field's new value as text, if the value has changed. The latency is left out, since it
+/// changes only with the nodes on a map.
 fn new_value(field: Field, before: &Scenario, after: &Scenario) -> Option<String> {
     let name = field.name(after.spec);
     match field {

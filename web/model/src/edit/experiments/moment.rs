@@ -1,4 +1,8 @@
-//! Finds the instant at which an experiment's action joins a run, and the work that it needs there.
+//! Finds the instant at which an experiment's action is added to a run.
+//!
+//! An experiment states when a run is ready for its action. This module simulates a separate copy
+//! of the run until that condition holds, and returns the scenario with the action at that instant.
+//! If the run would end first, the scenario gets more requests and a later time limit.
 
 use crate::edit::by_hand::{
     Spacing, further_load, further_requests, has_story, missing_requests, needed_limit,
@@ -21,21 +25,24 @@ const MAX_REQUESTS: usize = 64;
 /// An experiment's action that is to join a run.
 pub(crate) struct Addition<'a> {
     pub(crate) experiment: &'a Experiment,
-    /// Its end, if it has one, counts from the instant at which it joins.
+    /// The action to add. If the action has an end, the end is relative to the instant at which the
+    /// action is added.
     pub(crate) action: FaultInjection,
     /// Whether the run may get more requests and more time.
     pub(crate) may_add_work: bool,
-    /// Whether the action is to outlast changes of the settings.
+    /// Whether the action must still take effect after the settings change.
     pub(crate) must_act: bool,
-    /// It waits at least until then.
+    /// The earliest instant for the action.
     pub(crate) earliest: Time,
 }
 
 impl Addition<'_> {
-    /// The session's scenario with the action at the end of its script; `None` if it would miss.
+    /// Returns the session's scenario with the action appended to its script, or `None` if the
+    /// action would hit no node.
     ///
-    /// The action comes at the next instant that is ready for it, if need be after more work. It comes
-    /// before the present only in a run that cannot get more requests.
+    /// The action is placed at the next instant at which the run is ready for it, if necessary
+    /// after added requests. It is placed before the present only in a run that cannot get more
+    /// requests.
     pub(crate) fn to(&self, session: &Session) -> Option<Scenario> {
         let scenario = session.scenario();
         let now = session.destination();
@@ -58,13 +65,13 @@ impl Addition<'_> {
         Some(Scenario { until, ..changed })
     }
 
-    /// The scenario with the action at the first instant that is ready for it, from one on.
+    /// Returns the scenario with the action at the first ready instant at or after `from`.
     fn search(&self, scenario: &Scenario, from: Time) -> Option<Scenario> {
         trial(scenario, from).advance_until(|world| self.if_ready(world))
     }
 
-    /// The same, for a run that has no such instant left. If more work brings none, and the run must
-    /// not go back, the action comes as soon as it hits a node.
+    /// Places the action in a run that has no ready instant left. If added requests bring no such
+    /// instant, and the run must not go back, the action comes as soon as it hits a node.
     fn too_late(&self, scenario: &Scenario, from: Time) -> Option<Scenario> {
         let mut run = trial(scenario, from);
         let unready = run.advance_until(|world| self.if_it_hits(world));
@@ -89,8 +96,9 @@ impl Addition<'_> {
         earlier.flatten().or(Some(unready))
     }
 
-    /// The scenario with more time and further requests. An experiment may wait for a fifth of all
-    /// requests to be left, which is a quarter of those so far.
+    /// Returns the scenario with more time and further requests, or `None` if those would not help.
+    /// An experiment may wait until a fifth of all requests are left, which equals a quarter of the
+    /// requests so far.
     fn with_more_work(&self, world: &dyn World) -> Option<Scenario> {
         let at = next_instant(world.now());
         let quarter = issued_requests(world).count().div_ceil(4);
@@ -103,7 +111,8 @@ impl Addition<'_> {
         (self.gains_from_work() && busy != *world.scenario()).then_some(busy)
     }
 
-    /// A load spike multiplies only the workload's own requests.
+    /// Returns whether added requests may help the action. They do not help a load spike, which
+    /// multiplies only the workload's own requests.
     fn gains_from_work(&self) -> bool {
         self.may_add_work && self.action.fault.name != names::SURGE
     }
@@ -113,7 +122,8 @@ impl Addition<'_> {
         is_ready.then(|| self.if_it_hits(world))?
     }
 
-    /// The scenario with the action at the present instant, unless its node is down or unknown.
+    /// Returns the scenario with the action at the present instant, unless the action's node is
+    /// down or unknown.
     fn if_it_hits(&self, world: &dyn World) -> Option<Scenario> {
         let at = next_instant(world.now());
         let mut action = self.action.clone();
@@ -148,7 +158,7 @@ fn hits_leader(action: &FaultInjection) -> bool {
     action.args.node_reference("node") == Some(NodeReference::Leader)
 }
 
-/// A run apart from the one on the screen, at an instant.
+/// Opens a separate run of `scenario`, which is not on the screen, and advances it to `at`.
 pub(crate) fn trial(scenario: &Scenario, at: Time) -> Session {
     let mut run = Session::open(scenario);
     // A seek would start the nodes, and the action may have to come before that.

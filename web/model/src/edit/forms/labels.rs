@@ -1,4 +1,7 @@
-//! Form labels, choice titles and placeholders.
+//! The texts of the fault forms: field labels, titles of choices, placeholders and error messages.
+//!
+//! Most texts are derived from a parameter's name and type, so that a new fault gets a usable form
+//! without an entry here.
 
 use super::DURATION_FIELD;
 use quorumscope_engine::model::parameter::{Parameter, ParameterType};
@@ -72,7 +75,7 @@ const FIELDS: &[&str] = &[
     text!("Work"),
 ];
 
-/// A field's label.
+/// Returns the translated label of a parameter's field, with its unit.
 #[must_use]
 pub fn label(parameter: &Parameter) -> String {
     let name = match parameter.name {
@@ -106,7 +109,7 @@ pub fn label(parameter: &Parameter) -> String {
     format!("{name}{unit}")
 }
 
-/// Scenario units per percent, for fields entered as percentages.
+/// Returns how many scenario units make one percent, for a field that is entered as a percentage.
 #[must_use]
 pub(crate) fn units_per_percent(parameter: &Parameter) -> Option<i64> {
     match parameter.name {
@@ -116,7 +119,7 @@ pub(crate) fn units_per_percent(parameter: &Parameter) -> Option<i64> {
     }
 }
 
-/// The translated title of a choice.
+/// Returns the translated title of a choice.
 #[must_use]
 pub fn title<'a>(choice: &'a str, spec: &Spec) -> &'a str {
     match choice {
@@ -141,7 +144,8 @@ pub fn title<'a>(choice: &'a str, spec: &Spec) -> &'a str {
     }
 }
 
-/// A parameter's choices; an optional parameter's default is omitted.
+/// Returns the name and title of each choice of a parameter. An optional parameter's default is
+/// omitted.
 #[must_use]
 pub fn choices(parameter: &Parameter, spec: &Spec) -> Vec<(String, String)> {
     let names = match parameter.value_type {
@@ -156,6 +160,8 @@ pub fn choices(parameter: &Parameter, spec: &Spec) -> Vec<(String, String)> {
         .collect()
 }
 
+/// Returns the choice that applies when the field is left unset, or an empty string if there is
+/// none.
 fn default_choice(parameter: &Parameter, spec: &Spec) -> &'static str {
     match parameter.name {
         "first" => "messages",
@@ -175,7 +181,7 @@ fn default_choice(parameter: &Parameter, spec: &Spec) -> &'static str {
     }
 }
 
-/// The options of a boolean field, default first.
+/// Returns the value and title of both options of a boolean field, the default first.
 #[must_use]
 pub fn flag_options(parameter: &Parameter) -> [(&'static str, &'static str); 2] {
     if parameter.name == "checksum" {
@@ -184,7 +190,7 @@ pub fn flag_options(parameter: &Parameter) -> [(&'static str, &'static str); 2] 
     [("", t!("No (default)")), ("true", t!("Yes"))]
 }
 
-/// The text of an unset field.
+/// Returns the text that an unset field shows.
 #[must_use]
 pub fn placeholder(parameter: &Parameter, spec: &Spec) -> String {
     match (parameter.value_type, parameter.name) {
@@ -204,8 +210,8 @@ pub fn placeholder(parameter: &Parameter, spec: &Spec) -> String {
     }
 }
 
-/// The prefix of node names in examples; empty if there are several server roles, since plain
-/// numbers work for all of them.
+/// Returns the prefix of node names in examples. The prefix is empty if there are several server
+/// roles, since plain numbers work for all of them.
 #[must_use]
 pub fn prefix(spec: &Spec) -> String {
     let serving = spec.roles.iter().filter(|role| role.serves);
@@ -215,7 +221,7 @@ pub fn prefix(spec: &Spec) -> String {
     }
 }
 
-/// The error message for an empty required field.
+/// Returns the error message for an empty required field.
 #[must_use]
 pub(crate) fn required_message(parameter: &Parameter, spec: &Spec) -> String {
     match (parameter.value_type, parameter.name) {

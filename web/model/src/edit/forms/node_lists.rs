@@ -10,8 +10,8 @@ use quorumscope_engine::scenario::Scenario;
 /// With more candidate nodes than this, the user types the list instead of clicking nodes.
 const MAX_CANDIDATES: usize = 32;
 
-/// The nodes that can be clicked to fill a parameter; `None` if it is not a node list or has too
-/// many candidates.
+/// Returns the nodes that can be clicked to fill in a parameter, or `None` if the parameter is not
+/// a node list or has too many candidates.
 pub fn candidates(parameter: &Parameter, scenario: &Scenario) -> Option<Vec<NodeId>> {
     let among = match parameter.value_type {
         ParameterType::Nodes => NodeFilter::Any,
@@ -31,8 +31,8 @@ pub fn candidates(parameter: &Parameter, scenario: &Scenario) -> Option<Vec<Node
     (nodes.len() <= MAX_CANDIDATES).then_some(nodes)
 }
 
-/// The node-list parameter that clicking a node adds to: the one named `chosen`, or by default the
-/// fault's first.
+/// Returns the node-list parameter to which a click on a node adds: the parameter named `chosen`,
+/// or by default the fault's first list.
 pub fn active(
     fault: &Fault,
     chosen: Option<&str>,
@@ -45,7 +45,7 @@ pub fn active(
     lists.find(|list| chosen.is_none_or(|name| name == list.name))
 }
 
-/// The nodes in a list.
+/// Returns the nodes in the draft's field named `list`.
 pub fn listed(draft: &FormDraft, list: &str) -> Vec<NodeId> {
     let numbers = draft.get(list).split(',');
     numbers
@@ -53,7 +53,7 @@ pub fn listed(draft: &FormDraft, list: &str) -> Vec<NodeId> {
         .collect()
 }
 
-/// The text of a list with a node added or removed.
+/// Returns the text of the field `list`, with `node` added if it was absent and removed otherwise.
 pub fn toggled(draft: &FormDraft, list: &str, node: NodeId) -> String {
     let mut nodes = listed(draft, list);
     match nodes.binary_search(&node) {

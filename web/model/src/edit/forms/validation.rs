@@ -1,5 +1,8 @@
-//! Form validation. Stricter than the scenario parser: it rejects faults that affect nothing or
-//! everything.
+//! Validates combinations of fields in a fault's form.
+//!
+//! These checks are stricter than the scenario parser, because they also reject faults that would
+//! affect nothing or everything. The module also decides which fields apply, given the values of
+//! the others.
 
 use super::{FormDraft, parameters};
 use quorumscope_engine::fault::{Fault, names};
@@ -8,7 +11,7 @@ use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::t;
 use serde_json::{Map, Value};
 
-/// Whether a parameter applies, given the other fields.
+/// Returns whether a parameter applies, given the form's other fields.
 pub(super) fn applies(
     fault: &Fault,
     parameter: &Parameter,
@@ -16,7 +19,7 @@ pub(super) fn applies(
     spec: &Spec,
 ) -> bool {
     match parameter.name {
-        // These are derived from the selected message.
+        // The selected message determines these fields.
         "to" | "from" | "kinds" | "view" | "sequence" if fault.targets_message() => false,
         "extra_ms"
             if fault
@@ -37,7 +40,8 @@ pub(super) fn applies(
     }
 }
 
-/// The form's parameters, plus the recipient if the fault targets a message.
+/// Returns the parameters that go into the script entry: those of the form, plus the recipient if
+/// the fault targets a message.
 pub(super) fn entry_parameters(
     fault: &'static Fault,
     draft: &FormDraft,
@@ -101,7 +105,8 @@ pub(super) fn check(
     check_queue(entry)
 }
 
-/// Queue overflow needs both capacity and service time, and excludes other loss filters.
+/// Checks the fields of a queue overflow, which needs both a capacity and a service time, and
+/// excludes other loss filters.
 fn check_queue(entry: &Map<String, Value>) -> Result<(), (&'static str, String)> {
     let given = |name: &str| entry.contains_key(name);
     let reject = |parameter, message: &str| Err((parameter, message.to_string()));

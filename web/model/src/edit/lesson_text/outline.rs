@@ -1,4 +1,8 @@
 //! Finds the sections and fenced blocks of a lesson's Markdown.
+//!
+//! The scan works line by line and never fails, so the editor can use it on a draft that the lesson
+//! parser would reject. It knows only front matter, fenced blocks, HTML comments and second-level
+//! headings. Each such heading begins a section.
 
 use std::ops::Range;
 
@@ -46,7 +50,7 @@ struct SourceLine<'a> {
     start: usize,
     text: &'a str,
     kind: LineKind,
-    /// Whether it is part of an HTML comment.
+    /// Whether the line is part of an HTML comment.
     commented: bool,
 }
 
@@ -55,12 +59,14 @@ struct SourceLine<'a> {
 pub struct Outline<'a> {
     length: usize,
     lines: Vec<SourceLine<'a>>,
-    /// Never empty: the introduction comes first.
+    /// The sections in order. Never empty, because the introduction comes first.
     parts: Vec<SectionRange>,
     blocks: Vec<Block<'a>>,
 }
 
 impl Block<'_> {
+    /// Returns whether the block's info string names `kind`, ignoring a language name such as
+    /// `yaml`.
     fn is(&self, kind: &str) -> bool {
         let mut words = self.info.split_whitespace();
         let word = words.find(|word| !["yaml", "yml", "json"].contains(word));
@@ -106,18 +112,18 @@ impl<'a> Outline<'a> {
         outline
     }
 
-    /// Each line with its kind.
+    /// Returns each line with its kind.
     pub fn lines(&self) -> impl Iterator<Item = (&'a str, LineKind)> {
         self.lines.iter().map(|line| (line.text, line.kind))
     }
 
-    /// The section at a byte offset.
+    /// Returns the section that contains a byte offset.
     #[must_use]
     pub fn section_at(&self, offset: usize) -> LessonSection {
         self.part_at(offset).section
     }
 
-    /// The byte offset at which each section begins.
+    /// Returns the byte offset at which each section begins.
     pub fn starts(&self) -> impl Iterator<Item = usize> {
         self.parts.iter().map(|part| part.range.start)
     }
@@ -133,9 +139,10 @@ impl<'a> Outline<'a> {
         self.blocks.iter()
     }
 
-    /// Where a new step goes: after the caret's step, and before the key points.
+    /// Returns the byte offset for a new step: after the caret's step, and before the key points.
     ///
-    /// A step with its own run is inserted after the steps that would otherwise inherit that run.
+    /// A step with its own run (`has_run`) is inserted after the steps that would otherwise inherit
+    /// that run.
     pub(super) fn next_step_at(&self, caret: usize, has_run: bool) -> usize {
         let inherits = |part: &SectionRange| {
             let mut runs = self.blocks().filter_map(Block::as_run);
@@ -147,7 +154,8 @@ impl<'a> Outline<'a> {
         passed.last().unwrap_or(&self.parts[0]).range.end
     }
 
-    /// Where the explanation of a single step begins, or its end.
+    /// Returns the offset at which the explanation begins, in the outline of a single step. Without
+    /// an explanation, returns the end of the text.
     pub(super) fn question_end(&self) -> usize {
         let mut prose = self.lines.iter();
         let heading = prose.find(|line| {
@@ -156,7 +164,7 @@ impl<'a> Outline<'a> {
         heading.map_or(self.length, |line| line.start)
     }
 
-    /// The start of the first line after the caret's that is empty, and outside any block.
+    /// Returns the start of the first empty line after the caret that lies outside any block.
     pub(super) fn break_after(&self, caret: usize) -> usize {
         let mut lines = self.lines.iter();
         let empty = lines.find(|line| {
@@ -170,6 +178,7 @@ impl<'a> Outline<'a> {
     fn scan(&mut self, first: usize) -> usize {
         let text = self.lines[first].text;
         let unindented = text.trim_start_matches(' ');
+        // In Markdown, a line that is indented by four spaces starts no heading or fence.
         if text.len() - unindented.len() > 3 {
             return first;
         }
@@ -199,6 +208,8 @@ impl<'a> Outline<'a> {
         first
     }
 
+    /// Records the fenced block that opens on line `first`, and returns the index of its last line.
+    /// An unclosed block runs to the end of the text.
     fn scan_block(&mut self, first: usize, opening: &'a str) -> usize {
         let character = if opening.starts_with('`') { '`' } else { '~' };
         let info = opening.trim_start_matches(character);
@@ -228,6 +239,7 @@ impl<'a> Outline<'a> {
         lines.iter_mut().for_each(|line| line.kind = LineKind::Data);
     }
 
+    /// Starts a new section at a heading, whose title or attributes determine the kind of section.
     fn begin_section(&mut self, line: usize, heading: &str) {
         let heading = heading.to_ascii_lowercase();
         let (title, attributes) = heading.split_once('{').unwrap_or((&heading, ""));

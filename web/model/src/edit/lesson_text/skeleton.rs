@@ -1,4 +1,4 @@
-//! A working step of each type of task, for an author to overwrite.
+//! Provides a working template for each type of lesson step, which the author then overwrites.
 
 use quorumscope_engine::t;
 
@@ -49,7 +49,7 @@ impl StepKind {
         Self::Read,
     ];
 
-    /// Its name, in the current language.
+    /// Returns the name of the step type, in the current language.
     #[must_use]
     pub fn title(self) -> &'static str {
         match self {
@@ -63,8 +63,8 @@ impl StepKind {
         }
     }
 
-    /// Whether the step's template needs its own `run` block. The sample questions work with any
-    /// inherited run that has messages; the sample goal and accusation do not.
+    /// Returns whether the step's template needs its own `run` block. The sample questions work
+    /// with any inherited run that has messages, but the sample goal and accusation do not.
     pub(super) const fn needs_own_run(self, can_inherit: bool) -> bool {
         match self {
             Self::Goal | Self::Accusation => true,
@@ -73,6 +73,8 @@ impl StepKind {
         }
     }
 
+    /// Returns the Markdown of a sample step with the anchor `id`, which has a `run` block if
+    /// `own_run` is set.
     pub(super) fn skeleton(self, id: &str, own_run: bool) -> String {
         let (question, task) = match self {
             Self::Choice => (t!("Write your question here."), "claims: messages > 0"),

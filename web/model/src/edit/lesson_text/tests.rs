@@ -152,7 +152,7 @@ fn edits_accept_every_prefix_of_a_lesson() {
 fn offsets_convert_between_bytes_and_utf16() {
     let text = "ö𝄞x";
     assert_eq!(
-        [0, 1, 3, 4, 9].map(|it| byte_offset(text, it)),
+        [0, 1, 3, 4, 9].map(|units| byte_offset(text, units)),
         [0, 2, 6, 7, 7]
     );
     assert_eq!(utf16_len(&text[..6]), 3);

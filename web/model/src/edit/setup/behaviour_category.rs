@@ -1,4 +1,5 @@
-//! The menu of Byzantine behaviours: a few plain ones, then the rest by their effect on messages.
+//! Builds the menu of Byzantine behaviours: the system's leading attacks first, then the rest
+//! grouped by their effect on messages.
 
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::fault::{Behaviour, Scope};
@@ -9,7 +10,8 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_systems::attack::leading;
 
-/// The behaviours of servers in menu order, each with its heading. The leading ones have none.
+/// Returns the behaviours of servers in menu order, each with its heading. The leading behaviours
+/// have an empty heading.
 #[must_use]
 pub fn behaviour_menu(scenario: &Scenario) -> Vec<(&'static str, &'static Behaviour)> {
     let spec = scenario.spec;
@@ -22,13 +24,16 @@ pub fn behaviour_menu(scenario: &Scenario) -> Vec<(&'static str, &'static Behavi
         if behaviour.by != NodeFilter::Requesting && !first.contains(&behaviour.name) {
             let heading = behaviour_category(behaviour, scenario);
             let last = menu.iter().rposition(|(other, _)| *other == heading);
-            menu.insert(last.map_or(menu.len(), |it| it + 1), (heading, behaviour));
+            menu.insert(
+                last.map_or(menu.len(), |index| index + 1),
+                (heading, behaviour),
+            );
         }
     }
     menu
 }
 
-/// The heading under which a behaviour is listed.
+/// Returns the heading under which a behaviour is listed, judged by the first rule of its plan.
 fn behaviour_category(behaviour: &Behaviour, scenario: &Scenario) -> &'static str {
     let args = Args::default();
     let plan = (behaviour.plan)(&Scope {
@@ -56,14 +61,17 @@ mod tests {
     fn every_menu_starts_with_its_leading_behaviours_and_has_each_heading_once() {
         for spec in quorumscope_systems::known() {
             let menu = behaviour_menu(&Scenario::of(spec));
-            let plain = menu.iter().take_while(|it| it.0.is_empty());
-            assert!(plain.map(|it| &it.1.name).eq(leading(spec)));
+            let plain = menu.iter().take_while(|entry| entry.0.is_empty());
+            assert!(plain.map(|entry| &entry.1.name).eq(leading(spec)));
             let of_servers = spec
                 .behaviours
                 .iter()
                 .filter(|behaviour| behaviour.by != NodeFilter::Requesting);
             assert_eq!(menu.len(), of_servers.count());
-            let groups: Vec<_> = menu.chunk_by(|a, b| a.0 == b.0).map(|it| it[0].0).collect();
+            let groups: Vec<_> = menu
+                .chunk_by(|a, b| a.0 == b.0)
+                .map(|group| group[0].0)
+                .collect();
             assert!((0..groups.len()).all(|at| !groups[..at].contains(&groups[at])));
         }
     }

@@ -1,13 +1,14 @@
-//! The values that a list offers for a setting.
+//! Decides which values a drop-down list may offer for a setting.
 
 use super::{check, reconciled};
 use quorumscope_engine::scenario::Scenario;
 
-/// Whether a scenario can run after the field `edited` has been given a value, once the other
-/// settings have made way for it.
+/// Returns whether a scenario can run after the field `edited` has been changed, once conflicting
+/// settings have been reset.
 #[must_use]
 pub fn can_run(changed: Scenario, edited: &str) -> bool {
-    // Every render asks this of every choice, so the parser judges only the doubtful ones.
+    // Every render checks every choice, so the full parser runs only if the system's own checks
+    // fail.
     let spec = changed.spec;
     let settings = &changed.settings;
     let membership = &changed.membership;

@@ -1,4 +1,9 @@
-//! The fields of the Settings tab, and which of them come first in a system.
+//! Lists the fields of the Settings tab, and chooses which of them a system shows first.
+//!
+//! A [`Field`] names one setting, whether that is a role's size, a parameter of the workload or the
+//! system, or a general setting such as the latency. The list is derived from the system's
+//! specification. The first three fields that have an effect are the "primary" fields, which are
+//! always in view.
 
 use super::ScriptField;
 use quorumscope_engine::declarations::demo::{self, Slider};
@@ -38,14 +43,14 @@ pub enum Field {
 }
 
 impl Field {
-    /// The field with this name in [`Opening::settings`], if the system has it.
+    /// Returns the field with this name in [`Opening::settings`], if the system has it.
     #[must_use]
     pub fn named(spec: &Spec, name: &str) -> Option<Self> {
         let mut all = Self::all(spec).into_iter();
         all.find(|field| field.name(spec) == name)
     }
 
-    /// Every field of a system.
+    /// Returns every field of a system.
     #[must_use]
     pub fn all(spec: &Spec) -> Vec<Self> {
         let mut all = Vec::new();
@@ -67,8 +72,9 @@ impl Field {
             Self::Loss,
             Self::Fifo,
         ];
-        let applies =
-            |it: &Self| top_level::find(it.name(spec)).is_none_or(|it| it.applies_to(spec));
+        let applies = |field: &Self| {
+            top_level::find(field.name(spec)).is_none_or(|entry| entry.applies_to(spec))
+        };
         all.extend(general.into_iter().filter(applies));
         if !spec.behaviours.is_empty() {
             all.push(Self::Byzantine);
@@ -76,7 +82,8 @@ impl Field {
         all
     }
 
-    /// The fields listed first; the cluster sizes if the system specifies none.
+    /// Returns the fields that are listed first. These are the cluster sizes if the system
+    /// specifies none.
     #[must_use]
     pub fn first(spec: &Spec) -> Vec<Self> {
         Self::listed(spec, registry::system(spec.name).opening().settings)
@@ -92,11 +99,12 @@ impl Field {
         named.collect()
     }
 
-    /// The three fields that are always in view.
+    /// Returns the three fields that are always in view.
     pub fn primary(scenario: &Scenario) -> Vec<Self> {
         let mut fields = Self::listed(scenario.spec, &Presentation::of(scenario).settings());
         fields.retain(|field| !field.is_replaced_by_text(scenario));
-        // A later setting must not take the place of one that it can bring back, and then vanish.
+        // Truncate before filtering. Otherwise a later setting could replace a hidden one, and then
+        // vanish when its own change brings the hidden one back.
         fields.truncate(3);
         fields.retain(|field| field.applies_to(scenario) || field.has_bound(scenario));
         for field in [Self::Latency, Self::Loss] {
@@ -108,8 +116,8 @@ impl Field {
         fields
     }
 
-    /// Whether the other settings leave it an effect. Its own value has no say, or the field could
-    /// vanish while it is moved.
+    /// Returns whether the field has an effect, given the other settings. The field's own value is
+    /// ignored, or the field could vanish while the user moves it.
     fn applies_to(self, scenario: &Scenario) -> bool {
         let Self::System(index) = self else {
             return true;
@@ -118,7 +126,7 @@ impl Field {
         let parameter = &scenario.spec.parameters[index];
         let mut probe = scenario.clone();
         probe.settings = spec.with(&scenario.settings, parameter.name, None);
-        // A setting without a value is never found to be ignored.
+        // A setting without a value is never reported as ignored, so give it one.
         if let ParameterType::Number { min, .. } = parameter.value_type
             && !probe.settings.0.contains_key(parameter.name)
         {
@@ -127,13 +135,14 @@ impl Field {
         has_effect(&probe, parameter.name)
     }
 
-    /// Whether the run's bound is shown with it, and would vanish with it.
+    /// Returns whether the run's bound is shown with this field, and would vanish with it.
     fn has_bound(self, scenario: &Scenario) -> bool {
         let bound = bound(scenario);
         bound.is_some_and(|bound| bound.setting == self.name(scenario.spec))
     }
 
-    /// Whether a given text takes its place, so that its own value would mislead.
+    /// Returns whether a text setting overrides the field, so that the field's own value would
+    /// mislead.
     #[must_use]
     pub fn is_replaced_by_text(self, scenario: &Scenario) -> bool {
         let name = self.name(scenario.spec);
@@ -147,8 +156,8 @@ impl Field {
         texts.any(|text| !has_effect(scenario, name) && has_effect_without(text))
     }
 
-    /// The primary fields, and the latency where there is room for a fourth. On a map, the distances
-    /// are the latency.
+    /// Returns the primary fields, with the latency as a fourth if it is not among them. With
+    /// regions the latency is not added, since the distances determine it.
     #[must_use]
     pub fn main(scenario: &Scenario) -> Vec<Self> {
         let mut fields = Self::primary(scenario);
@@ -158,7 +167,7 @@ impl Field {
         fields
     }
 
-    /// Its slider, if it has a curve in this run.
+    /// Returns the field's slider, if the field has a curve in this run.
     #[must_use]
     pub fn slider(self, scenario: &Scenario) -> Option<&'static Slider> {
         Presentation::of(scenario)
@@ -167,13 +176,14 @@ impl Field {
             .find(|slider| slider.name == self.name(scenario.spec))
     }
 
-    /// Whether it counts nodes other than clients.
+    /// Returns whether the field counts nodes other than clients.
     #[must_use]
     pub fn sizes_the_cluster(self, spec: &Spec) -> bool {
         matches!(self, Self::Count(index) if spec.roles[index].serves)
     }
 
-    /// Whether two scenarios of one system differ in it, apart from their scripts.
+    /// Returns whether two scenarios of one system differ in this field. The loss and the traitors,
+    /// which are stored in the script, are not compared.
     pub(crate) fn differs(self, one: &Scenario, other: &Scenario) -> bool {
         let name = self.name(one.spec);
         match self {
@@ -181,11 +191,12 @@ impl Field {
             Self::Workload(_) => one.workload.0.get(name) != other.workload.0.get(name),
             Self::System(_) => one.settings.0.get(name) != other.settings.0.get(name),
             Self::Script(field) => field.value(one) != field.value(other),
-            _ => top_level::find(name).is_some_and(|it| it.value_in(one) != it.value_in(other)),
+            _ => top_level::find(name)
+                .is_some_and(|entry| entry.value_in(one) != entry.value_in(other)),
         }
     }
 
-    /// Its label, in the active language.
+    /// Returns the field's label, in the active language.
     #[must_use]
     pub fn title(self, spec: &Spec) -> &'static str {
         match self {
@@ -195,11 +206,11 @@ impl Field {
             Self::Loss => t!("Message loss"),
             Self::Byzantine => t!("Byzantine nodes"),
             Self::Script(field) => field.fault_title(),
-            _ => top_level::find(self.name(spec)).map_or("", |it| t(it.title)),
+            _ => top_level::find(self.name(spec)).map_or("", |entry| t(entry.title)),
         }
     }
 
-    /// Its name in [`Opening::settings`].
+    /// Returns the field's name in [`Opening::settings`].
     #[must_use]
     pub fn name(self, spec: &Spec) -> &'static str {
         match self {
@@ -217,7 +228,8 @@ impl Field {
     }
 }
 
-/// Lists of numbers, other than identifiers and weights, are set in scenario files only.
+/// Returns whether a parameter gets a field. Lists of numbers, other than identifiers and weights,
+/// are set in scenario files only.
 fn has_field(spec: &Spec, parameter: &Parameter) -> bool {
     registry::system(spec.name).means(parameter.name, Meaning::Identifiers)
         || registry::system(spec.name).means(parameter.name, Meaning::Weights)

@@ -1,4 +1,4 @@
-//! The values that the number fields take, in the units that they show.
+//! The ranges of the numeric settings, in the units that their fields display.
 
 use super::Field;
 use quorumscope_engine::model::parameter::ParameterType;
@@ -9,7 +9,8 @@ pub const MAX_LATENCY_MS: f64 = 1e5;
 /// The longest time of another setting, in milliseconds.
 pub const MAX_SPAN_MS: f64 = 1e6;
 
-/// The scale from a parameter's displayed values to its stored ones, and the displayed unit.
+/// Returns the factor from a parameter's displayed values to its stored values, and the displayed
+/// unit.
 #[must_use]
 pub fn scale(name: &str) -> (f64, &'static str) {
     match name {
@@ -20,7 +21,8 @@ pub fn scale(name: &str) -> (f64, &'static str) {
     }
 }
 
-/// The least and the greatest value of a field among so many servers; `None` if it is a choice.
+/// Returns the least and the greatest value of a field in a cluster of `servers`, or `None` if the
+/// field is not numeric.
 pub(crate) fn field_limits(field: Field, scenario: &Scenario, servers: u32) -> Option<[f64; 2]> {
     let spec = scenario.spec;
     let parameter = match field {

@@ -6,7 +6,7 @@ use quorumscope_engine::fault::{FaultInjection, names};
 use quorumscope_engine::model::parameter::{Args, Value};
 use quorumscope_engine::scenario::Scenario;
 
-/// The loss rate per mille that applies to all links for the whole run.
+/// Returns the loss rate, per mille, that applies to all links for the whole run.
 #[must_use]
 pub fn loss(scenario: &Scenario) -> u16 {
     let action = scenario.script.iter().find(|action| is_loss(action));
@@ -15,7 +15,7 @@ pub fn loss(scenario: &Scenario) -> u16 {
     })
 }
 
-/// The scenario with this loss rate.
+/// Returns the scenario with the given loss rate.
 #[must_use]
 pub fn with_loss(scenario: &Scenario, per_mille: u16) -> Scenario {
     let mut changed = scenario.clone();
@@ -30,7 +30,7 @@ pub fn with_loss(scenario: &Scenario, per_mille: u16) -> Scenario {
     changed
 }
 
-/// Whether an action loses messages on every link, throughout the run.
+/// Returns whether an action loses messages on every link, throughout the run.
 #[must_use]
 pub fn is_loss(action: &FaultInjection) -> bool {
     let only_rate = action
@@ -44,7 +44,7 @@ pub fn is_loss(action: &FaultInjection) -> bool {
         && action.until.is_none()
 }
 
-/// The action for this loss rate; `None` for 0.
+/// Returns the script action for a loss rate, or `None` for a rate of 0.
 fn loss_action(per_mille: u16) -> Option<FaultInjection> {
     if per_mille == 0 {
         return None;

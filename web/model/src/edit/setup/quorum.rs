@@ -1,4 +1,4 @@
-//! The control of the quorum size.
+//! Reads and changes the quorum size of a scenario.
 
 use quorumscope_engine::model::parameter::{Parameter, ParameterType, Value};
 use quorumscope_engine::scenario::Scenario;
@@ -8,15 +8,16 @@ fn parameter(scenario: &Scenario) -> Option<&'static Parameter> {
     parameters.find(|parameter| parameter.value_type == ParameterType::Votes)
 }
 
-/// Whether a scenario gives its quorum as a number, which then stays when the cluster is resized.
+/// Returns whether a scenario gives its quorum as a number, which then stays when the cluster is
+/// resized.
 pub(crate) fn has_fixed_quorum(scenario: &Scenario) -> bool {
     parameter(scenario).is_some_and(|quorum| scenario.settings.0.contains_key(quorum.name))
 }
 
-/// The scenario with quorums of `size` votes.
+/// Returns the scenario with quorums of `size` votes.
 ///
-/// Unless the quorum `is_fixed`, the system's own size is left out of the scenario, so that the
-/// quorum follows the number of nodes again.
+/// Unless the quorum `is_fixed`, a size that equals the system's default is left out of the
+/// scenario, so that the quorum follows the number of nodes again.
 #[must_use]
 pub fn with_quorum(scenario: &Scenario, size: u32, is_fixed: bool) -> Scenario {
     let Some(quorum) = parameter(scenario).filter(|_| scenario.votes().quorum != size) else {

@@ -1,4 +1,5 @@
-//! Edits of the regions: how far apart the nodes are, where one is, and the failure of a region.
+//! Edits a scenario's regions: how far apart the nodes are, which region a node is in, and the
+//! failure of a whole region.
 
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::network::latency::Latency;
@@ -7,10 +8,11 @@ use quorumscope_engine::text;
 use serde_json::{Value, json};
 use std::rc::Rc;
 
-/// A choice of distance: its title, and the regions over which it spreads the nodes in turn.
+/// A choice of distance between nodes: a title, and the regions to which the nodes are assigned in
+/// turn.
 pub type Spread = (&'static str, &'static [&'static str]);
 
-/// The choices. The first has no regions, and stands for every other latency model.
+/// The distances on offer. The first has no regions, and stands for every other latency model.
 pub const SPREADS: [Spread; 4] = [
     (text!("No regions"), &[]),
     (text!("One data centre"), &["frankfurt"]),
@@ -30,7 +32,7 @@ pub const SPREADS: [Spread; 4] = [
     ),
 ];
 
-/// The index of the choice that has a scenario's regions, if one has.
+/// Returns the index in [`SPREADS`] of the choice that matches a scenario's regions, if any.
 #[must_use]
 pub fn spread_of(scenario: &Scenario) -> Option<usize> {
     match &scenario.latency {
@@ -39,7 +41,8 @@ pub fn spread_of(scenario: &Scenario) -> Option<usize> {
     }
 }
 
-/// The scenario with the regions of a choice, or with its system's own latency for the first.
+/// Returns the scenario with the regions of `spread`. A spread without regions restores the
+/// system's own latency.
 #[must_use]
 pub fn with_spread(scenario: &Scenario, spread: Spread) -> Scenario {
     let (_, places) = spread;
@@ -55,7 +58,7 @@ pub fn with_spread(scenario: &Scenario, spread: Spread) -> Scenario {
     }
 }
 
-/// The scenario with a node in the region with this index.
+/// Returns the scenario with `node` moved to the region with this index.
 #[must_use]
 pub fn moved(scenario: &Scenario, node: NodeId, region: usize) -> Scenario {
     let mut changed = scenario.clone();
@@ -67,7 +70,7 @@ pub fn moved(scenario: &Scenario, node: NodeId, region: usize) -> Scenario {
     changed
 }
 
-/// The servers in a node's region.
+/// Returns the servers in a node's region.
 #[must_use]
 pub fn neighbours(scenario: &Scenario, node: NodeId) -> Vec<NodeId> {
     let Latency::Regions(regions) = &scenario.latency else {
@@ -79,7 +82,7 @@ pub fn neighbours(scenario: &Scenario, node: NodeId) -> Vec<NodeId> {
         .collect()
 }
 
-/// The script entries that apply an action, such as `crash`, to each of some nodes.
+/// Returns the script entries that apply an action, such as `crash`, to each of the `nodes`.
 #[must_use]
 pub fn to_each(action: &str, nodes: &[NodeId]) -> Vec<Value> {
     let entry = |node: &NodeId| json!({ "do": action, "node": node.0 });

@@ -1,4 +1,7 @@
-//! A number in the script as a setting of a figure, such as the duration of a partition.
+//! Exposes a number in the script, such as the duration of a partition, as a setting of a figure.
+//!
+//! A [`ScriptField`] is identified by a fault and one of its parameters. It reads and writes that
+//! parameter in the first script action with that fault.
 
 use crate::edit::forms::labels::label;
 use quorumscope_engine::base::time::Span;
@@ -7,12 +10,12 @@ use quorumscope_engine::model::parameter::{Parameter, ParameterType, Value};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 
-/// The time from an action's beginning to its end, which is no parameter of its fault.
+/// The name of the field for an action's duration, which is not a parameter of the fault.
 const DURATION: &str = "duration_ms";
 /// The longest time that a field takes, in milliseconds.
 const MAX_MS: i64 = 1_000_000;
 
-/// A number of the first script action with a given fault.
+/// A numeric parameter of the first script action with a given fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ScriptField {
     fault: &'static str,
@@ -20,7 +23,8 @@ pub struct ScriptField {
 }
 
 impl ScriptField {
-    /// Those of a run: the numbers and the times that its actions state, and their durations.
+    /// Returns the fields of a scenario: the numbers and times that its actions state, and their
+    /// durations.
     #[must_use]
     pub fn all(scenario: &Scenario) -> Vec<Self> {
         let mut all = Vec::new();
@@ -47,24 +51,25 @@ impl ScriptField {
         all
     }
 
-    /// Its name in the parameter `figure`: `partition.duration_ms`.
+    /// Returns the field's name in the link parameter `figure`, such as `partition.duration_ms`.
     #[must_use]
     pub fn name(self) -> String {
         format!("{}.{}", self.fault, self.parameter)
     }
 
-    /// The name of its parameter.
+    /// Returns the name of the fault's parameter.
     pub(super) const fn parameter_name(self) -> &'static str {
         self.parameter
     }
 
-    /// The title of its fault, in the active language.
+    /// Returns the title of the fault, in the active language.
     #[must_use]
     pub fn fault_title(self) -> &'static str {
         actions::find(self.fault).map_or("", |fault| t(fault.title))
     }
 
-    /// Its label. A figure has no hint to explain an abbreviation.
+    /// Returns the field's label. Abbreviations are spelt out, because a figure has no hint to
+    /// explain them.
     #[must_use]
     pub fn label(self) -> String {
         match self.parameter {
@@ -81,7 +86,7 @@ impl ScriptField {
         }
     }
 
-    /// The unit of its values.
+    /// Returns the unit of the field's values.
     #[must_use]
     pub fn unit(self) -> &'static str {
         match self.parameter {
@@ -93,7 +98,7 @@ impl ScriptField {
         }
     }
 
-    /// Its least and its greatest value.
+    /// Returns the least and the greatest value of the field.
     #[must_use]
     pub fn bounds(self) -> [f64; 2] {
         let bounds = match self.declaration().map(|parameter| parameter.value_type) {
@@ -104,7 +109,8 @@ impl ScriptField {
         bounds.map(|bound| bound as f64)
     }
 
-    /// Its value in a run. An action without an end lasts until the time limit.
+    /// Returns the field's value in a scenario. An action without an end lasts until the time
+    /// limit.
     #[must_use]
     pub fn value(self, scenario: &Scenario) -> Option<f64> {
         let action = scenario.script.iter().find(|action| self.is_of(action))?;
@@ -122,7 +128,7 @@ impl ScriptField {
         }
     }
 
-    /// The run with another value.
+    /// Returns the scenario with the field set to `value`.
     #[must_use]
     pub fn with(self, scenario: &Scenario, value: f64) -> Scenario {
         let mut changed = scenario.clone();
@@ -142,7 +148,7 @@ impl ScriptField {
         changed
     }
 
-    /// The index of its action in a run.
+    /// Returns the script index of the field's action.
     pub(crate) fn action(self, scenario: &Scenario) -> Option<usize> {
         scenario.script.iter().position(|action| self.is_of(action))
     }

@@ -7,7 +7,8 @@ use quorumscope_engine::scenario::resize::resized;
 use quorumscope_systems::attack::{occasion, with_traitors};
 pub use quorumscope_systems::attack::{with_count, with_servers as with_nodes};
 
-/// The actions that resizing would remove or reduce. An attack that is set up again loses none.
+/// Returns the script actions that resizing to `membership` would remove or reduce. The actions of
+/// an attack do not count if the attack is set up again.
 #[must_use]
 pub(crate) fn script_losses(scenario: &Scenario, membership: Membership) -> Vec<ScriptLoss> {
     let mut lost = resized(scenario, membership, &[]).1;

@@ -1,4 +1,7 @@
-//! Traitors that are chosen one by one, and stay where they were put.
+//! Makes individual servers Byzantine or correct, as the visitor chooses.
+//!
+//! Normally an attack decides which servers are its traitors. Here the visitor picks them one by
+//! one, and they stay where they were put when others are added or removed.
 
 use super::{byzantine_nodes, current_behaviour, with_traitors};
 use quorumscope_engine::fault::FaultInjection;
@@ -12,16 +15,19 @@ fn nodes(scenario: &Scenario) -> Vec<NodeId> {
     Vec::from_iter(byzantine_nodes(scenario).iter().map(|(node, _)| *node))
 }
 
-/// The behaviour that a server gets as a further traitor: that of the others, if it can act on it.
+/// Returns the behaviour that a server gets as an additional traitor. This is the behaviour of the
+/// existing traitors, if the server can act on it.
 pub(crate) fn behaviour_for(scenario: &Scenario, node: NodeId) -> &'static str {
     registry::system(scenario.spec.name)
         .attacks()
         .behaviour_for(scenario, node, current_behaviour(scenario))
 }
 
-/// The scenario in which a server is Byzantine from the start if it was correct, and the reverse.
+/// Returns the scenario in which a correct server becomes Byzantine from the start, or a Byzantine
+/// server becomes correct.
 ///
-/// The first traitor brings the behaviour's occasion, and the last one takes it away.
+/// Adding the first traitor also sets up the behaviour's occasion, which is the situation that the
+/// attack needs. Removing the last traitor removes that set-up.
 #[must_use]
 pub fn with_traitor_toggled(scenario: &Scenario, node: NodeId) -> Scenario {
     let changed = if nodes(scenario).contains(&node) {
@@ -32,6 +38,8 @@ pub fn with_traitor_toggled(scenario: &Scenario, node: NodeId) -> Scenario {
     tolerance::raised(&changed, nodes(&changed).len()).unwrap_or(changed)
 }
 
+/// Returns the scenario with `node` as an additional traitor, whose script action is copied from
+/// that of an existing or a default traitor.
 fn with(scenario: &Scenario, node: NodeId) -> Option<Scenario> {
     let behaviour = scenario.spec.behaviour(behaviour_for(scenario, node))?;
     let is_initial = |action: &FaultInjection| is_initial_corruption(action, &scenario.membership);
@@ -61,11 +69,13 @@ fn with(scenario: &Scenario, node: NodeId) -> Option<Scenario> {
         .script
         .iter()
         .rposition(is_earlier)
-        .map_or(0, |it| it + 1);
+        .map_or(0, |earlier| earlier + 1);
     changed.script.insert(index, action);
     Some(changed)
 }
 
+/// Returns the scenario with `node` correct again. If that changes which behaviour the other
+/// traitors should have, they are set up afresh.
 fn without(scenario: &Scenario, node: NodeId) -> Scenario {
     let mut changed = tolerance::lowered(scenario);
     (changed.script).retain(|action| {
@@ -89,8 +99,8 @@ fn toggled(scenario: Scenario, nodes: &[NodeId]) -> Scenario {
         .fold(scenario, |run, node| with_traitor_toggled(&run, *node))
 }
 
-/// The scenario with `count` traitors, if its own were chosen by hand. They stay, and are joined by
-/// those that the attack would choose.
+/// Returns the scenario with `count` traitors, or `None` if the present traitors were not chosen by
+/// hand. Hand-picked traitors stay, and any further ones are those that the attack would choose.
 pub(crate) fn with_count(scenario: &Scenario, count: usize) -> Option<Scenario> {
     let mut chosen = nodes(scenario);
     let behaviour = current_behaviour(scenario);

@@ -1,4 +1,8 @@
-//! Carries the settings of a run over to another system of its family, which has the same roles.
+//! Carries the settings of a run over to another system of the same family, which has the same
+//! roles.
+//!
+//! Only the settings that the user has chosen are carried over. A setting counts as chosen if it
+//! differs from both the old system's default run and its opening run.
 
 use super::{
     Field, byzantine_nodes, check, current_behaviour, loss, opening_run, with_count, with_loss,
@@ -9,12 +13,12 @@ use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 
-/// The opening run of `to`, with those settings of `from` that differ from its default and opening
-/// runs; and the names of those that it cannot take.
+/// Returns the opening run of `to` with the user's settings from `from`, and the titles of the
+/// settings that `to` cannot take.
 #[must_use]
 pub(crate) fn transferred(from: &Scenario, to: &'static Spec) -> (Scenario, Vec<&'static str>) {
     let spec = from.spec;
-    // What an attack has set up is no choice of the user's.
+    // Ignore what an attack has set up, since the user did not choose it.
     let plain = |scenario: &Scenario| with_loss(&with_traitors(scenario, 0, ""), 0);
     let own = plain(from);
     let usual = [Scenario::of(spec), opening_run(spec)];
@@ -24,13 +28,16 @@ pub(crate) fn transferred(from: &Scenario, to: &'static Spec) -> (Scenario, Vec<
         let (is_chosen, source) = match field {
             Field::Byzantine => (!byzantine_nodes(from).is_empty(), from),
             Field::Loss => (loss(from) > 0, from),
-            _ => (usual.iter().all(|it| differs(field, &own, it)), &own),
+            _ => (
+                usual.iter().all(|baseline| differs(field, &own, baseline)),
+                &own,
+            ),
         };
         if !is_chosen {
             continue;
         }
-        let changed = copied(field, source, &next).map(|it| it.with_timeouts_following(&next));
-        match changed.filter(|it| check(it).is_ok()) {
+        let changed = copied(field, source, &next).map(|copy| copy.with_timeouts_following(&next));
+        match changed.filter(|copy| check(copy).is_ok()) {
             Some(changed) => next = changed,
             None => left.push(field.title(spec)),
         }
@@ -45,11 +52,12 @@ pub(crate) fn transferred(from: &Scenario, to: &'static Spec) -> (Scenario, Vec<
     (next, left)
 }
 
+/// Returns whether `own` has a chosen value for a field that differs from the value in `usual`.
 fn differs(field: Field, own: &Scenario, usual: &Scenario) -> bool {
     let name = field.name(own.spec);
     // A canonical document has no derived defaults, such as a timeout that follows the latency.
     let is_given = |section: &str| {
-        let [own, usual] = [own, usual].map(|it| it.canonical()[section][name].take());
+        let [own, usual] = [own, usual].map(|scenario| scenario.canonical()[section][name].take());
         !own.is_null() && own != usual
     };
     match field {
@@ -62,11 +70,16 @@ fn differs(field: Field, own: &Scenario, usual: &Scenario) -> bool {
     }
 }
 
-/// `to` with the value that a field has in `from`; `None` if its system has no such field.
+/// Returns `to` with the value that a field has in `from`, or `None` if the system of `to` has no
+/// such field.
 fn copied(field: Field, from: &Scenario, to: &Scenario) -> Option<Scenario> {
     let name = field.name(from.spec);
     let mut next = to.clone();
-    let among = |all: &[Parameter]| all.iter().any(|it| it.name == name).then_some(name);
+    let among = |all: &[Parameter]| {
+        all.iter()
+            .any(|parameter| parameter.name == name)
+            .then_some(name)
+    };
     match field {
         Field::Count(role) => next = with_count(to, role, from.membership.count(role)),
         Field::Workload(_) => {
@@ -98,7 +111,7 @@ fn copied(field: Field, from: &Scenario, to: &Scenario) -> Option<Scenario> {
                 .or(to.spec.behaviour(current_behaviour(to)))?;
             let count = byzantine_nodes(from).len();
             return Some(with_traitors(to, count, behaviour.name))
-                .filter(|it| byzantine_nodes(it).len() == count);
+                .filter(|attacked| byzantine_nodes(attacked).len() == count);
         }
     }
     Some(next)

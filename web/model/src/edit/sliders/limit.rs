@@ -1,5 +1,7 @@
-//! The time limit of a setup. One that nobody chose follows the sliders, so that it does not decide
-//! the result.
+//! Keeps a run's time limit in step with the sliders.
+//!
+//! A slower network or a larger cluster may need more time, and the limit should not decide the
+//! result. Unless somebody chose the limit, it is therefore doubled until the run finishes.
 
 use crate::edit::setup::{check, opening_run};
 use quorumscope_engine::base::time::Time;
@@ -8,10 +10,10 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_explain::outcome::time_limit::doubled;
 use std::rc::Rc;
 
-/// A time limit, and what tells whether somebody chose it.
+/// A time limit, with the data needed to tell whether somebody chose it.
 #[derive(Clone)]
 pub(crate) struct Limit {
-    /// The limit in force. During a search, it is still that of the previous run.
+    /// The limit in force. During a search, this is still the limit of the previous run.
     pub(crate) until: Time,
     /// The limit that the run has if nobody chooses one.
     usual: Time,
@@ -28,7 +30,8 @@ impl Limit {
         }
     }
 
-    /// Sets the limit for the run after a move, or returns the search for it.
+    /// Updates the limit for `run`, the scenario after a move. Returns the search for a new limit,
+    /// or `None` if an earlier limit applies again.
     pub(super) fn follow(
         &mut self,
         run: &Scenario,
@@ -51,7 +54,8 @@ impl Limit {
         }))
     }
 
-    /// A link does not say who wrote its `until`. It counts as the page's if the page would find it.
+    /// Returns whether somebody chose the first run's limit. A link does not say who wrote its
+    /// `until`, so the limit counts as automatic if the page's own search would find it.
     async fn is_chosen(&self) -> bool {
         if self.first.until <= self.usual {
             return self.first.until < self.usual;
@@ -61,13 +65,14 @@ impl Limit {
     }
 }
 
-/// The least doubling of a run's limit within which it finishes; its own limit if none is found.
+/// Returns the least doubling of a run's limit within which the run finishes, or the run's own
+/// limit if none is found.
 pub(crate) async fn sufficient(run: Scenario) -> Time {
     let found = doubled(&run, &opening_run(run.spec)).await;
     found.unwrap_or(run.until)
 }
 
-/// The same run with another time limit.
+/// Returns the same run with another time limit.
 pub(crate) fn with_limit(run: &Scenario, until: Time) -> Scenario {
     Scenario {
         until,

@@ -1,9 +1,13 @@
-//! The main settings as one value, which the sliders edit and the address prints.
+//! Represents a run as a base scenario plus the values of its main settings, which the sliders edit
+//! and the address shows.
 //!
-//! Editing a scenario loses information: a smaller cluster drops faults, and a scaled latency is
-//! rounded. So a [`Setup`] keeps its base unchanged, and applies all its values to it again after each
-//! move. The run then depends on the values, and not on the way to them. The reader of links does the
-//! applying, so that a slider and its parameter mean the same.
+//! Editing a scenario directly loses information: a smaller cluster drops faults, and a scaled
+//! latency is rounded. A [`Setup`] therefore keeps its base unchanged, and applies all of its
+//! values to the base again after each move. The run then depends only on the values, and not on
+//! the order in which they were set.
+//!
+//! The values are applied by the code that reads links, so that a slider and its link parameter
+//! mean the same.
 
 use super::limit::{Limit, with_limit};
 use crate::edit::setup::latency::{mean, with_mean};
@@ -19,15 +23,18 @@ use quorumscope_export::link::{differences, read_over};
 /// A run, as a base and the values of the main settings.
 #[derive(Clone)]
 pub(crate) struct Setup {
-    /// The run beneath the values. Its latency model is the one that is scaled.
+    /// The scenario to which the values are applied. Its latency model is scaled to the mean
+    /// `latency`.
     base: Scenario,
-    /// What a link calls the base; `None` for a whole scenario, such as a file's.
+    /// How a link names the base. `None` for a base that a link cannot name, such as a file's
+    /// scenario.
     origin: Option<BaseRun>,
     /// The size of the main role, n.
     pub(super) size: u16,
     /// The traitors, unless they are those of the base.
     traitors: Option<Traitors>,
-    /// The behaviour that a link gave to the first nodes. Choosing it again puts it back there.
+    /// The behaviour that a link gave to the first nodes. Choosing this behaviour again puts the
+    /// traitors back on those nodes.
     of_first_nodes: Option<String>,
     /// The mean latency.
     pub(super) latency: Span,
@@ -35,25 +42,27 @@ pub(crate) struct Setup {
     pub(super) loss: u16,
     /// The parameters for all other settings.
     others: Words,
-    /// A size at which all of those are valid.
+    /// A cluster size at which all parameters in `others` are valid.
     others_size: u16,
     pub(crate) limit: Limit,
 }
 
 impl Setup {
-    /// The setup of the query that has opened `run`, if it describes all of it.
+    /// Returns the setup for the query that opened `run`, if the query describes the whole run.
     pub(crate) fn from_query(query: &Words, run: &Scenario) -> Option<Self> {
         let origin = get(query, "preset").map_or(Some(BaseRun::Defaults), BaseRun::preset)?;
         let link = TypedLink::new(run, origin, Traitors::from_query(query, run))?;
         Self::from_link(link, run)
     }
 
-    /// A setup for a run that came without one: from a packed link, a file or another edit.
+    /// Guesses a setup for a run that came without one: from a packed link, a file or another kind
+    /// of edit.
     pub(super) fn guess(run: &Scenario, preset: Option<&str>) -> Self {
-        let linked = TypedLink::guess(run, preset).and_then(|it| Self::from_link(it, run));
+        let linked = TypedLink::guess(run, preset).and_then(|link| Self::from_link(link, run));
         linked.unwrap_or_else(|| Self::whole(run))
     }
 
+    /// Returns a setup whose base is the run itself.
     fn whole(run: &Scenario) -> Self {
         Self {
             base: run.clone(),
@@ -69,6 +78,7 @@ impl Setup {
         }
     }
 
+    /// Returns the setup that corresponds to a typed link, if that setup reproduces `run`.
     fn from_link(link: TypedLink, run: &Scenario) -> Option<Self> {
         let mut base = with_limit(&link.base, run.until);
         // The base's own model is preferred, since scaling back from a rounded one may miss it.
@@ -84,7 +94,7 @@ impl Setup {
         let setup = Self {
             base: base.with_timeouts_following(&link.base),
             origin: Some(link.origin),
-            of_first_nodes: first_nodes.map(|it| it.behaviour.clone()),
+            of_first_nodes: first_nodes.map(|traitors| traitors.behaviour.clone()),
             traitors: link.traitors,
             others,
             limit: Limit::of(run, link.base.until),
@@ -93,16 +103,18 @@ impl Setup {
         setup.gives(run).then_some(setup)
     }
 
-    /// The query that opens its run, if parameters on top of its base can express that.
+    /// Returns the query that opens the setup's run, if parameters on top of the base can express
+    /// the run.
     pub(crate) fn to_query(&self) -> Option<String> {
         let origin = self.origin?;
         let link = TypedLink::new(&self.scenario().ok()?, origin, self.own_traitors().cloned())?;
         Some(link.query())
     }
 
-    /// Its run, or why a value is invalid beside the others.
+    /// Builds the setup's scenario, or fails if a value is invalid in combination with the others.
     pub(super) fn scenario(&self) -> Result<Scenario, Problem> {
-        // No parameter has every latency model, or replaces a preset's loss.
+        // Link parameters cannot express every latency model or replace a preset's loss, so set
+        // both directly.
         let mut base = self.base.clone();
         if loss(&base) != self.loss {
             base = with_loss(&base, self.loss);
@@ -116,9 +128,11 @@ impl Setup {
         })?;
         if let Some(traitors) = self.own_traitors() {
             let count = traitors.count.min(run.servers().into());
-            // With an origin, the run is what its link says.
+            // Hand-picked traitors can stay only without an origin. With an origin, the run must
+            // match its link.
             let may_stay = self.origin.is_none() && traitors.behaviour == current_behaviour(&run);
-            // Alone, `f` adds to the traitors that a preset has placed by hand.
+            // Without a behaviour, the parameter `f` adds to the traitors that a preset has placed
+            // by hand.
             let is_increase = traitors.placement == TraitorPlacement::Attack
                 && traitors.behaviour == current_behaviour(&run)
                 && (1..count).contains(&byzantine_nodes(&run).len());
@@ -135,17 +149,19 @@ impl Setup {
         Ok(run)
     }
 
+    /// Returns whether the setup builds exactly `run`.
     fn gives(&self, run: &Scenario) -> bool {
         self.scenario()
-            .is_ok_and(|it| it.canonical() == run.canonical())
+            .is_ok_and(|built| built.canonical() == run.canonical())
     }
 
-    /// The traitors that were chosen, even if their number is 0.
+    /// Returns the traitors that were chosen, even if their number is 0.
     pub(crate) const fn traitors(&self) -> Option<&Traitors> {
         self.traitors.as_ref()
     }
 
-    /// The same, unless the base has as many of that kind. It may have placed them by hand.
+    /// Returns the chosen traitors, unless the base has as many of that kind. The base may have
+    /// placed its traitors by hand.
     fn own_traitors(&self) -> Option<&Traitors> {
         self.traitors()
             .filter(|traitor| **traitor != Traitors::of(&self.base))
@@ -154,15 +170,16 @@ impl Setup {
     /// Sets f. If neither the setup nor its base has traitors, they are of the kind `next`.
     pub(super) fn set_traitor_count(&mut self, count: usize, next: Option<&Traitors>) {
         let of_base = Traitors::of(&self.base);
-        let next = next
-            .filter(|it| of_base.count == 0 && self.base.spec.behaviour(&it.behaviour).is_some());
+        let next = next.filter(|traitors| {
+            of_base.count == 0 && self.base.spec.behaviour(&traitors.behaviour).is_some()
+        });
         let traitors = self
             .traitors
             .get_or_insert(next.cloned().unwrap_or(of_base));
         traitors.count = count;
     }
 
-    /// Sets the behaviour, of at least one traitor.
+    /// Sets the traitors' behaviour, and ensures that there is at least one traitor.
     pub(super) fn set_behaviour(&mut self, name: &str) {
         let traitors = self.traitors.get_or_insert(Traitors::of(&self.base));
         traitors.count = traitors.count.max(1);
@@ -174,7 +191,7 @@ impl Setup {
         };
     }
 
-    /// Takes the other settings from a run.
+    /// Takes all settings without a field of their own from the scenario `wanted`.
     pub(super) fn set_others(
         &mut self,
         wanted: &Scenario,
@@ -190,7 +207,8 @@ impl Setup {
             return Ok(());
         }
         self.others.extend(changes);
-        // The change went beyond parameters, as when a data type converts the script.
+        // Parameters cannot express the change, as when a data type converts the script, so guess a
+        // new setup.
         if !self.gives(&wanted) {
             *self = Self {
                 limit: self.limit.clone(),

@@ -168,7 +168,10 @@ fn paxos_beside_two_phase_commit_loses_its_first_proposer() {
         .script
         .iter()
         .find(|action| action.fault.name == names::CRASH);
-    assert_eq!(crash.and_then(|it| it.args.node("node")), Some(NodeId(3)));
+    assert_eq!(
+        crash.and_then(|crash| crash.args.node("node")),
+        Some(NodeId(3))
+    );
     assert_eq!(outcome_at(&paxos, paxos.until).0, [""; 0]);
 }
 
@@ -185,7 +188,7 @@ fn in_a_partition_a_crdt_stays_available_and_raft_stays_linearizable() {
     let crdt = presets::find(name).unwrap().scenario();
     let raft = paired(name);
     let values =
-        |ms| [0, 1, 2].map(|it| report_at(&crdt, ms)["nodes"][it]["state"]["value"].take());
+        |ms| [0, 1, 2].map(|node| report_at(&crdt, ms)["nodes"][node]["state"]["value"].take());
     assert_eq!(values(799), [1, 1, 2]);
     assert_eq!(values(2400), [3, 3, 3]);
     let script = &raft.canonical()["script"];

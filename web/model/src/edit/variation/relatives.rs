@@ -1,4 +1,5 @@
-//! What carries over only between the systems of one family: settings, and whole attacks.
+//! Carries settings and whole attacks over to a comparison run, which is possible only between
+//! systems of one family.
 
 use crate::edit::setup::{byzantine_nodes, check, with_traitors};
 use quorumscope_engine::registry;
@@ -25,18 +26,20 @@ pub(super) fn with_shared_settings(first: &Scenario, mut other: Scenario) -> Sce
     other
 }
 
-/// An attack that the settings f and *Behaviour* have set up in one system, as they would in another.
+/// An attack that the settings f and *Behaviour* have set up in one system, rebuilt as they would
+/// set it up in another.
 pub(super) struct OwnAttack {
-    /// The other scenario with it. Its script begins with the traitors.
+    /// The other system's scenario with the attack. Its script begins with the traitors.
     pub(super) scenario: Scenario,
     /// The number of traitors.
     pub(super) traitors: usize,
-    /// How many actions at the start of the first script it replaces: the traitors and their occasion.
+    /// How many actions at the start of the first run's script the attack replaces: the traitors,
+    /// and the set-up that lets them act.
     pub(super) replaced: usize,
 }
 
-/// Sets up the attack of `first` in `other`, if only a comparable behaviour exists there. That needs
-/// its own occasion in order to act.
+/// Sets up the attack of `first` in `other`, if `other` lacks that behaviour but has a comparable
+/// one. The comparable behaviour needs its own set-up in order to act.
 pub(super) fn own_attack(first: &Scenario, other: &Scenario) -> Option<OwnAttack> {
     let nodes = byzantine_nodes(first);
     let traitors = nodes.len();
