@@ -1,7 +1,10 @@
-//! The `postMessage` API between an embedded page and its host.
+//! Implements the `postMessage` API between an embedded page and its host.
 //!
-//! Supports the native protocol (`docs/reference/embedding.md`) and player.js. Malformed messages get at most
-//! an error; unrelated ones are ignored.
+//! Two protocols are supported: the native protocol (`docs/reference/embedding.md`) and player.js.
+//! The `context` field of a message says which protocol it belongs to. A malformed message gets at
+//! most an error in reply, and an unrelated message is ignored.
+//!
+//! This module only parses and builds messages. `state::host` applies the calls.
 
 pub mod calls;
 
@@ -27,14 +30,14 @@ pub enum HostMessage {
 }
 
 impl HostMessage {
-    /// Whether it loads a scenario or injects a fault.
+    /// Returns whether the message loads a scenario or injects a fault.
     pub fn edits_run(&self) -> bool {
         use calls::Call::{Inject, Load};
-        matches!(self, Self::Native(it) if matches!(it.call, Ok(Load(_) | Inject(..))))
+        matches!(self, Self::Native(message) if matches!(message.call, Ok(Load(_) | Inject(..))))
     }
 }
 
-/// The systems to load before [`read`] can parse a posted message.
+/// Returns the systems that must be loaded before [`read`] can parse a posted message.
 #[must_use]
 pub fn missing_systems(text: &str) -> Vec<Absent> {
     if !text.contains(calls::LOAD) {
@@ -43,15 +46,16 @@ pub fn missing_systems(text: &str) -> Vec<Absent> {
     calls::missing_systems(&json::parse(text).unwrap_or_default())
 }
 
-/// A posted message whose link seems to have been changed on its way, and that link.
+/// Checks whether a posted message has a link that seems to have been damaged in transit. If so,
+/// returns the parsed message and the link.
 #[must_use]
 pub fn damaged_link(text: &str) -> Option<(serde_json::Value, String)> {
-    let message = json::parse(Some(text).filter(|it| it.contains(calls::LOAD))?).ok()?;
+    let message = json::parse(Some(text).filter(|text| text.contains(calls::LOAD))?).ok()?;
     let given = String::from(message["params"]["link"].as_str()?);
     (!link::is_link(&given) || link::needs_repair(&given)).then_some((message, given))
 }
 
-/// Parses a posted JSON message; `None` if it belongs to neither protocol.
+/// Parses a posted JSON message. Returns `None` if the message belongs to neither protocol.
 #[must_use]
 pub fn read(text: &str) -> Option<HostMessage> {
     // Other scripts post messages too; skip those that contain neither protocol's `context` value.

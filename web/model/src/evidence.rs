@@ -1,7 +1,13 @@
-//! The evidence in some nodes' logs, as plain values: tables of statements, proofs and a fork.
+//! Collects the evidence in some nodes' logs as plain values: tables of statements, proofs and a
+//! fork.
 //!
-//! No finding depends on who is Byzantine, except that such a node hands in no log. Only the remark
-//! on lies that the audit has not examined comes from the simulator, and it names no node.
+//! In an audit, chosen nodes (the witnesses) hand in the logs of the messages that they received.
+//! The engine's [`Audit`] searches those logs for offences. This module turns the result into an
+//! [`Evidence`], which the audit panel and figures display.
+//!
+//! No finding depends on knowing who is Byzantine, except that a Byzantine node hands in no log.
+//! Only the remark on lies that the audit has not examined comes from the simulator, and it names
+//! no node.
 
 pub mod case;
 mod fork;
@@ -27,19 +33,20 @@ use quorumscope_engine::world::World;
 use quorumscope_explain::outcome::finished;
 use quorumscope_systems::FrontEndFields;
 
-/// What a pool of logs holds against a node, weakest first.
+/// How strongly a pool of logs incriminates a node, weakest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Standing {
-    /// A timer expired while it led.
+    /// A timer expired while the node was the leader.
     Suspected,
-    /// A witness has seen its offence, but cannot prove it.
+    /// A witness has seen the node's offence, but cannot prove it.
     Known,
-    /// Its own signatures show an offence.
+    /// The node's own signatures prove an offence.
     Proved,
 }
 
 impl Standing {
-    /// The nodes of which the logs of these witnesses say anything, in ascending order.
+    /// Returns each node that the witnesses' logs incriminate, with its strongest standing, in
+    /// ascending order of nodes.
     #[must_use]
     pub fn all(audit: &Audit<'_>, witnesses: Servers) -> Vec<(NodeId, Self)> {
         let pool = witnesses & audit.correct();
@@ -48,7 +55,7 @@ impl Standing {
             (audit.culprits(pool), Self::Proved),
             (audit.known_to_any(pool), Self::Known),
             (
-                suspects.fold(Servers::NONE, |all, it| all | it),
+                suspects.fold(Servers::NONE, |all, suspected| all | suspected),
                 Self::Suspected,
             ),
         ];
@@ -58,48 +65,48 @@ impl Standing {
     }
 }
 
-/// One message of a proof.
+/// A message that is part of a proof.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Message {
-    /// Its kind, view and sequence number.
+    /// The message's kind, view and sequence number.
     pub heading: String,
-    /// Its value.
+    /// The value that the message carries.
     pub value: Chip,
-    /// The witnesses that hold it.
+    /// The witnesses whose logs hold the message.
     pub held_by: Servers,
-    /// When the first of them got it.
+    /// When the first of those witnesses received the message.
     pub at: Time,
-    /// The event of that.
+    /// The event of that first receipt.
     pub event: EventId,
 }
 
 /// An offence that the logs show.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Finding {
-    /// Who committed it.
+    /// The node that committed the offence.
     pub culprit: NodeId,
-    /// Its name.
+    /// The name of the offence.
     pub title: &'static str,
     /// What the messages show, as a sentence.
     pub explanation: String,
     /// The messages.
     pub messages: Vec<Message>,
-    /// The witnesses whose log alone shows it.
+    /// The witnesses whose log shows the offence on its own.
     pub witnesses: Servers,
 }
 
-/// What the logs of some witnesses hold.
+/// The evidence in the logs of a set of witnesses.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Evidence {
     /// The nodes of the run.
     pub cast: Membership,
-    /// The end of the logs.
+    /// The time at which the logs end.
     pub until: Time,
     /// Whether messages are signed, so that a finding is a proof.
     pub is_signed: bool,
     /// The chosen nodes that hand in a log.
     pub witnesses: Servers,
-    /// Their statements.
+    /// The statements in the witnesses' logs.
     pub tables: Tables,
     /// Each suspected node, with the witnesses whose timer expired on it.
     pub suspicions: Vec<(NodeId, Servers)>,
@@ -107,12 +114,12 @@ pub struct Evidence {
     pub findings: Vec<Finding>,
     /// Two quorums for different values, if the logs hold them.
     pub fork: Option<Fork>,
-    /// The titles of the kinds of message in which the run has a lie that the audit does not examine.
+    /// The titles of the message kinds in which the run has a lie that the audit does not examine.
     pub unexamined: Vec<&'static str>,
 }
 
 impl Evidence {
-    /// The evidence at the end of a run, which is executed at once; `None` if it is too large.
+    /// Executes a run to its end and returns its evidence, or `None` if the run is too large.
     #[must_use]
     pub fn at_end(scenario: &Scenario, chosen: Servers) -> Option<Self> {
         const MAX_STEPS: u64 = 500_000;
@@ -120,7 +127,8 @@ impl Evidence {
         Self::of(world.as_ref(), chosen)
     }
 
-    /// The evidence that these nodes hold so far; `None` if the run is not audited.
+    /// Returns the evidence that the `chosen` nodes hold so far, or `None` if the run is not
+    /// audited.
     #[must_use]
     pub fn of(world: &dyn World, chosen: Servers) -> Option<Self> {
         let audit = audit::run_audit(world)?;
@@ -135,7 +143,7 @@ impl Evidence {
             let by = witnesses
                 .iter()
                 .filter(|witness| audit.suspects(*witness).contains(node));
-            Some((node, by.collect::<Servers>())).filter(|it| !it.1.is_empty())
+            Some((node, by.collect::<Servers>())).filter(|suspicion| !suspicion.1.is_empty())
         };
         let scenario = world.scenario();
         let servers = (0..scenario.servers()).map(NodeId);
@@ -161,13 +169,14 @@ impl Evidence {
     }
 }
 
-/// The short names of some nodes: `R1, R3`.
+/// Lists the short names of some nodes, as in `R1, R3`.
 #[must_use]
 pub fn names(membership: &Membership, nodes: Servers) -> String {
     Vec::from_iter(nodes.iter().map(|node| membership.short(node))).join(", ")
 }
 
-/// The proofs in the pool. Without signatures, what single witnesses know.
+/// Returns the proofs in the witnesses' pooled logs. Without signatures, returns the offences that
+/// single witnesses know of.
 fn offences(audit: &Audit<'_>, witnesses: Servers) -> Vec<Proof> {
     if audit.is_signed() {
         return audit.proofs(witnesses);
@@ -184,6 +193,7 @@ fn offences(audit: &Audit<'_>, witnesses: Servers) -> Vec<Proof> {
     all
 }
 
+/// Converts a proof into a finding, with its messages and explanation ready for display.
 fn finding(reader: &tables::Reader<'_>, proof: &Proof) -> Finding {
     let message = |Exhibit {
                        receipt, held_by, ..
@@ -195,7 +205,7 @@ fn finding(reader: &tables::Reader<'_>, proof: &Proof) -> Finding {
         event: receipt.event,
     };
     let messages: Vec<Message> = proof.statements.iter().map(message).collect();
-    // The sentence calls the values what the tables call them.
+    // Make the explanation use the same names for the values as the tables.
     let renamed = proof
         .statements
         .iter()
@@ -207,7 +217,7 @@ fn finding(reader: &tables::Reader<'_>, proof: &Proof) -> Finding {
             ))
         });
     let mut renamed = Vec::from_iter(renamed);
-    // One name may begin with the other, so the longer one goes first.
+    // If one name is a prefix of the other, the longer name must be replaced first.
     if matches!(&renamed[..], [one, other] if one.0.len() < other.0.len()) {
         renamed.reverse();
     }

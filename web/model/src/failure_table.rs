@@ -1,9 +1,14 @@
-//! The table of failure models: in each row the same node fails at the same instant, in another way.
+//! Builds the table of failure models. In each row the same node fails at the same instant, but in
+//! a different way.
 //!
-//! Every cell is a real run. `plan` chooses the node, the instant and the length of a long wait from
-//! trial runs, `class` makes each failure model a script action, `verdict` words what became of the
-//! run, and `hearing` compares what one correct node received. The page and the command line show
-//! the same [`FailureTable`].
+//! The table shows how the system copes with each kind of failure. It also shows what the
+//! "witness", the correct node that hears most from the failed node, receives in each case. Several
+//! failures look like a crash to the witness.
+//!
+//! Every cell is a real run. `plan` chooses the node, the instant and the length of a long wait
+//! from trial runs. `class` turns each failure model into script actions, `verdict` describes the
+//! run's result, and `hearing` compares what the witness received. The page and the command line
+//! show the same [`FailureTable`].
 
 mod class;
 mod files;
@@ -30,22 +35,23 @@ use quorumscope_explain::outcome::Baseline;
 use std::ops::Range;
 use std::rc::Rc;
 
-/// What a table is a function of. The run of any of its rows asks the same question, so the table
-/// stays while they are played.
+/// The inputs that determine a table. The run of any row gives the same question, so the table
+/// stays on the screen while its rows are played.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Question {
     base: Scenario,
     node: Option<NodeId>,
-    /// How the run of each further column differs.
+    /// How the run of each further column differs from that of the first.
     beside: Vec<Variation>,
 }
 
 impl Question {
-    /// The table for a scenario without its faults. By default the node fails that
-    /// its demo is about, or else the leader.
+    /// Creates the question for a scenario, whose own faults are ignored. Without a `node`, the
+    /// node that the scenario's demo is about fails, or else the leader.
     #[must_use]
     pub fn new(scenario: &Scenario, node: Option<NodeId>, beside: Option<&Variation>) -> Self {
-        // A run without one of its faults is the first row again.
+        // A run without one of its faults would repeat the first row, so such a variation gets no
+        // column.
         let differs = |variation: &&Variation| {
             !matches!(
                 variation,
@@ -62,14 +68,15 @@ impl Question {
         }
     }
 
-    /// Makes all runs, in [slices](quorumscope_engine::replay::slices).
+    /// Builds the table by making all of its runs, in [slices](quorumscope_engine::replay::slices).
     ///
     /// # Errors
     /// Fails with a sentence if the runs are too long, or a further column cannot be run.
     pub async fn answer(&self) -> Result<FailureTable, String> {
         let mut bases = vec![self.base.clone()];
         for variation in &self.beside {
-            let varied = apply_variation(&self.base, variation).map_err(|it| it.to_string())?;
+            let varied =
+                apply_variation(&self.base, variation).map_err(|problem| problem.to_string())?;
             bases.push(varied.scenario);
         }
         let plan = Plan::new(self, &bases).await.ok_or_else(words::too_long)?;
@@ -97,6 +104,7 @@ impl Question {
         })
     }
 
+    /// Runs one failure model in every column. `bases` holds each column's run without a failure.
     async fn row(&self, class: Class, plan: &Plan, bases: &[Baseline]) -> Row {
         let mut row = Row {
             class,
@@ -109,7 +117,7 @@ impl Question {
         let (fault, run) = match class.run(&self.base, plan).await {
             Ok(found) => found,
             Err(why) => {
-                // The other runs get their faults from this one.
+                // The further columns get their faults from this run, so they cannot run either.
                 row.cells.resize(bases.len(), Cell::absent(t!("not run")));
                 row.cells[0] = why;
                 return row;
@@ -127,7 +135,8 @@ impl Question {
     }
 }
 
-/// The cell of a further column: the very run that the page shows beside the row's.
+/// Returns the cell of a further column. Its run is exactly the comparison run that the page shows
+/// beside the row's run.
 async fn beside(
     class: Class,
     first: &Scenario,
@@ -142,7 +151,7 @@ async fn beside(
     if class == Class::Byzantine && class::lies(base).is_empty() {
         return class::without_lies(base);
     }
-    let is_own = |it: &&(usize, String)| first.script[it.0].is_failure();
+    let is_own = |omission: &&(usize, String)| first.script[omission.0].is_failure();
     if let Some((_, why)) = varied.omitted.iter().find(is_own) {
         return Cell::impossible(format!("{}.", capital(why)));
     }
@@ -155,23 +164,24 @@ async fn beside(
 /// The table of one [`Question`].
 #[derive(Clone, Debug, PartialEq)]
 pub struct FailureTable {
-    /// The scenario of its first row.
+    /// The scenario of the first row, in which nothing fails.
     pub base: Scenario,
     /// The node that fails.
     pub node: NodeId,
     /// The node that leads at the instant of the fault, if any.
     pub leader: Option<NodeId>,
-    /// The correct node that hears most from the failed one, if any hears from it.
+    /// The correct node that receives most from the failed node, if any node hears from it.
     pub witness: Option<NodeId>,
     /// The instant of the fault.
     pub at: Time,
     /// The time that each row's picture covers.
     pub window: Range<Time>,
-    /// The stretch in which the witness hears the same in all rows that are like a crash.
+    /// The period in which the witness receives the same messages in all rows that look like a
+    /// crash.
     pub same: Option<Range<Time>>,
     /// The title of each column of results.
     pub columns: Vec<String>,
-    /// One row for each of [`Class::ALL`].
+    /// The rows, one for each of [`Class::ALL`].
     pub rows: Vec<Row>,
 }
 
@@ -184,25 +194,26 @@ pub enum TableLine<'a> {
     Row(&'a Row),
 }
 
-/// One way to fail.
+/// A row of the table, which shows one way for the node to fail.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
-    /// Its failure model.
+    /// The row's failure model.
     pub class: Class,
-    /// The size of its fault, in a few words; empty if the model says it all.
+    /// The strength of the fault in a few words. Empty if the failure model needs no further
+    /// detail.
     pub fault: String,
-    /// Its run; `None` if the system cannot fail this way.
+    /// The row's scenario, or `None` if the system cannot fail this way.
     pub scenario: Option<Rc<Scenario>>,
     /// What the witness receives from the failed node within the window.
     pub heard: Vec<Heard>,
-    /// Whether that is the same as after a crash, throughout [`FailureTable::same`].
+    /// Whether the witness receives the same as after a crash, throughout [`FailureTable::same`].
     pub is_like_crash: bool,
-    /// Its result in each column.
+    /// The row's result in each column.
     pub cells: Vec<Cell>,
 }
 
 impl FailureTable {
-    /// The lines to show: the rows by their groups, each group below its heading.
+    /// Returns the lines to show: the rows in their groups, each group below its heading.
     #[must_use]
     pub fn lines(&self) -> Vec<TableLine<'_>> {
         let mut lines = Vec::new();
@@ -218,14 +229,14 @@ impl FailureTable {
         lines
     }
 
-    /// The index of the row whose run this is.
+    /// Returns the index of the row that has this scenario.
     #[must_use]
     pub fn row_of(&self, scenario: &Scenario) -> Option<usize> {
         let mut rows = self.rows.iter();
         rows.position(|row| row.scenario.as_deref() == Some(scenario))
     }
 
-    /// Where an instant lies in the window, from 0 to 1.
+    /// Returns where an instant lies in the window, from 0 to 1.
     #[must_use]
     pub fn place(&self, at: Time) -> f32 {
         let Range { start, end } = self.window;

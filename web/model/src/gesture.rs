@@ -1,14 +1,17 @@
-//! Recognizes taps, pans and pinches.
+//! Recognises taps, pans and pinches in a stream of pointer events.
+//!
+//! [`Pointers`] tracks the fingers that are down. One finger pans, and two fingers pinch. A finger
+//! that is lifted without having moved more than a few pixels makes a tap.
 
 /// The maximum movement of a tap, in CSS pixels.
 const TAP_SLOP: f32 = 6.0;
 /// The distance between two fingers is clamped to at least this many pixels.
 const MIN_PINCH_DISTANCE: f32 = 24.0;
 
-/// A recognized gesture.
+/// A recognised gesture.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Gesture {
-    /// No gesture is recognized yet.
+    /// No gesture has been recognised yet.
     None,
     /// The picture moves to the right by this many pixels.
     Pan(f32),
@@ -76,7 +79,7 @@ impl Pointers {
         self.down.retain(|finger| finger.id != id);
     }
 
-    /// The horizontal midpoint of two pointers, and their distance.
+    /// Returns the horizontal midpoint of the pointers and their distance, if exactly two are down.
     fn spread(&self) -> Option<(f32, f32)> {
         let [a, b] = self.down.as_slice() else {
             return None;

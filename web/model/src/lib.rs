@@ -1,19 +1,22 @@
-//! The page's state without a browser: narration, edits, addresses, and [`state::update`]. The crate
-//! `quorumscope-session` moves the runs, and `quorumscope-scene` draws them.
+//! Holds the web page's state and makes its decisions, without depending on a browser.
 //!
-//! 1. Components, keys and the address emit an `Action`. `update` applies it, and returns the
-//!    effects for the browser to perform. Menus and Search share one list of commands.
-//! 2. The `Session` alone moves the `World`. An edit makes a new scenario and opens it as a
-//!    `Branch`; the old branch stays for undo and comparison. The new scenario is written to the
-//!    address.
-//!    The `Place` says where the visitor is, and so whose session is on the stage.
-//! 3. The `View` is rebuilt at most ten times a second during playback. It holds values, and reads
-//!    the run's events on request; the `Visibility` restricts both.
+//! This crate covers narration, scenario edits, page addresses and [`state::update`]. The crate
+//! `quorumscope-session` moves the runs, and `quorumscope-scene` draws them. Data flows through the
+//! page as follows:
+//!
+//! 1. Components, keys and the address emit an `Action`. `update` applies the action, and returns
+//!    the effects for the browser to perform. Menus and Search share one list of commands.
+//! 2. Only the `Session` moves the `World`. An edit makes a new scenario, opens it as a `Branch`
+//!    and writes it to the address. The old branch stays for undo and comparison. The `Place` says
+//!    where the visitor is, and so which session is on the stage.
+//! 3. Components read the `View`, which is rebuilt at most ten times a second during playback. The
+//!    `View` holds plain values, and reads the run's events on request. The `Visibility` restricts
+//!    both.
 //! 4. In each frame, `Playback` converts wall time to simulated time, and the session advances
-//!    within a time limit. An author's note counts as an event for playback
-//!    (`Limits::note`), and `NoteCursor` chooses the one to show.
-//! 5. A `Scene` is a function of the `Present`, and of the painters that have loaded. The
-//!    canvas, the screen-reader text and image exports share the same cards (`Board`).
+//!    within a time limit. Playback treats an author's note as an event (`Limits::note`), and
+//!    `NoteCursor` chooses the note to show.
+//! 5. A `Scene` is a function of the `Present`, and of the painters that have loaded. The canvas,
+//!    the screen-reader text and image exports share the same cards (`Board`).
 //!
 //! The modules are listed in dependency order: each imports only from those before it.
 

@@ -1,5 +1,8 @@
-//! The native protocol: each request `{context: "quorumscope", v: 1, id, method, params}` gets one
-//! response.
+//! Parses the calls of the native embedding protocol, and builds its responses.
+//!
+//! Each request has the form `{context: "quorumscope", v: 1, id, method, params}` and gets exactly
+//! one response. An invalid request still becomes a `NativeMessage`, so that the host receives an
+//! error with the request's id.
 
 use crate::embed::notifications::Topic;
 use quorumscope_engine::base::json::{self, Field, Object};
@@ -131,6 +134,8 @@ pub(crate) fn reject_unparsed(text: &str, problem: Problem) -> Option<NativeMess
     if !text.contains("\"context\":\"quorumscope\"") {
         return None;
     }
+    // The JSON cannot be parsed, so find the id in the raw text, to let the host match the error to
+    // its request.
     let id = text.split_once("\"id\":").map_or("", |(_, rest)| rest);
     let id = id
         .split([',', '}'])
@@ -146,11 +151,12 @@ pub(crate) fn reject_unparsed(text: &str, problem: Problem) -> Option<NativeMess
     })
 }
 
-/// Whether a request id can be echoed.
+/// Returns whether a request id may be echoed: a number, or a string of at most 100 bytes.
 fn is_valid_id(id: &Value) -> bool {
     id.is_number() || id.as_str().is_some_and(|id| id.len() <= 100)
 }
 
+/// Validates the envelope of a request, finds its method in `METHODS` and parses its parameters.
 fn parse_call(message: &Value) -> Result<Call, CallError> {
     let with_code = |code| move |problem| CallError { code, problem };
     let bad = with_code("bad-message");
@@ -182,7 +188,7 @@ fn parse_call(message: &Value) -> Result<Call, CallError> {
     read.map_err(with_code("bad-params"))
 }
 
-/// The systems that a `loadScenario` call needs and that are not loaded yet.
+/// Returns the systems that a `loadScenario` call needs and that are not loaded yet.
 pub(super) fn missing_systems(message: &Value) -> Vec<Absent> {
     if message["context"].as_str() != Some(CONTEXT) || message["method"].as_str() != Some(LOAD) {
         return Vec::new();
@@ -194,6 +200,7 @@ pub(super) fn missing_systems(message: &Value) -> Vec<Absent> {
     }
 }
 
+/// Parses the parameters of `loadScenario`: either a link or a scenario document.
 fn parse_load(params: &Object<'_>) -> Result<Call, Problem> {
     if let Some(text) = params.get("link") {
         let (scenario, _) = link::open_as_is(text.text()?)?;
@@ -222,6 +229,8 @@ fn parse_inject(params: &Object<'_>) -> Result<Call, Problem> {
     Ok(Call::Inject(action.value.clone()))
 }
 
+/// Parses the parameters of `step`. A negative count steps backwards, and the unit `sentence` moves
+/// through a figure's steps.
 fn parse_step(params: &Object<'_>) -> Result<Call, Problem> {
     let units = ["event", "phase", "decision", "turn", "sentence"];
     let unit = params.or("unit", "event", |field| {
@@ -266,7 +275,7 @@ pub fn response(id: &Value, result: Result<Value, CallError>) -> Value {
     message
 }
 
-/// An event notification.
+/// Builds an event notification.
 #[must_use]
 pub fn event(name: &str, data: &Value) -> Value {
     json!({ "context": CONTEXT, "v": VERSION, "event": name, "data": data })

@@ -1,4 +1,8 @@
-//! Event notifications for the host page, derived from changes to the view.
+//! Works out which event notifications to send to the host page.
+//!
+//! The `Notifier` remembers a snapshot of what it last reported. Each poll compares that snapshot
+//! with the current view, and turns the differences into notifications for the native protocol and
+//! for player.js.
 
 use super::{calls, player, status};
 use crate::view::View;
@@ -11,7 +15,7 @@ use quorumscope_session::step::StepDirection;
 use serde_json::{Value, json};
 use std::rc::Rc;
 
-/// The limit on listeners.
+/// The maximum number of player.js listeners.
 const MAX_LISTENERS: usize = 200;
 
 /// A notification topic that a host can subscribe to.
@@ -42,6 +46,7 @@ impl Topic {
         ("violation", Self::Violation),
     ];
 
+    /// Returns whether a trace event of this kind belongs to the topic.
     fn matches(self, kind: &EventKind) -> bool {
         match self {
             Self::StateChange => false,
@@ -55,7 +60,7 @@ impl Topic {
     }
 }
 
-/// Subscriptions and the last reported state.
+/// Holds the host's subscriptions and the state that was last reported to it.
 #[derive(Clone, Debug, Default)]
 pub struct Notifier {
     topics: Vec<Topic>,
@@ -63,7 +68,7 @@ pub struct Notifier {
     reported: Snapshot,
 }
 
-/// The last reported state.
+/// The state of playback at one poll.
 #[derive(Clone, Debug, Default)]
 struct Snapshot {
     events: u64,
@@ -72,9 +77,9 @@ struct Snapshot {
     ended: bool,
     is_seeking: bool,
     moves: u32,
-    /// How many presses have led past an end of a presented figure.
+    /// The number of key presses that have led past either end of a presented figure.
     exits: u32,
-    /// Identifies the run, by pointer.
+    /// The run's scenario. Runs are compared by this pointer.
     scenario: Option<Rc<Scenario>>,
 }
 
@@ -93,7 +98,8 @@ impl Snapshot {
         }
     }
 
-    /// Whether the run was moved since an earlier state, and has played all the while.
+    /// Returns whether the playback position was moved since `before`, while the run was playing in
+    /// both snapshots.
     const fn was_moved_in_play(&self, before: &Self) -> bool {
         self.playing && before.playing && self.moves != before.moves
     }
@@ -127,7 +133,8 @@ impl Notifier {
         });
     }
 
-    /// The pending native and player.js notifications.
+    /// Returns the notifications for everything that changed since the last poll: first the native
+    /// ones, then those for player.js.
     pub fn poll(&mut self, view: &View, playback: &Playback) -> (Vec<Value>, Vec<Value>) {
         let now = Snapshot::of(view, playback);
         let before = std::mem::replace(&mut self.reported, now);
@@ -137,6 +144,7 @@ impl Notifier {
         )
     }
 
+    /// Returns the native notifications for the changes since `before`.
     fn native_notifications(&self, view: &View, before: &Snapshot) -> Vec<Value> {
         let now = &self.reported;
         let mut notifications = returned_keys(view, now.exits.saturating_sub(before.exits));
@@ -154,7 +162,8 @@ impl Notifier {
             view.reader.event_log(|event_log| {
                 let at = |id| event_index(&event_log.events, id);
                 let events = &event_log.events[at(happened.start)..at(happened.end)];
-                // A long run keeps only its latest events.
+                // A long run keeps only its latest events, so tell the host which events it has
+                // missed.
                 let first = events.first().map_or(happened.end, |event| event.id);
                 if first > happened.start {
                     let lost = json!({ "from": happened.start, "to": first - 1 });
@@ -170,7 +179,7 @@ impl Notifier {
         notifications
     }
 
-    /// One notification per subscribed topic that matches the event.
+    /// Returns one notification for each subscribed topic that matches the event.
     fn notifications_for(&self, event: &Event, view: &View) -> Vec<Value> {
         let wanted =
             |(_, topic): &&(&str, Topic)| self.topics.contains(topic) && topic.matches(&event.kind);
@@ -180,6 +189,7 @@ impl Notifier {
         notifications.collect()
     }
 
+    /// Returns a player.js event for each change since `before`, once for each of its listeners.
     fn player_notifications(&self, view: &View, before: &Snapshot) -> Vec<Value> {
         let now = &self.reported;
         let at = json!({ "seconds": status::seconds(now.now),
@@ -209,7 +219,8 @@ impl Notifier {
     }
 }
 
-/// One `key` event for each of the last `count` presses that have led out of a presented figure.
+/// Returns a `key` event for each of the last `count` presses that led past an end of a presented
+/// figure.
 fn returned_keys(view: &View, count: u32) -> Vec<Value> {
     let key = match view.figure.as_ref().and_then(|figure| figure.exit) {
         Some((StepDirection::Forward, _)) => "PageDown",
@@ -219,7 +230,7 @@ fn returned_keys(view: &View, count: u32) -> Vec<Value> {
     vec![calls::event("key", &json!({ "key": key })); count as usize]
 }
 
-/// The notification payload.
+/// Builds the data of the notification about `event`.
 fn payload(topic: Topic, event: &Event, view: &View) -> Option<Value> {
     let mut data = json!({ "event": event.id, "at_ms": event.at.ms(), "node": event.node.0 });
     match &event.kind {

@@ -1,11 +1,11 @@
-//! The player.js protocol, which controls a run like a video.
+//! Implements the player.js protocol, with which a host page controls a run like a video.
 //!
-//! Messages are JSON strings. Times are simulated seconds.
+//! Messages are JSON strings. Times are in simulated seconds.
 
 use quorumscope_engine::base::time::Time;
 use serde_json::{Value, json};
 
-/// The `context` field of its messages.
+/// The `context` field of player.js messages.
 pub const CONTEXT: &str = "player.js";
 const VERSION: &str = "0.0.11";
 /// The latest time that can be requested, in seconds.
@@ -50,15 +50,15 @@ pub struct PlayerJsMessage {
 pub enum PlayerJsCall {
     /// Plays or pauses.
     Play(bool),
-    /// Whether playback is paused.
+    /// Asks whether playback is paused.
     GetPaused,
-    /// The duration of the run.
+    /// Asks for the duration of the run.
     GetDuration,
-    /// The playback position.
+    /// Asks for the playback position.
     GetCurrentTime,
     /// Seeks to a time.
     SetCurrentTime(Time),
-    /// Whether playback loops.
+    /// Asks whether playback loops.
     GetLoop,
     /// Turns looping on or off.
     SetLoop(bool),
@@ -70,7 +70,7 @@ pub enum PlayerJsCall {
     Unknown,
 }
 
-/// Parses a player.js message; `None` if it has no method.
+/// Parses a player.js message. Returns `None` if the message has no method.
 #[must_use]
 pub fn read(message: &Value) -> Option<PlayerJsMessage> {
     let method = message["method"].as_str()?;
@@ -119,13 +119,13 @@ pub fn event_message(event: &str, value: Value, listener: Option<&str>) -> Value
     message
 }
 
-/// The `ready` message, with the supported methods and events.
+/// Builds the value of the `ready` message, which lists the supported methods and events.
 #[must_use]
 pub fn ready(src: &str) -> Value {
     json!({ "src": src, "events": EVENTS, "methods": METHODS })
 }
 
-/// The player.js error for an unsupported call.
+/// Builds the player.js error for an unsupported call.
 #[must_use]
 pub fn unsupported_method_error() -> Value {
     json!({ "code": 2, "msg": "Method Not Supported" })

@@ -1,4 +1,4 @@
-//! The state of a run, as reported to host pages.
+//! Describes the state of a run for host pages.
 
 use crate::view::View;
 use quorumscope_engine::analysis::verdict::verdicts;
@@ -6,7 +6,8 @@ use quorumscope_engine::base::time::Time;
 use quorumscope_session::present::Actor;
 use serde_json::{Value, json};
 
-/// The state of the run.
+/// Returns the state of the run as JSON: the playback position, the nodes and the verdict on each
+/// property.
 #[must_use]
 pub fn state(view: &View) -> Value {
     let present = &view.present;
@@ -45,7 +46,8 @@ fn node(actor: &Actor) -> Value {
     })
 }
 
-/// The run's duration: its end time if known, otherwise the scenario's time limit.
+/// Returns the run's duration: its end time if that is known, and otherwise the scenario's time
+/// limit.
 #[must_use]
 pub fn duration(view: &View) -> Time {
     if view.clock.complete {

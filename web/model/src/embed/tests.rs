@@ -1,4 +1,4 @@
-//! A host message is parsed into a typed call, or has no effect.
+//! Tests that a host message is either parsed into a typed call, or has no effect.
 
 use super::calls::{Call, CallError, response};
 use super::*;

@@ -1,4 +1,8 @@
-//! A case of the game, with its runs executed.
+//! A case of the audit game, in which the player reads the witnesses' logs and accuses the
+//! traitors.
+//!
+//! Opening a [`File`] executes the case's run. It may also execute a lookalike, which is a
+//! different run that the logs do not rule out.
 
 use quorumscope_engine::audit::{self, Audit, Servers, Statement};
 use quorumscope_engine::fault::sentence;
@@ -12,11 +16,11 @@ use std::rc::Rc;
 /// A case, by its system and number.
 pub type CaseId = (&'static str, u32);
 
-/// One run of a case.
+/// A finished run of a case.
 pub struct CaseRun {
-    /// Its scenario.
+    /// The run's scenario.
     pub scenario: Rc<Scenario>,
-    /// Its Byzantine servers.
+    /// The run's Byzantine servers.
     pub traitors: Servers,
     world: Box<dyn World>,
 }
@@ -35,7 +39,7 @@ impl CaseRun {
         audit::run_audit(self.world.as_ref())
     }
 
-    /// What its traitors do, and then its other faults, a sentence each.
+    /// Describes what the run's traitors do, and then its other faults, in one sentence each.
     #[must_use]
     pub fn story(&self) -> Vec<String> {
         let mut lies = Vec::new();
@@ -52,9 +56,9 @@ impl CaseRun {
     }
 }
 
-/// All that there is to know about a case.
+/// The complete record of a case, including what the player does not see.
 pub struct File {
-    /// Which case it is.
+    /// The case's system and number.
     pub key: CaseId,
     /// The nodes that hand in their logs.
     pub witnesses: Servers,
@@ -73,7 +77,7 @@ impl PartialEq for File {
 }
 
 impl File {
-    /// Deals and executes a case; `None` until its system's auditor has loaded.
+    /// Generates and executes a case. Returns `None` until the system's auditor has loaded.
     #[must_use]
     pub fn open(key: CaseId) -> Option<Rc<Self>> {
         let case = cases::deal(key.0, key.1).ok()?;
@@ -92,23 +96,28 @@ impl File {
         }))
     }
 
-    /// The senders against whom the picked messages are no proof.
+    /// Returns the signers of the picked messages whom those messages do not prove faulty.
     #[must_use]
     pub fn unproved(&self, picked: &[Statement]) -> Servers {
         let is_proved = |signer| {
-            let own = Vec::from_iter(picked.iter().filter(|it| it.signer == signer).cloned());
+            let own = Vec::from_iter(
+                picked
+                    .iter()
+                    .filter(|statement| statement.signer == signer)
+                    .cloned(),
+            );
             self.run
                 .audit()
-                .is_some_and(|it| it.is_proof(&own, self.witnesses))
+                .is_some_and(|audit| audit.is_proof(&own, self.witnesses))
         };
         picked
             .iter()
-            .map(|it| it.signer)
-            .filter(|it| !is_proved(*it))
+            .map(|statement| statement.signer)
+            .filter(|signer| !is_proved(*signer))
             .collect()
     }
 
-    /// What the logs make of an accusation.
+    /// Judges an accusation by what the witnesses' logs prove.
     #[must_use]
     pub fn judge(&self, accused: Servers) -> Option<Ruling> {
         Some(cases::judge(&self.run.audit()?, self.witnesses, accused))

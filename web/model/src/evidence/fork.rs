@@ -1,4 +1,4 @@
-//! A fork in the logs: two quorums of signatures for different values at one sequence number.
+//! Finds a fork in the logs: two quorums of signatures for different values at one sequence number.
 
 use super::tables::{Chip, Reader};
 use quorumscope_engine::audit::{Receipt, Servers, Statement};
@@ -11,7 +11,7 @@ pub struct Quorum {
     pub heading: String,
     /// The value.
     pub value: Chip,
-    /// Who signed them.
+    /// The servers that signed the votes.
     pub signers: Servers,
 }
 
@@ -20,14 +20,15 @@ pub struct Quorum {
 pub struct Fork(pub [Quorum; 2]);
 
 impl Fork {
-    /// The nodes in both quorums.
+    /// Returns the nodes that are in both quorums.
     #[must_use]
     pub fn overlap(&self) -> Servers {
         self.0[0].signers & self.0[1].signers
     }
 }
 
-/// The fork at the lowest position that votes settle.
+/// Returns the fork at the lowest position, if there is one. `settles` gives the position that a
+/// vote decides, or `None` for other statements.
 pub(super) fn find(
     reader: &Reader<'_>,
     receipts: &[Receipt],
@@ -43,7 +44,7 @@ pub(super) fn find(
         *signers = *signers | Servers::of(vote.signer);
     }
     let needed = reader.world.scenario().votes().quorum;
-    let quorums = Vec::from_iter(votes.into_values().filter(|it| it.1.len() >= needed));
+    let quorums = Vec::from_iter(votes.into_values().filter(|tally| tally.1.len() >= needed));
     let mut pairs = quorums.iter().zip(quorums.iter().skip(1));
     let (one, other) = pairs.find(|((one, _), (other, _))| {
         settles(one) == settles(other) && one.value != other.value

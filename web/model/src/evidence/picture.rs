@@ -1,4 +1,5 @@
-//! The evidence as the picture of a figure, which labels all that it shows and needs no legend.
+//! Draws the evidence as the picture of a figure. The picture labels everything that it shows, and
+//! needs no legend.
 //!
 //! A proof is read from the top: the accused node, the messages that it signed, the logs that hold
 //! them, and the verdict. Without a proof, the picture says what the logs hold against each node.
@@ -13,14 +14,14 @@ use quorumscope_scene::shapes::colour;
 use quorumscope_scene::{Align, Ink, Scene, Seg};
 use quorumscope_session::conflict::Look;
 
-/// The height of the picture, and its least width, in sizes of its type.
+/// The height of the picture, and below it the least width, as multiples of the font size.
 const ROWS: f32 = 21.0;
 const COLUMNS: f32 = 29.0;
 /// The most nodes that are drawn one by one: below a message, and in the picture without a proof.
 const MAX_HOLDERS: u32 = 4;
 const MAX_NODES: u16 = 7;
 
-/// A picture whose lengths are multiples of the size of its type.
+/// A picture whose lengths are multiples of the font size.
 struct Drawing {
     scene: Scene,
     size: f32,
@@ -39,19 +40,20 @@ impl Drawing {
         }
     }
 
-    /// The vertical position of a row.
+    /// Returns the vertical position of a row.
     fn y(&self, row: f32) -> f32 {
         self.area.y + row * self.size
     }
 
-    /// Writes a centred line, in a room of this width.
+    /// Writes a line that is centred on `middle` and at most `room` wide.
     fn text(&mut self, text: &str, middle: Point, room: f32, is_bold: bool, ink: Ink) {
         let place = Rect::from_center(middle, (room, self.size));
         self.scene
             .write(text, place, self.size, is_bold, ink, Align::Middle);
     }
 
-    /// Writes a centred text on one line or two. It breaks after its first clause, if the rest fits.
+    /// Writes a centred text on one or two lines. The line break comes after the first clause, if
+    /// both parts then fit.
     fn paragraph(&mut self, text: &str, middle: Point, room: f32, ink: Ink) {
         let mut lines = wrap(text, self.size, false, room);
         let clauses = text
@@ -72,7 +74,8 @@ impl Drawing {
         }
     }
 
-    /// Draws a node as a circle, which a long name widens. A convicted one is dark, as on the stage.
+    /// Draws a node as a circle, which a long name widens. A convicted node is dark, as on the
+    /// stage.
     fn node(&mut self, name: &str, middle: Point, room: f32, is_convicted: bool) {
         let side = 2.5 * self.size;
         let needed = width(name, self.size, true) + 0.6 * self.size;
@@ -136,8 +139,8 @@ impl Drawing {
 }
 
 impl Evidence {
-    /// The picture of a step, in an area of this width and height. Each step adds a message of the
-    /// first finding, and the step after those adds the verdict.
+    /// Draws the picture of a step, in an area of width `w` and height `h`. Each step adds a
+    /// message of the first finding, and the step after those adds the verdict.
     pub(crate) fn picture(&self, step: usize, w: f32, h: f32) -> Scene {
         let mut drawing = Drawing::new(w, h);
         match self.findings.first() {
@@ -147,6 +150,8 @@ impl Evidence {
         drawing.scene
     }
 
+    /// Draws the accused node and the messages up to `step`, and after the last message also the
+    /// verdict.
     fn draw_proof(&self, drawing: &mut Drawing, finding: &Finding, step: usize) {
         let area = drawing.area;
         let size = drawing.size;
@@ -238,6 +243,8 @@ impl Evidence {
         }
     }
 
+    /// Draws the picture for logs that prove nothing, with a warning if the run has lies that the
+    /// audit does not examine.
     fn draw_without_proof(&self, drawing: &mut Drawing) {
         let area = drawing.area;
         let x = area.center().x;
@@ -263,7 +270,7 @@ impl Evidence {
         drawing.verdict(&verdict, None, Ink::Warn);
     }
 
-    /// Says what the checked messages show against each server, from this row on.
+    /// Draws what the checked messages show against each server, from `row` downwards.
     fn draw_standings(&self, drawing: &mut Drawing, row: f32) {
         let area = drawing.area;
         let x = area.center().x;

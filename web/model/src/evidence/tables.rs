@@ -1,4 +1,9 @@
-//! The statements in the logs as tables, with a row for each log and a column for each signer.
+//! Arranges the statements in the logs as tables, with a row for each log and a column for each
+//! signer.
+//!
+//! There is one table per topic, and the system's [`LogFormat`] says which topic a statement
+//! belongs to. Values that compete with each other get different colours and shapes, so that a
+//! signer who told different nodes different things stands out.
 
 use quorumscope_engine::audit::{Audit, Receipt, Servers, Statement};
 use quorumscope_engine::declarations::log_format::LogFormat;
@@ -16,11 +21,12 @@ const MAX_TABLES: usize = 9;
 /// A value in a cell.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Chip {
-    /// Its name.
+    /// The value's name.
     pub name: String,
-    /// Its name in a narrow column.
+    /// The value's name in a narrow column.
     pub short: String,
-    /// Its place among the values that compete with it, from 0, which gives its colour and shape.
+    /// The value's position, from 0, among the values that compete with it. The position determines
+    /// the colour and shape.
     pub place: usize,
     /// Whether a proof cites the statement.
     pub is_cited: bool,
@@ -40,7 +46,7 @@ pub struct TopicTable {
 /// The tables that are shown.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Tables {
-    /// Those that a proof cites, and then the earliest others, in the order of the run.
+    /// The tables that a proof cites, plus the earliest others, in the order of the run.
     pub shown: Vec<TopicTable>,
     /// Whether some tables or rows are left out.
     pub is_excerpt: bool,
@@ -78,8 +84,8 @@ impl<'a> Reader<'a> {
         self.chip_among(&self.ranks(statement), statement, is_cited)
     }
 
-    /// The distinct ranks of the values that compete with a statement's, each with the value's name;
-    /// `None` if the system's values always look the same.
+    /// Returns the distinct ranks of the values that compete with a statement's value, each with
+    /// the value's name. Returns `None` if the system's values always look the same.
     fn ranks(&self, statement: &Statement) -> Option<Vec<(u64, String)>> {
         let values = self.world.scenario().spec.values;
         if values.is_some_and(|value| value.fixed.is_some()) {
@@ -104,6 +110,7 @@ impl<'a> Reader<'a> {
         Some(ranks)
     }
 
+    /// Returns the chip for a statement's value, given the `ranks` of the competing values.
     fn chip_among(
         &self,
         ranks: &Option<Vec<(u64, String)>>,
@@ -139,8 +146,14 @@ impl<'a> Reader<'a> {
         }
     }
 
+    /// Builds the table of each topic with a `cited` statement, and of as many other topics as
+    /// [`MAX_TABLES`] allows.
     pub(super) fn tables(&self, witnesses: Servers, cited: &[&Statement]) -> Tables {
-        let is_cited = |topic: &[u64; 3]| cited.iter().any(|it| (self.format.topic)(it) == *topic);
+        let is_cited = |topic: &[u64; 3]| {
+            cited
+                .iter()
+                .any(|statement| (self.format.topic)(statement) == *topic)
+        };
         let mut room =
             MAX_TABLES.saturating_sub(self.topics.keys().filter(|key| is_cited(key)).count());
         let mut shown = Vec::new();

@@ -1,4 +1,4 @@
-//! The evidence of presets.
+//! Tests of the evidence that the logs of presets yield.
 
 use super::*;
 use quorumscope_systems::presets;
@@ -31,7 +31,7 @@ fn a_proof_cites_its_cells_and_names_values_as_the_tables_do() {
             .tables
             .shown
             .iter()
-            .find(|it| it.heading == message.heading);
+            .find(|table| table.heading == message.heading);
         let mut rows = table.unwrap().rows.iter();
         assert!(rows.any(|(holder, cells)| message.held_by.contains(*holder)
             && cells[0] == [message.value.clone()]));
@@ -77,7 +77,7 @@ fn the_messages_of_a_finding_are_a_proof_and_no_others_are() {
     let mut proofs = 0;
     for key in ["pbft", "generals"]
         .into_iter()
-        .flat_map(|it| (1..=9).map(move |number| (it, number)))
+        .flat_map(|system| (1..=9).map(move |number| (system, number)))
     {
         let file = case::File::open(key).unwrap();
         let evidence = Evidence::at_end(&file.run.scenario, file.witnesses).unwrap();

@@ -1,4 +1,4 @@
-//! What the evidence says in sentences, for the audit's panel and for its figure.
+//! Puts the evidence into sentences, for the audit panel and for its figure.
 
 use super::{Evidence, Finding, Message, names};
 use quorumscope_engine::t;
@@ -8,7 +8,7 @@ use quorumscope_engine::text::template::list;
 const MAX_SENTENCE: usize = 190;
 
 impl Evidence {
-    /// The headline of a finding.
+    /// Returns the headline of a finding.
     #[must_use]
     pub fn charge(&self, finding: &Finding) -> String {
         let node = self.cast.name(finding.culprit);
@@ -20,14 +20,14 @@ impl Evidence {
         }
     }
 
-    /// The lies that the audit has not examined, as a list: "a false REPLY".
+    /// Lists the lies that the audit has not examined, such as "a false REPLY".
     pub(super) fn lies(&self) -> Option<String> {
         let lie = |kind: &&str| t!("a false {kind}", kind = t(kind));
         let lies = Vec::from_iter(self.unexamined.iter().map(lie));
         (!lies.is_empty()).then(|| list(&lies))
     }
 
-    /// Says that the run has a lie which the audit has not examined, if it has one.
+    /// Returns a warning if the run has a lie that the audit has not examined.
     #[must_use]
     pub fn caveat(&self) -> Option<String> {
         Some(t!(
@@ -36,7 +36,7 @@ impl Evidence {
         ))
     }
 
-    /// What to say if there is no finding.
+    /// Returns the sentence to show if there is no finding.
     #[must_use]
     pub fn no_proof(&self) -> &'static str {
         if self.unexamined.is_empty() {
@@ -46,7 +46,7 @@ impl Evidence {
         }
     }
 
-    /// Why logs may prove nothing although a node is faulty.
+    /// Explains why the logs may prove nothing although a node is faulty.
     pub(super) fn limit(&self) -> &'static str {
         if self.is_signed {
             t!(
@@ -57,7 +57,8 @@ impl Evidence {
         }
     }
 
-    /// The sentences of a figure before its point: one for each message of the first finding.
+    /// Returns a figure's captions before its conclusion: one for each message of the first
+    /// finding.
     pub(crate) fn steps(&self) -> Vec<String> {
         let Some(finding) = self.findings.first() else {
             return Vec::new();
@@ -92,7 +93,7 @@ impl Evidence {
         Vec::from_iter(finding.messages.iter().enumerate().map(step))
     }
 
-    /// The last sentence of a figure.
+    /// Returns the last caption of a figure, which is its conclusion.
     pub(crate) fn point(&self) -> String {
         let Some(finding) = self.findings.first() else {
             let without_lie = || format!("{} {}", self.no_proof(), self.limit());
@@ -104,14 +105,14 @@ impl Evidence {
             t!("Without signatures, that convinces only the recipient.")
         };
         let both = format!("{} {upshot}", finding.explanation);
-        // The picture has the verdict too, so a long sentence can do without it.
+        // The picture also shows the verdict, so a long caption can omit it.
         if both.chars().count() > MAX_SENTENCE {
             return finding.explanation.clone();
         }
         both
     }
 
-    /// The picture of a step, for a reader who cannot see it.
+    /// Describes the picture of a step, for a reader who cannot see it.
     pub(crate) fn describe(&self, step: usize) -> String {
         let mut sentences = self.steps();
         if step < sentences.len() {
@@ -127,7 +128,8 @@ impl Evidence {
         sentences.join(" ")
     }
 
-    /// Names the nodes with a finding, other than that of the first finding.
+    /// Returns a sentence that names the culprits other than the culprit of the first finding, if
+    /// there are any.
     pub(super) fn other_culprits(&self) -> Option<String> {
         let first = self.findings.first()?.culprit;
         let culprits = self.findings.iter().map(|finding| finding.culprit);

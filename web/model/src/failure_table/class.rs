@@ -1,4 +1,9 @@
-//! The rows: each failure model as script actions that fit the run.
+//! Defines the rows of the failure table, and turns each failure model into script actions that fit
+//! the run.
+//!
+//! Some faults have no effect if they are too mild, such as a queue that never overflows. Such a
+//! model has a list of faults of rising strength, and its row shows the first run in which the
+//! fault acts.
 
 use super::hearing::FinishedRun;
 use super::plan::{Plan, delay, round_up};
@@ -17,9 +22,10 @@ use quorumscope_engine::{t, text};
 use quorumscope_systems::attack::leading;
 use serde_json::{Value, json};
 
-/// The shares of a node's messages that are corrupted, in thousandths, until one is hit.
+/// The shares of a node's messages to corrupt, in thousandths. They are tried in order until a
+/// message is hit.
 const CORRUPTED: [u64; 3] = [300, 600, 1000];
-/// How many Byzantine behaviours are tried, until one deviates.
+/// The most Byzantine behaviours that are tried in search of one that deviates from the protocol.
 const MAX_LIES: usize = 4;
 
 /// A row of the table.
@@ -29,25 +35,26 @@ pub enum Class {
     None,
     /// The node crashes for good.
     FailStop,
-    /// It sends nothing.
+    /// The node sends nothing.
     FailSilent,
-    /// It is cut off from all others.
+    /// The node is cut off from all others.
     Partition,
-    /// It crashes, and restarts later with its disk.
+    /// The node crashes, and restarts later with its disk.
     FailRestart,
-    /// Its messages are late.
+    /// The node's messages are late.
     Timing,
-    /// Its router's queue overflows.
+    /// The queue of the node's router overflows.
     RouterQueue,
-    /// Its receive buffer overflows.
+    /// The node's receive buffer overflows.
     ReceiveBuffer,
-    /// Some of its messages fail their checksum.
+    /// Some of the node's messages fail their checksum.
     Corruption,
-    /// It lies.
+    /// The node lies.
     Byzantine,
 }
 
-/// What fails. Properties excuse a faulty node, but nobody for a fault of the network.
+/// Whether the node or its network fails. The properties exempt a faulty node, but exempt no node
+/// for a fault of the network.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Group {
     /// The node departs from its program.
@@ -57,7 +64,7 @@ pub enum Group {
 }
 
 impl Group {
-    /// Its heading.
+    /// Returns the group's heading.
     #[must_use]
     pub fn title(self) -> &'static str {
         match self {
@@ -68,7 +75,7 @@ impl Group {
 }
 
 impl Class {
-    /// All rows, in the order of files.
+    /// All rows, in the order used in exported files.
     pub const ALL: [Self; 10] = [
         Self::None,
         Self::FailStop,
@@ -82,7 +89,7 @@ impl Class {
         Self::Byzantine,
     ];
 
-    /// Its name in files.
+    /// Returns the failure model's name in exported files.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -99,7 +106,7 @@ impl Class {
         }
     }
 
-    /// What fails, if anything does.
+    /// Returns what fails, or `None` for the row without a failure.
     #[must_use]
     pub const fn group(self) -> Option<Group> {
         match self {
@@ -126,13 +133,16 @@ impl Class {
         })
     }
 
-    /// Its name in textbooks.
+    /// Returns the failure model's name in textbooks.
     #[must_use]
     pub fn title(self) -> &'static str {
-        t(self.model().map_or(text!("No failure"), |it| it.title))
+        t(self
+            .model()
+            .map_or(text!("No failure"), |model| model.title))
     }
 
-    /// What it is, and how other nodes can tell it from the others; empty without a failure.
+    /// Explains the failure, and how other nodes can tell it from other failures. The text is empty
+    /// for the row without a failure.
     #[must_use]
     pub fn definition(self) -> String {
         let both = |failure: &classes::Failure| {
@@ -141,7 +151,8 @@ impl Class {
         self.model().map(both).unwrap_or_default()
     }
 
-    /// Its faults, the mildest first, each with its size in a few words.
+    /// Returns the faults to try, the mildest first. Each fault is a few words on its strength, and
+    /// its script entries.
     fn faults(self, base: &Scenario, plan: &Plan) -> Vec<(String, Vec<Value>)> {
         let node = plan.node.0;
         let long = duration(plan.long);
@@ -175,7 +186,8 @@ impl Class {
         }
     }
 
-    /// The scenario of each of its faults that the node can have.
+    /// Returns a scenario for each of the model's faults that the node can have, with the fault's
+    /// description.
     pub(super) fn scenarios(self, base: &Scenario, plan: &Plan) -> Vec<(String, Scenario)> {
         let faults = self.faults(base, plan).into_iter();
         let scenarios = faults.filter_map(|(fault, entries)| {
@@ -198,8 +210,8 @@ impl Class {
         scenarios.take(most).collect()
     }
 
-    /// The first of its runs in which the fault acts, or else the last. The error is the cell that
-    /// says why there is none.
+    /// Returns the first run in which the fault acts, or else the last run. If there is no run, the
+    /// error is a cell that says why.
     pub(super) async fn run(
         self,
         base: &Scenario,
@@ -223,7 +235,8 @@ impl Class {
         })
     }
 
-    /// Whether a run shows this class: a queue has overflowed, or a traitor has deviated.
+    /// Returns whether the failure took effect in a run, for example because a queue overflowed or
+    /// a traitor deviated.
     pub(super) fn acts(self, world: &dyn World) -> bool {
         let lost = |reason: DropReason| world.stats().dropped[reason as usize] > 0;
         match self {
@@ -236,17 +249,20 @@ impl Class {
                     .script
                     .iter()
                     .position(FaultInjection::is_failure);
-                first.is_none_or(|it| no_effect::warning(world, it as u32).is_none())
+                first.is_none_or(|index| no_effect::warning(world, index as u32).is_none())
             }
         }
     }
 }
 
-/// Ever smaller queues, and at last a slower one. A still slower one would be a timing failure.
+/// Returns faults with ever smaller queues, and finally a slower queue. A still slower queue would
+/// be a timing failure.
 fn queues(base: &Scenario, node: u16, direction: &str) -> Vec<(String, Vec<Value>)> {
     let quick = Span(delay(base).0 / 2);
     let slow = delay(base).times(2);
-    let halves = std::iter::successors(Some(base.servers()), |it| (*it > 1).then_some(it / 2));
+    let halves = std::iter::successors(Some(base.servers()), |capacity| {
+        (*capacity > 1).then_some(capacity / 2)
+    });
     let sizes = halves.map(|halve| (halve, quick)).chain([(1, slow)]);
     let queue = |(capacity, service): (u16, Span)| {
         let service = round_up(service);
@@ -261,21 +277,23 @@ fn queues(base: &Scenario, node: u16, direction: &str) -> Vec<(String, Vec<Value
     sizes.map(queue).collect()
 }
 
-/// A system's behaviours that no other row has, the usual ones first.
+/// Returns a system's Byzantine behaviours that no other row covers, the usual ones first.
 pub(super) fn lies(scenario: &Scenario) -> Vec<&'static Behaviour> {
     let spec = scenario.spec;
-    let usual = leading(spec).iter().filter_map(|it| spec.behaviour(it));
-    let benign = [&SILENT, &WITHHOLD, &DELAY, &REPLAY, &PUPPET].map(|it| it.name);
+    let usual = leading(spec).iter().filter_map(|name| spec.behaviour(name));
+    let benign = [&SILENT, &WITHHOLD, &DELAY, &REPLAY, &PUPPET].map(|behaviour| behaviour.name);
     let mut all: Vec<&'static Behaviour> = Vec::new();
     for behaviour in usual.chain(spec.behaviours.iter().copied()) {
-        if !benign.contains(&behaviour.name) && all.iter().all(|it| it.name != behaviour.name) {
+        if !benign.contains(&behaviour.name)
+            && all.iter().all(|listed| listed.name != behaviour.name)
+        {
             all.push(behaviour);
         }
     }
     all
 }
 
-/// The Byzantine cell of a system whose nodes cannot lie.
+/// Returns the Byzantine cell of a system whose nodes cannot lie.
 pub(super) fn without_lies(scenario: &Scenario) -> Cell {
     let why = t(scenario.spec.why_no_false_messages);
     Cell::impossible(match why {

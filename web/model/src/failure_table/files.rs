@@ -1,4 +1,4 @@
-//! The table as a file: CSV, and a figure in SVG.
+//! Exports the failure table as CSV and as an SVG figure.
 
 use super::{FailureTable, Row, TableLine};
 use quorumscope_engine::t;
@@ -25,7 +25,8 @@ struct TableSheet {
 }
 
 impl TableSheet {
-    /// Writes a row, whose cells wrap. Returns the area of its second cell, which has the picture.
+    /// Writes a row, wrapping the text of its cells. Returns the area of the second cell, which
+    /// holds the picture.
     fn row(&mut self, cells: impl Iterator<Item = (String, Ink)>, bold: bool) -> Rect {
         let top = self.y;
         let mut x = GAP;
@@ -51,7 +52,7 @@ impl TableSheet {
         self.y += LINE * lines as f32 + GAP / 2.0;
     }
 
-    /// Writes a text of this left edge and width, and returns the number of its lines.
+    /// Writes a text with the left edge `x` and the width `w`, and returns the number of lines.
     fn paragraph(&mut self, x: f32, w: f32, text: &str, ink: Ink, bold: bool) -> usize {
         let lines = wrap(text, TYPE, bold, w);
         for (index, line) in lines.iter().enumerate() {
@@ -71,7 +72,7 @@ impl TableSheet {
 }
 
 impl FailureTable {
-    /// One line for each cell.
+    /// Returns the table as CSV, with one line for each cell.
     #[must_use]
     pub fn csv(&self) -> String {
         let mut out = String::from(
@@ -79,7 +80,11 @@ impl FailureTable {
         );
         for row in &self.rows {
             let same = self.same.as_ref().filter(|_| row.is_like_crash);
-            let heard = row.heard.iter().filter(|it| it.at >= self.at).count();
+            let heard = row
+                .heard
+                .iter()
+                .filter(|message| message.at >= self.at)
+                .count();
             for (cell, column) in row.cells.iter().zip(&self.columns) {
                 let fields = [
                     row.class.name(),
@@ -93,7 +98,7 @@ impl FailureTable {
                     &row.scenario
                         .as_ref()
                         .map_or(String::new(), |_| heard.to_string()),
-                    &same.map_or(String::new(), |it| it.end.ms().to_string()),
+                    &same.map_or(String::new(), |stretch| stretch.end.ms().to_string()),
                     column,
                     cell.kind.map_or("", |kind| kind.name()),
                     &cell.words,
@@ -105,13 +110,13 @@ impl FailureTable {
         out
     }
 
-    /// A figure as wide as a slide, whose text stays legible on a page of notes.
+    /// Returns an SVG figure as wide as a slide, whose text stays legible on a page of notes.
     #[must_use]
     pub fn svg(&self) -> String {
         self.figure(NOTES, Size::Slide)
     }
 
-    /// A figure that is laid out for a slide, or for a column of text.
+    /// Returns an SVG figure that is laid out for a slide or for a column of text.
     #[must_use]
     pub fn svg_for(&self, size: Size) -> String {
         self.figure(
@@ -124,6 +129,8 @@ impl FailureTable {
         )
     }
 
+    /// Draws the table with its notes at the given `width`, and returns it as an SVG image for
+    /// `size`.
     fn figure(&self, width: f32, size: Size) -> String {
         let count = self.columns.len() + 2;
         let mut sheet = TableSheet {

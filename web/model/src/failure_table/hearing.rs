@@ -1,4 +1,8 @@
-//! Makes a row's run, and compares what the witness hears in it with a crash.
+//! Makes the run of a row in the failure table, and compares what the witness receives in it with a
+//! crash.
+//!
+//! The witness is the correct node that hears most from the failed node. If the witness receives
+//! the same messages in two rows, it cannot tell those two failures apart.
 
 use super::plan::Plan;
 use super::{Class, Row};
@@ -12,18 +16,18 @@ use quorumscope_explain::outcome::time_limit;
 use quorumscope_session::session::background;
 use std::ops::Range;
 
-/// The most events of one run. A table replays each about six times.
+/// The most events of one run. A table replays each run about six times.
 pub(super) const MAX_EVENTS: u64 = 500_000;
 
 /// A message from the failed node, as the witness receives it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Heard {
-    /// When it arrives.
+    /// When the message arrives.
     pub at: Time,
-    /// The index of its kind.
+    /// The index of the message's kind.
     pub kind: u8,
     label: Label,
-    /// Whether its sender was a traitor by then. The witness cannot see that.
+    /// Whether the sender was a traitor when it sent the message. The witness cannot see this.
     pub is_from_traitor: bool,
 }
 
@@ -34,7 +38,8 @@ pub(super) struct FinishedRun {
 }
 
 impl FinishedRun {
-    /// `None` if it is too long. Without a plan, nobody listens.
+    /// Runs a scenario to its end, or returns `None` if the run is too long. Without a `plan`, the
+    /// witness's messages are not recorded.
     pub(super) async fn of(scenario: &Scenario, plan: Option<&Plan>) -> Option<Self> {
         let mut world = until(scenario, Time::NEVER).await?;
         let limit = time_limit::needed(&*world).await;
@@ -60,30 +65,30 @@ impl FinishedRun {
                 replay::until(past.now() >= window.end)
             })
             .await;
-            heard.retain(|it| window.contains(&it.at));
+            heard.retain(|message| window.contains(&message.at));
         }
         Some(Self { world, heard })
     }
 }
 
 fn received_by_witness(event: &Event, scenario: &Scenario, plan: &Plan) -> Option<Heard> {
-    let EventKind::Delivered(it) = event.kind else {
+    let EventKind::Delivered(transit) = event.kind else {
         return None;
     };
-    (it.from == plan.node && Some(it.to) == plan.witness).then(|| Heard {
+    (transit.from == plan.node && Some(transit.to) == plan.witness).then(|| Heard {
         at: event.at,
-        kind: it.kind,
-        label: it.label,
-        is_from_traitor: scenario.behaviour_of(it.from, it.sent).is_some(),
+        kind: transit.kind,
+        label: transit.label,
+        is_from_traitor: scenario.behaviour_of(transit.from, transit.sent).is_some(),
     })
 }
 
-/// A run up to an instant, unless it is too long.
+/// Runs a scenario up to `end`, or returns `None` if the run is too long.
 pub(super) async fn until(scenario: &Scenario, end: Time) -> Option<Box<dyn World>> {
     background::run(scenario, end, MAX_EVENTS).await
 }
 
-/// Hands each event of a run to `reader`, with the run just after it.
+/// Replays a run, and passes each event to `reader` together with the world just after it.
 pub(super) async fn read(world: &dyn World, reader: &mut dyn FnMut(&dyn World, &Event)) {
     replay::replay(world, &mut |past, events| {
         events.iter().for_each(|event| reader(past, event));
@@ -92,17 +97,26 @@ pub(super) async fn read(world: &dyn World, reader: &mut dyn FnMut(&dyn World, &
     .await;
 }
 
-/// The first instant at which two runs differ for the witness.
+/// Returns the first instant at which two runs differ for the witness, or `Time::NEVER`.
 pub(super) fn first_difference(ours: &[Heard], theirs: &[Heard]) -> Time {
-    let seen = |all: &[Heard], index: usize| all.get(index).map(|it| (it.at, it.kind, it.label));
-    let mut pairs = (0..ours.len().max(theirs.len())).map(|it| [seen(ours, it), seen(theirs, it)]);
+    let seen = |all: &[Heard], index: usize| {
+        all.get(index)
+            .map(|message| (message.at, message.kind, message.label))
+    };
+    let mut pairs =
+        (0..ours.len().max(theirs.len())).map(|index| [seen(ours, index), seen(theirs, index)]);
     let first = pairs.find(|[ours, theirs]| ours != theirs);
-    let times = first.into_iter().flatten().flatten().map(|it| it.0);
+    let times = first
+        .into_iter()
+        .flatten()
+        .flatten()
+        .map(|arrival| arrival.0);
     times.min().unwrap_or(Time::NEVER)
 }
 
-/// Marks the rows that the witness cannot tell from a crash for long enough to time out, and
-/// returns the stretch for which all of them are the same.
+/// Marks the rows that the witness cannot tell from a crash for long enough to time out. Returns
+/// the period for which all of these rows look the same, or `None` if no other row looks like the
+/// crash.
 pub(super) fn mark_same(rows: &mut [Row], plan: &Plan) -> Option<Range<Time>> {
     let heard = |class| {
         rows.iter()

@@ -1,5 +1,9 @@
-//! The table as the picture of a figure. All rows have their place from the start, and each step
-//! fills one.
+//! Draws the failure table as the picture of a figure.
+//!
+//! Each row has three columns: the name of the failure model, a timeline of the messages that the
+//! witness receives from the failed node, and the result. All rows have their place from the start,
+//! and each step of the figure fills one. A last step highlights the period in which several rows
+//! look like a crash.
 
 use super::{FailureTable, Row, TableLine};
 use quorumscope_engine::base::time::{Span, Time};
@@ -7,26 +11,28 @@ use quorumscope_scene::geometry::{Rect, at, rect};
 use quorumscope_scene::measure::{SMALL, width, wrap};
 use quorumscope_scene::{Align, Ink, Scene};
 
-/// The heights of the head, of a group's heading and of the time axis, in rows.
+/// The heights of the table's header, of a group's heading and of the time axis, in rows.
 const HEAD: f32 = 1.5;
 const HEADING: f32 = 0.8;
 const AXIS: f32 = 0.75;
-/// A narrower picture has only the sign of each result, whose words are in its step's sentence.
+/// The least width at which results are written out. A narrower picture shows only each result's
+/// sign, and leaves the words to the step's caption.
 const WIDE: f32 = 480.0;
 
-/// A picture that is drawn from the top.
+/// The layout of the table's picture, which is drawn line by line from the top.
 struct TableGrid {
     scene: Scene,
     width: f32,
-    /// The height of a row, and the size of its text.
+    /// The height of a row. `size` is the font size.
     row: f32,
     size: f32,
-    /// The left edge and the width of the names, of what is heard, and of the results.
+    /// The left edge and the width of the three columns: names, received messages and results.
     columns: [(f32, f32); 3],
     y: f32,
 }
 
 impl TableGrid {
+    /// Fits the rows and columns of `table` into a picture of the given width and height.
     fn new(table: &FailureTable, picture_size: (f32, f32)) -> Self {
         let (picture_width, picture_height) = picture_size;
         let lines = table.lines().len() - table.rows.len();
@@ -63,7 +69,7 @@ impl TableGrid {
         }
     }
 
-    /// Takes the next line, of this many rows' height.
+    /// Reserves the next line, which is `rows` rows high, and returns its area.
     fn next(&mut self, rows: f32) -> Rect {
         let line = rect(0.0, self.y, self.width, self.row * rows);
         self.y = line.bottom();
@@ -78,7 +84,7 @@ impl TableGrid {
         self.scene.write(text, cell, size, bold, ink, Align::Start);
     }
 
-    /// The part of a line that is in a column.
+    /// Returns the part of a line that lies in a column.
     const fn cell(&self, line: Rect, column: usize) -> Rect {
         let (x, w) = self.columns[column];
         rect(x, line.y, w, line.h)
@@ -102,8 +108,8 @@ impl TableGrid {
 }
 
 impl FailureTable {
-    /// The picture of a step, whose row is drawn to the share `done` of its time. The step after the
-    /// last row marks the rows that look alike.
+    /// Draws the picture of a step. `done` is the share of the current row's timeline that is
+    /// drawn, from 0 to 1. The step after the last row marks the rows that look alike.
     pub(crate) fn picture(&self, step: usize, done: f32, size: (f32, f32)) -> Scene {
         let mut grid = TableGrid::new(self, size);
         let head = grid.next(HEAD);
@@ -144,6 +150,8 @@ impl FailureTable {
         grid.scene
     }
 
+    /// Draws the row at `index`. The current step's row is highlighted, and later rows show only
+    /// their names.
     fn draw_row(
         &self,
         grid: &mut TableGrid,
@@ -197,14 +205,15 @@ impl FailureTable {
         grid.write(&to, end, size, false, Ink::Muted);
     }
 
-    /// The part of a row's picture in which it looks like a crash.
+    /// Returns the part of a row's timeline in which the row looks like a crash, if there is one.
     pub(super) fn band(&self, row: &Row, area: Rect) -> Option<Rect> {
         let same = self.same.as_ref().filter(|_| row.is_like_crash)?;
         let [from, to] = [same.start, same.end].map(|time| area.x + area.w * self.place(time));
         Some(rect(from, area.y, to - from, area.h))
     }
 
-    /// Draws what the witness has heard in a row by an instant.
+    /// Draws a row's timeline, with a mark for each message that the witness has received by
+    /// `until`.
     pub(super) fn draw_heard(&self, scene: &mut Scene, row: &Row, area: Rect, until: Time) {
         if row.scenario.is_none() {
             return;
@@ -214,7 +223,7 @@ impl FailureTable {
         let onset = [area.y, area.bottom()].map(|end| at(x(self.at), end));
         scene.line(onset[0], onset[1], Ink::Edge, 1.0).dashed();
         for heard in row.heard.iter().filter(|heard| heard.at <= until) {
-            // A traitor's mark is taller too, for print without colour.
+            // A traitor's mark is also taller, so that it shows in print without colour.
             let (ink, reach) = if heard.is_from_traitor {
                 (Ink::Bad, (area.h * 0.44).min(11.0))
             } else {

@@ -1,4 +1,9 @@
-//! What all rows share: the run without faults, the node, the instant, and how long "long" is.
+//! Chooses what all rows of the failure table share: the base scenario, the failing node, the
+//! instant of the fault, and the length of a long wait.
+//!
+//! The choices come from trial runs. A run without faults shows when the system is at work and who
+//! leads. A run with a crash shows how long the system takes to react, which determines how long a
+//! downtime or delay must last to outlast the timeouts.
 
 use super::hearing::{self, FinishedRun};
 use super::{Class, Question};
@@ -22,12 +27,14 @@ const MIN_REQUESTS: i64 = 5;
 const RUN_DELAYS: u64 = 400;
 /// A long wait is at least this many message delays, also where nothing times out.
 const LONG_DELAYS: u64 = 25;
-/// A node without requests to serve fails before this one of its bursts of messages, at the latest.
+/// If a node has no requests to serve, it fails at the latest before its burst of messages with
+/// this index.
 const LATEST_BURST: usize = 4;
 
-/// A scenario without its faults, and with the work and the time that one fault needs.
+/// Returns the scenario without its faults, and with the requests and the time that a run with one
+/// fault needs.
 pub(super) fn base(scenario: &Scenario) -> Scenario {
-    // The author's notes describe another run, but the names of the nodes hold.
+    // The author's notes describe another run, but the names of the nodes still apply.
     let named = Scenario {
         membership: scenario.membership,
         ..scenario.unannotated()
@@ -42,8 +49,8 @@ pub(super) fn base(scenario: &Scenario) -> Scenario {
     }
     let delays = delay(&base).times(RUN_DELAYS).min(Span::MAX);
     let least = Scenario::of(spec).until.max(Time::ZERO + round_up(delays));
-    // The scenario's own limit plays no part. Each run gets the time that its work needs, and that
-    // of a row must ask the same question.
+    // Ignore the scenario's own limit. Each run gets the time that its work needs, and a row's
+    // scenario must still lead to the same base.
     let last_input = base
         .script
         .iter()
@@ -56,18 +63,19 @@ pub(super) fn base(scenario: &Scenario) -> Scenario {
     base
 }
 
-/// The usual time of one message, to one significant digit.
+/// Returns the mean latency of a message, rounded to one significant digit.
 pub(super) fn delay(scenario: &Scenario) -> Span {
     let mean = scenario.latency.sampled_mean().max(Span::from_ms(1)).0;
     let unit = 10_u64.pow(mean.ilog10());
     Span((mean + unit / 2) / unit * unit)
 }
 
-/// The next span with one significant digit.
+/// Rounds a span up to one significant digit.
 pub(super) fn round_up(span: Span) -> Span {
     Span(span.0.next_multiple_of(10_u64.pow(span.0.max(1).ilog10())))
 }
 
+/// Which node fails and when, and which node observes the failure.
 pub(super) struct Plan {
     pub(super) node: NodeId,
     pub(super) leader: Option<NodeId>,
@@ -78,11 +86,12 @@ pub(super) struct Plan {
 }
 
 impl Plan {
-    /// `None` if a run without faults is too long. `bases` has that of each column.
+    /// Makes the plan from trial runs. `bases` holds each column's scenario without faults. Returns
+    /// `None` if one of those runs is too long.
     pub(super) async fn new(question: &Question, bases: &[Scenario]) -> Option<Self> {
         let calm = FinishedRun::of(&question.base, None).await?;
         let base = calm.world.scenario();
-        // Each column has answered a request, so each has a leader and is at work.
+        // Wait until every column has answered a request, so that each has a leader and is at work.
         let mut ready = first_response(&*calm.world);
         for other in &bases[1..] {
             ready = ready.max(first_response(&*FinishedRun::of(other, None).await?.world));
@@ -107,9 +116,11 @@ impl Plan {
             at,
             long: delay(base).times(LONG_DELAYS),
         };
+        // Make the long wait a quarter longer than the slowest column's reaction to a crash.
         let crash = Class::FailStop.scenarios(base, &plan).pop()?.1;
         let others = question.beside.iter();
-        let others = others.filter_map(|it| Some(apply_variation(&crash, it).ok()?.scenario));
+        let others =
+            others.filter_map(|variation| Some(apply_variation(&crash, variation).ok()?.scenario));
         for scenario in Vec::from_iter(others).iter().chain([&crash]) {
             let wait = reaction_time(scenario).await.since(at);
             plan.long = plan.long.max(Span(wait.0 / 4 * 5));
@@ -118,14 +129,16 @@ impl Plan {
         Some(plan)
     }
 
-    /// A little of the time before the fault, and its long wait twice.
+    /// Returns the period that the timelines show: a short time before the fault, and two long
+    /// waits after it.
     pub(super) fn window(&self) -> Range<Time> {
         let lead = self.at.0.min(self.long.0 / 2);
         Time(self.at.0 - lead)..self.at + self.long.times(2)
     }
 }
 
-/// The node that a run is about: one of those that its first slider adds.
+/// Returns the node that a scenario is about: the first node of the role that the scenario's first
+/// slider resizes.
 fn subject(base: &Scenario) -> Option<NodeId> {
     let cure = Presentation::of(base).sliders.first()?.name;
     let role = base
@@ -136,8 +149,8 @@ fn subject(base: &Scenario) -> Option<NodeId> {
     base.membership.nodes_of(role).next().map(NodeId)
 }
 
-/// When a system has dealt with a fault: its last timeout, the repair that follows, or the response
-/// that had to wait.
+/// Returns when the system has dealt with the scenario's fault: at its last timeout, at the
+/// recovery that follows, or at the response that had to wait.
 async fn reaction_time(scenario: &Scenario) -> Time {
     let stories = story::stories_of(scenario).await;
     let Some(story) = stories.first() else {
@@ -170,7 +183,8 @@ fn whole_ms(at: Time) -> Time {
     Time(at.0 / 1000 * 1000)
 }
 
-/// When the first request after `ready` is made; without one, a third into the first request.
+/// Returns when the first request after `ready` is made. Without such a request, returns the
+/// instant a third of the way into the first request.
 fn instant_of_work(world: &dyn World, ready: Option<Time>) -> Option<Time> {
     let ready = ready?;
     let later = issued_requests(world).filter(|request| request.at >= ready);
@@ -184,11 +198,11 @@ fn instant_of_work(world: &dyn World, ready: Option<Time>) -> Option<Time> {
 /// The messages of one node in the run without faults.
 #[derive(Default)]
 struct Traffic {
-    /// The instants at which it sends.
+    /// The instants at which the node sends.
     bursts: Vec<Time>,
-    /// The first of them at which it leads.
+    /// The first of those instants at which the node is the leader.
     leads_from: Option<Time>,
-    /// When each message that arrives was sent, and its recipient.
+    /// The sending time and the recipient of each message that arrives.
     copies: Vec<(Time, NodeId)>,
 }
 
@@ -202,8 +216,8 @@ impl Traffic {
                     all.leads_from = Some(event.at);
                 }
             }
-            EventKind::Delivered(it) if it.from == node && it.to != node => {
-                all.copies.push((it.sent, it.to));
+            EventKind::Delivered(transit) if transit.from == node && transit.to != node => {
+                all.copies.push((transit.sent, transit.to));
             }
             _ => {}
         })
@@ -212,8 +226,8 @@ impl Traffic {
         all
     }
 
-    /// Just before a burst that is early, but not the first if there are more. A leader has taken
-    /// office by then.
+    /// Returns an instant for the fault, just before an early burst of messages. The burst is not
+    /// the first if there are more, and a leader has taken office by then.
     fn instant(&self, base: &Scenario) -> Time {
         let last = self.bursts.len().saturating_sub(1);
         let before = |end: Time| self.bursts.partition_point(|burst| *burst <= end);
@@ -225,12 +239,13 @@ impl Traffic {
         };
         let before = index
             .checked_sub(1)
-            .map_or(Time::ZERO, |it| self.bursts[it]);
+            .map_or(Time::ZERO, |previous| self.bursts[previous]);
         let lead = (burst.since(before).0 / 2).min(delay(base).0 / 2);
         whole_ms(Time(burst.0 - lead))
     }
 
-    /// The server that gets most of the messages from an instant on, or else such a client.
+    /// Returns the server that receives most of the node's messages sent at or after `from`. If no
+    /// server receives any, returns such a client.
     fn witness(&self, base: &Scenario, from: Time) -> Option<NodeId> {
         let mut counts = vec![0_usize; base.total_nodes().into()];
         for (_, to) in self.copies.iter().filter(|copy| copy.0 >= from) {

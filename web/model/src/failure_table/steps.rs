@@ -1,4 +1,7 @@
-//! The table as a figure tells it: a step for each row, and then its point.
+//! Writes the captions for a figure that shows the failure table.
+//!
+//! The figure has one step for each row, whose caption says what fails, how the failure looks to
+//! the witness, and what the result is. A final step draws the conclusion.
 
 use super::hearing::first_difference;
 use super::words::time;
@@ -6,11 +9,12 @@ use super::{Class, FailureTable, Row, TableLine};
 use quorumscope_engine::t;
 use quorumscope_explain::outcome::Grade;
 
-/// A step with more characters leaves out what the witness hears, which its picture shows too.
+/// The most characters in a caption. A longer caption omits what the witness hears, which the
+/// picture shows too.
 const MAX_LENGTH: usize = 190;
 
 impl FailureTable {
-    /// The rows, in the order in which they are shown.
+    /// Returns the rows in the order in which they are shown.
     pub(crate) fn shown_rows(&self) -> impl Iterator<Item = &Row> {
         self.lines().into_iter().filter_map(|line| match line {
             TableLine::Row(row) => Some(row),
@@ -18,7 +22,7 @@ impl FailureTable {
         })
     }
 
-    /// What fails in a row, how that looks, and what comes of it.
+    /// Returns a row's caption: what fails, how the failure looks, and what the result is.
     pub(crate) fn step(&self, row: &Row) -> String {
         let cell = &row.cells[0];
         if row.scenario.is_none() {
@@ -34,7 +38,7 @@ impl FailureTable {
             .unwrap_or_else(|| format!("{fault} {result}"))
     }
 
-    /// What a row's script does. That is true even of a fault that has no effect.
+    /// Describes what a row's script does, in words that are true even if the fault has no effect.
     fn fault(&self, class: Class) -> String {
         let node = self.base.membership.name(self.node);
         match class {
@@ -60,7 +64,7 @@ impl FailureTable {
         }
     }
 
-    /// What the witness can tell, from the messages that it has received.
+    /// Describes what the witness can tell from the messages that it has received in a row.
     fn look(&self, row: &Row) -> Option<String> {
         let node = self.base.membership.name(self.witness?);
         let crash = self.rows.iter().find(|own| own.class == Class::FailStop)?;
@@ -82,7 +86,7 @@ impl FailureTable {
         })
     }
 
-    /// Which failures look alike, and which the system survives.
+    /// Returns the figure's conclusion: which failures look alike, and which the system survives.
     pub(crate) fn point(&self) -> String {
         let alike = self.same.as_ref().zip(self.witness).map(|(same, witness)| {
             t!(
@@ -117,7 +121,7 @@ impl FailureTable {
         }
     }
 
-    /// The picture of a step, for a reader who cannot see it.
+    /// Describes the picture of a step, for a reader who cannot see it.
     pub(crate) fn describe(&self, step: usize) -> String {
         let row = |row: &Row| {
             let title = row.class.title();

@@ -1,4 +1,9 @@
-//! The result of a run and its cost in a few words, from its outcome and its story.
+//! Sums up a run of the failure table as a cell: a grade, and the result and its cost in a few
+//! words.
+//!
+//! The grade comes from comparing the run with a baseline without faults. The words come from the
+//! run's outcome and from its stories, each of which follows one failure from the fault to the
+//! recovery.
 
 use super::Class;
 use super::hearing::until;
@@ -18,30 +23,30 @@ use quorumscope_scene::look::Look;
 /// The result of one run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Cell {
-    /// How it went.
+    /// How well the run went.
     pub grade: Grade,
     /// The result and its cost, in a few words.
     pub words: String,
     /// The story in full, or why there is no run.
     pub story: String,
-    /// Its outcome; `None` without a run.
+    /// The run's outcome, or `None` if there is no run.
     pub kind: Option<OutcomeKind>,
 }
 
 impl Cell {
-    /// Its sign and its colour.
+    /// Returns the cell's sign and colour.
     #[must_use]
     pub const fn look(&self) -> Look {
         Look::in_table(self.grade)
     }
 
-    /// Its sign and its words.
+    /// Returns the cell's sign followed by its words.
     #[must_use]
     pub fn text(&self) -> String {
         format!("{} {}", self.look().icon, self.words)
     }
 
-    /// The meaning of its sign.
+    /// Returns the meaning of the cell's sign.
     #[must_use]
     pub fn meaning(&self) -> &'static str {
         match self.grade {
@@ -61,7 +66,8 @@ impl Cell {
         }
     }
 
-    /// A class that the system cannot have, with the reason as a sentence.
+    /// Returns the cell for a failure that the system cannot have. `story` is a sentence with the
+    /// reason.
     pub(super) fn impossible(story: String) -> Self {
         Self {
             story,
@@ -77,11 +83,12 @@ impl Cell {
     }
 }
 
+/// Judges the finished run `world` against the `baseline` without faults, and describes the result.
 pub(super) async fn judge_cell(class: Class, world: &dyn World, baseline: &Baseline) -> Cell {
     let scenario = world.scenario();
     let has_acted = class.acts(world);
     let judgement = baseline.judge(world, has_acted).await;
-    // A program has no words for a story, and its replays are slow.
+    // A user's program supplies no words for a story, and its replays are slow.
     let stories = if scenario.spec.is_programmable() {
         Vec::new()
     } else {
@@ -106,7 +113,8 @@ pub(super) async fn judge_cell(class: Class, world: &dyn World, baseline: &Basel
     }
 }
 
-/// The stories of a run in full. They end on its violation, and omit no change of a working leader.
+/// Tells the stories of a run in full. The text ends with the run's violation, if any, and always
+/// mentions that a working leader was replaced.
 fn full_story(world: &dyn World, judgement: &Judgement, stories: &[Story]) -> String {
     let mut beats = Vec::from_iter(stories.iter().flat_map(|story| &story.beats));
     let violation = beats
@@ -132,7 +140,7 @@ fn full_story(world: &dyn World, judgement: &Judgement, stories: &[Story]) -> St
     sentences.join(" ")
 }
 
-/// The property that a run gives up, if it has done its work.
+/// Names the property that a run violates by design, for a run that has done its work.
 fn given_up(world: &dyn World) -> Option<String> {
     let violation = FirstViolation::gravest(world.properties(), &|_| true)?;
     let property = world
@@ -142,12 +150,12 @@ fn given_up(world: &dyn World) -> Option<String> {
     Some(t!("violates “{property}” by design", property))
 }
 
-/// The words for a run of which there is nothing else to tell.
+/// Returns the words for a run about which there is nothing else to say.
 fn plain(world: &dyn World) -> String {
     given_up(world).unwrap_or_else(|| t!("properties hold").into())
 }
 
-/// What went wrong.
+/// Describes what went wrong in a failed run.
 fn failure(world: &dyn World, judgement: &Judgement) -> String {
     let requests = Requests::of(world);
     let failed = requests.failed;
@@ -178,7 +186,8 @@ fn failure(world: &dyn World, judgement: &Judgement) -> String {
     }
 }
 
-/// The cost without a failure, which the others are late against: the median latency.
+/// Describes the run without a failure by its median latency, against which the delays of the other
+/// rows are measured.
 fn usual(world: &dyn World) -> String {
     let latencies =
         issued_requests(world).filter_map(|request| Some(request.response?.0.since(request.at)));
@@ -193,6 +202,7 @@ fn usual(world: &dyn World) -> String {
     }
 }
 
+/// Returns the words for a run whose fault had no effect.
 fn idle(class: Class) -> &'static str {
     match class {
         Class::RouterQueue | Class::ReceiveBuffer => t!("never full"),
@@ -201,7 +211,7 @@ fn idle(class: Class) -> &'static str {
     }
 }
 
-/// What keeps a run that has done its work from being good, if anything does.
+/// Returns what keeps a run that has done its work from being graded as good, if anything does.
 fn reservation(judgement: &Judgement) -> Option<&'static str> {
     match judgement.kind {
         _ if judgement.grade == Grade::Unchecked => Some(t!("not checked")),
@@ -217,7 +227,7 @@ fn joined(phrases: &[Option<&str>]) -> String {
     Vec::from_iter(phrases.iter().flatten().copied()).join("; ")
 }
 
-/// How a run has done its work, and at what cost.
+/// Describes how a run completed its work despite the fault, and at what cost.
 async fn describe_recovery(
     world: &dyn World,
     fault_free: &dyn World,
@@ -249,7 +259,8 @@ async fn describe_recovery(
         cost(world, fault_free, stories).as_deref(),
         after_restart,
     ]);
-    // Nodes that are on time, although the fault is not masked, have decided otherwise.
+    // If the nodes are on time although the fault is not masked, they have reached a different
+    // decision, so name it.
     let is_on_time = stories
         .first()
         .is_some_and(|story| story.ending == Some(StoryEnding::OnTime));
@@ -269,14 +280,15 @@ async fn describe_recovery(
     joined(&[Some(told), reservation(&judgement)])
 }
 
-/// How the system dealt with the fault.
+/// Says how the system dealt with the fault.
 fn recovery_method(
     world: &dyn World,
     kind: OutcomeKind,
     stories: &[Story],
 ) -> Option<&'static str> {
     let first = stories.first()?;
-    // Of requests, the delay says more: a client may retry long after the restart.
+    // With clients, the delay says more than the stall, since a client may retry long after the
+    // restart.
     let is_stalled = matches!(
         first.ending,
         Some(StoryEnding::Blocked | StoryEnding::NoQuorum)
@@ -291,6 +303,8 @@ const fn is_late(story: &Story) -> bool {
     matches!(story.ending, Some(StoryEnding::Late(_)))
 }
 
+/// Describes what the fault cost: the delay against the `fault_free` run, else the failed requests,
+/// else the time until the fault was noticed.
 fn cost(world: &dyn World, fault_free: &dyn World, stories: &[Story]) -> Option<String> {
     let Requests { asked, failed, .. } = Requests::of(world);
     let delays = story::delays(world, fault_free);
@@ -298,7 +312,7 @@ fn cost(world: &dyn World, fault_free: &dyn World, stories: &[Story]) -> Option<
         Some(long) if delays.len() > 1 => Some(t!("up to {long} late", long)),
         Some(long) => Some(t!("{long} late", long)),
         _ if failed > 0 => Some(t!("{failed:# request|# requests} timed out", failed)),
-        // Of decisions that come on time, the result says more.
+        // For decisions that come on time, the result says more than the cost.
         _ if asked == 0
             && stories
                 .iter()
@@ -314,7 +328,8 @@ fn cost(world: &dyn World, fault_free: &dyn World, stories: &[Story]) -> Option<
     }
 }
 
-/// What becomes of a node that restarts.
+/// Says whether a restarted node has stale state, and whether it catches up. Returns `None` if the
+/// node is not stale.
 async fn after_restart(world: &dyn World, restart: &Story) -> Option<&'static str> {
     let at = restart.start();
     let node = *restart.beats[0].nodes.first()?;

@@ -1,4 +1,4 @@
-//! The headings and notes of the table.
+//! The headings, labels and footnotes of the failure table.
 
 use super::hearing::MAX_EVENTS;
 use super::{FailureTable, Row};
@@ -13,7 +13,7 @@ use quorumscope_engine::text::template::capital;
 use quorumscope_explain::outcome::{Grade, OutcomeKind};
 use quorumscope_systems::comparison::short_title;
 
-/// Of more faults that are left out, only so many are named.
+/// The most faults that the note on omitted faults names.
 const MAX_NAMED: usize = 3;
 
 pub(super) fn too_long() -> String {
@@ -23,6 +23,8 @@ pub(super) fn too_long() -> String {
     )
 }
 
+/// Returns the title of each result column: the system and its size, or the setting in which the
+/// column differs.
 pub(super) fn columns(bases: &[Scenario], beside: &[Variation]) -> Vec<String> {
     let system = |scenario: &Scenario| {
         let peers = scenario.membership.peers();
@@ -47,7 +49,7 @@ pub(super) fn time(at: Time) -> String {
 }
 
 impl FailureTable {
-    /// A server's name, with its office if it leads.
+    /// Returns a server's name, followed by its office if the server is the leader.
     #[must_use]
     pub fn name(&self, node: NodeId) -> String {
         let name = self.base.membership.name(node);
@@ -60,38 +62,42 @@ impl FailureTable {
         }
     }
 
-    /// The heading of the rows.
+    /// Returns the heading of the first column, which says which node fails and when.
     #[must_use]
     pub fn subject(&self) -> String {
         let node = capital(&self.name(self.node));
         t!("{node} fails at {time}", node, time = time(self.at))
     }
 
-    /// The heading of the pictures.
+    /// Returns the heading of the column of timelines.
     #[must_use]
     pub fn hearing(&self) -> String {
         match self.witness {
-            Some(it) => t!(
+            Some(witness) => t!(
                 "What {node} hears from it",
-                node = self.base.membership.name(it)
+                node = self.base.membership.name(witness)
             ),
             None => t!("No node hears from it").into(),
         }
     }
 
-    /// The instants at both ends of the pictures.
+    /// Returns the labels for both ends of the timelines.
     #[must_use]
     pub fn axis(&self) -> [String; 2] {
         [self.window.start, self.window.end].map(time)
     }
 
-    /// A row's picture in words.
+    /// Describes a row's timeline in words.
     #[must_use]
     pub fn heard_in(&self, row: &Row) -> String {
         if row.scenario.is_none() {
             return String::new();
         }
-        let count = row.heard.iter().filter(|it| it.at >= self.at).count();
+        let count = row
+            .heard
+            .iter()
+            .filter(|message| message.at >= self.at)
+            .count();
         let words = t!(
             "{count:# message|# messages} after {time}",
             count,
@@ -107,7 +113,7 @@ impl FailureTable {
         }
     }
 
-    /// What the marked stretch means, if there is one.
+    /// Explains the highlighted period, if there is one.
     #[must_use]
     pub fn marked_stretch_note(&self) -> Option<String> {
         let same = self.same.as_ref()?;
@@ -116,19 +122,19 @@ impl FailureTable {
             "Until {time}, {node} hears the same from it in {count} runs. It cannot tell them apart, so a timeout is a guess.",
             time = time(same.end),
             node = self.base.membership.name(witness),
-            count = self.rows.iter().filter(|it| it.is_like_crash).count()
+            count = self.rows.iter().filter(|row| row.is_like_crash).count()
         ))
     }
 
-    /// What the tall marks mean, if there are any.
+    /// Explains the tall marks, if there are any.
     #[must_use]
     pub fn traitor_note(&self) -> Option<&'static str> {
         let mut heard = self.rows.iter().flat_map(|row| &row.heard);
-        (heard.any(|it| it.is_from_traitor))
+        (heard.any(|message| message.is_from_traitor))
             .then(|| t!("Tall marks come from the traitor. No timeout detects a lie."))
     }
 
-    /// That a cell is no guarantee.
+    /// Returns the note that each cell is an example and not a guarantee.
     #[must_use]
     pub fn caveat(&self) -> String {
         t!(
@@ -137,7 +143,7 @@ impl FailureTable {
         )
     }
 
-    /// That the first row fails, if it does.
+    /// Returns a warning if the scenario fails even without a fault.
     pub(super) fn fails_anyway(&self) -> Option<&'static str> {
         let fails = self.rows[0].cells.iter().any(|cell| {
             cell.grade <= Grade::Failed || cell.kind == Some(OutcomeKind::RequestsFailed)
@@ -147,7 +153,7 @@ impl FailureTable {
         })
     }
 
-    /// Notes: that the first row fails, and why a class has no run.
+    /// Returns the notes that say whether the first row fails, and why a failure model has no run.
     #[must_use]
     pub fn reasons(&self) -> Vec<String> {
         let mut all = Vec::from_iter(self.fails_anyway().map(String::from));
@@ -166,7 +172,8 @@ impl FailureTable {
         all
     }
 
-    /// What the table leaves out of a scenario; `None` if it has no faults, or is one of the rows.
+    /// Returns a note on the scenario's own faults, which the table leaves out. Returns `None` if
+    /// the scenario has no faults, or is one of the rows.
     #[must_use]
     pub fn left_out(&self, scenario: &Scenario) -> Option<String> {
         let all = Vec::from_iter(
@@ -179,7 +186,7 @@ impl FailureTable {
             return None;
         }
         let named = all.iter().take(MAX_NAMED);
-        let named = named.map(|it| brief(&it.unbound(), scenario, false, None));
+        let named = named.map(|action| brief(&action.unbound(), scenario, false, None));
         let more = if all.len() > MAX_NAMED { " …" } else { "" };
         Some(t!(
             "Each row has one failure, so the table leaves out the scenario's own {count:fault|# faults}: {faults}",
