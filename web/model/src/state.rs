@@ -1,25 +1,26 @@
-//! The state of the page, and [`update`], the one function that applies actions to it.
+//! Defines the state of the page, and [`update`], the only function that applies actions to it.
 //!
-//! Each piece of the state has one owner, and what the screen shows depends on that state alone,
-//! never on the way to it.
+//! Each piece of the state has one owner. What the screen shows depends only on the state, and
+//! never on how the visitor reached it.
 //!
 //! | Owner | Of |
 //! |---|---|
 //! | [`Playback`] | whether the run plays, how fast, and why it is paused |
 //! | [`Visibility`](quorumscope_session::visibility::Visibility) | what may be shown |
-//! | [`features`] | each its own results, such as the chart, the caption and the outcome |
+//! | [`features`] | each feature's results, such as the chart, the caption and the outcome |
 //! | `settings` | the values of the main settings |
-//! | `workspace` | whose run is on the stage, with all that leaves the stage with it |
+//! | `workspace` | whose run is on the stage, and everything that leaves the stage with it |
 //! | `history` | the address and the bookmarks |
 //!
-//! `State` has methods only for what all of them need: dispatch, frames, deadlines, effects and the
-//! view. Everything else is a function of its module, so a file's imports show whom it depends on.
+//! `State` has methods only for what all owners need: dispatch, frames, deadlines, effects and the
+//! view. Everything else is a function of its module, so a file's imports show what the file
+//! depends on.
 //!
-//! Playback, the selection and the main settings are always handled. Every other concern has a
-//! [`Controller`], whose code is downloaded with its feature.
+//! The code for playback, the selection and the main settings is always present. Every other
+//! concern has a [`Controller`], whose code is downloaded with its feature.
 //!
-//! Whatever a lesson's step changes must lie in its workspace or in its `StepRuns`, since both end
-//! with the step. `tests/arrivals.rs` checks that for every step of the course.
+//! Whatever a lesson's step changes must be stored in the step's workspace or in its `StepRuns`,
+//! because both end with the step. `tests/arrivals.rs` checks this for every step of the course.
 
 pub mod animation;
 mod controller;
@@ -77,22 +78,23 @@ use std::cell::Cell;
 use std::rc::Rc;
 use track::Track;
 
-/// The DOM is updated at most this often, in milliseconds of wall time.
+/// The minimum wall time between DOM updates during playback, in milliseconds.
 const RENDER_INTERVAL_MS: f64 = 100.0;
-/// The milliseconds of a frame that simulation may take.
+/// The time that simulation may take in one frame, in milliseconds.
 pub const SLICE_MS: f64 = 8.0;
 /// The time budget for simulating ahead when a run is opened, in milliseconds.
 const LOOK_AHEAD_MS: f64 = 50.0;
-/// The time for background work before the first picture of a large cluster's edited run.
+/// The time budget for background work before an edited run of a large cluster is first painted, in
+/// milliseconds.
 const BEFORE_PAINT_MS: f64 = 1.0;
-/// The most servers of a cluster that is cheap to simulate and to draw.
+/// The largest number of servers for which a cluster is cheap to simulate and to draw.
 const SMALL_CLUSTER: u16 = 16;
 
 /// The state of the page.
 pub struct State {
     /// The main run.
     pub track: Track,
-    /// The runs beside it.
+    /// The runs that are compared with the main run.
     pub compared: ComparedRuns,
     /// The clock of all runs.
     pub playback: Playback,
@@ -118,9 +120,10 @@ pub struct State {
     loading: LoadState,
     /// The wall time of the last render during playback, in milliseconds.
     rendered_at: f64,
-    /// When the background work of this frame or action must end, once it has begun.
+    /// The wall time at which the background work of this frame or action must end. `None` until
+    /// that work begins.
     background_ends: Cell<Option<f64>>,
-    /// Whether background work gives way to the next frame, which shows an edit.
+    /// Whether background work is cut short so that the next frame can show an edit.
     paints_first: bool,
     environment: Rc<dyn Environment>,
     /// The effects that [`update`] has yet to return.
@@ -132,7 +135,8 @@ pub struct State {
 pub fn update(state: &mut State, action: Action) -> Vec<Effect> {
     // Each action gets its own time for background work.
     state.background_ends.set(None);
-    // A frame finds out by itself whether the pictures have changed. Any other action may have.
+    // A frame detects by itself whether the pictures have changed. Any other action is assumed to
+    // change them.
     let is_frame = matches!(action, Action::External(External::Frame(_)));
     state.pictures.is_outdated |= !is_frame;
     let needs_render = action.is_allowed(state.ui.mode.locked) && state.dispatch_in_order(action);

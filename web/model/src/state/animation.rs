@@ -1,5 +1,11 @@
-//! The frames of an animation. A page without a browser plays the run up to the point of its
-//! account, so the pace and what an exercise hides have no second definition here.
+//! Records a run as the frames of an exported animation.
+//!
+//! The recording drives a real `State` without a browser, and notes the instant and the caption of
+//! each frame. The animation therefore has the same pace as the page, and hides the same facts in
+//! an exercise, without a second definition of either.
+//!
+//! The recording ends at the *point* of the run's account, which is the step that shows the
+//! outcome.
 
 use super::features::captions::Captions;
 use super::features::outcome::Explaining;
@@ -18,24 +24,26 @@ use std::rc::Rc;
 
 /// The wall time of one frame, in milliseconds.
 const FRAME_MS: u32 = 50;
-/// A run that plays for longer is cut to its point after this many milliseconds.
+/// The maximum playing time, in milliseconds. After this time, the animation cuts to the run's
+/// point.
 const MAX_MS: u32 = 45_000;
-/// The least and the most wall time of the point and of an author's note, in milliseconds.
+/// The minimum and maximum wall time for reading the point or an author's note, in milliseconds.
 const READING_MS: (u32, u32) = (2_000, 9_000);
 
-/// One instant of the run, for as long as it stays on the stage.
+/// A frame of the animation: an instant of the run, and how long it is shown.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AnimationFrame {
-    /// The instant.
+    /// The simulated time that the frame shows.
     pub at: Time,
-    /// Its wall time, in milliseconds.
+    /// How long the frame is shown, in milliseconds of wall time.
     pub ms: u32,
     /// The caption.
     pub caption: Rc<str>,
 }
 
-/// Plays a run with the speed and the viewpoint of `shown`, in
-/// [slices](quorumscope_engine::replay::slices). `normal_speed` is that of the page's 1×.
+/// Plays a run with the speed and the viewpoint of `shown`, and returns its frames. The work is
+/// done in [slices](quorumscope_engine::replay::slices). `normal_speed` is the speed that the page
+/// calls 1×.
 pub async fn frames(
     scenario: &Scenario,
     shown: &LinkView,
@@ -72,6 +80,7 @@ pub async fn frames(
     camera.frames
 }
 
+/// Drives a page with an artificial clock, and collects the frames that the page shows.
 struct Camera {
     frames: Vec<AnimationFrame>,
     state: State,
@@ -79,6 +88,7 @@ struct Camera {
 }
 
 impl Camera {
+    /// Gives the page an animation frame after `ms` more milliseconds of wall time.
     fn advance(&mut self, ms: u32) {
         self.wall += f64::from(ms);
         drop(update(&mut self.state, External::Frame(self.wall).into()));
@@ -101,7 +111,8 @@ impl Camera {
         }
     }
 
-    /// Plays until an instant, or to the last rest before it.
+    /// Records playback until the instant `end`, or until the last rest before it. At an earlier
+    /// rest, playback continues with the next fault or repair.
     async fn record(&mut self, end: Time) {
         self.settle().await;
         follow::follow(&mut self.state, Cue::Run);
@@ -117,7 +128,8 @@ impl Camera {
                 self.settle().await;
                 played += FRAME_MS;
             } else {
-                // The page waits for a press at an author's note, and where a traitor is to choose.
+                // The page waits for a press at an author's note, and where a traitor must choose.
+                // Allow time for reading, and then press Play.
                 let view = &self.state.view;
                 let last = self.frames.last();
                 let is_stuck =
@@ -136,7 +148,7 @@ impl Camera {
         }
     }
 
-    /// The next fault or repair.
+    /// Returns the script index of the next fault or repair that has a story.
     fn next_action(&self) -> Option<usize> {
         let all = stories::shown_stories(&self.state);
         let now = self.state.track.session.now();
@@ -144,7 +156,8 @@ impl Camera {
         later.flat_map(|story| &story.actions).next().copied()
     }
 
-    /// Shows the present instant, with its caption.
+    /// Shows the current instant and its caption for `ms` milliseconds. Extends the last frame if
+    /// it shows the same.
     fn add(&mut self, ms: u32) {
         let view = &self.state.view;
         let text = view
@@ -160,6 +173,7 @@ impl Camera {
     }
 }
 
+/// Returns the time needed to read `text`, in milliseconds.
 fn reading_ms(text: &str) -> u32 {
     let words = text.split_whitespace().count() as u32;
     WORD_MS

@@ -1,7 +1,12 @@
-//! Controllers, and the queue of actions whose controller has not loaded yet.
+//! Defines controllers, and queues the actions whose controller has not loaded yet.
 //!
-//! A controller's code stays in its feature's download only while `update` reaches it solely
-//! through this trait. A direct call moves the code into the player.
+//! A controller holds the decisions of one feature, and is downloaded with that feature. `update`
+//! offers it the actions that the core of the page does not handle, and tells it about changes
+//! through a `Signal`. An action that no controller accepts waits in a queue, and is retried when
+//! another feature has loaded.
+//!
+//! A controller's code stays in its feature's download only as long as `update` reaches it solely
+//! through this trait. A direct call would move the code into the player.
 
 use super::pointer;
 use super::{State, settings};
@@ -10,12 +15,13 @@ use crate::address::RequestedRun;
 use quorumscope_course::progress::Progress;
 use quorumscope_engine::scenario::Scenario;
 
-/// The decisions of one feature.
+/// Makes the decisions of one feature.
 pub trait Controller: Sync {
-    /// Is called once, when the feature has loaded.
+    /// Initialises the controller. Called once, when the feature has loaded.
     fn start(&self, _: &mut State) {}
 
-    /// Applies a change or an [`External`] input; false if it is not this controller's.
+    /// Applies a change or an [`External`] input. Returns false if the action is not meant for this
+    /// controller.
     fn apply(&self, _: &mut State, _: &Action) -> bool {
         false
     }
@@ -24,7 +30,7 @@ pub trait Controller: Sync {
     fn on(&self, _: &mut State, _: Signal<'_>) {}
 }
 
-/// What all controllers are told of.
+/// A notification that is sent to every controller.
 #[derive(Clone, Copy)]
 pub enum Signal<'a> {
     /// The main run has a new scenario.
@@ -47,13 +53,13 @@ pub enum Signal<'a> {
     ViewChanged,
     /// The learner's progress is about to change.
     Recording,
-    /// The learner's progress has changed from this.
+    /// The learner's progress has changed. The value is the previous progress.
     Recorded(&'a Progress),
     /// The learner has answered, as these xAPI statements say.
     Answered(&'a crate::study::work::Statements),
 }
 
-/// The controllers, and what waits for them.
+/// The loaded controllers, and the work that waits for other code to load.
 #[derive(Default)]
 pub(crate) struct LoadState {
     /// The loaded controllers, by ascending rank.
@@ -62,7 +68,7 @@ pub(crate) struct LoadState {
     pub(crate) opening: Option<RequestedRun>,
     /// The actions that wait for a controller, in order of arrival.
     pub(crate) queued: Vec<Action>,
-    /// The URL parser failed to load.
+    /// Whether the URL parser failed to load.
     pub(crate) parser_failed: bool,
 }
 
@@ -77,7 +83,7 @@ impl State {
         }
     }
 
-    /// Whether the controller of this rank is installed.
+    /// Returns whether the controller of this rank is installed.
     #[must_use]
     pub fn has_controller(&self, rank: usize) -> bool {
         self.loading
@@ -86,28 +92,30 @@ impl State {
             .any(|controller| controller.0 == rank)
     }
 
-    /// Tells all controllers of something.
+    /// Sends a signal to every controller, in order of rank.
     pub fn signal(&mut self, signal: Signal<'_>) {
         for index in 0..self.loading.controllers.len() {
             self.loading.controllers[index].1.on(self, signal);
         }
     }
 
-    /// Whether the view that the address describes has been restored. Until then no controller
-    /// gets an action, because that view belongs to the first run.
+    /// Returns whether the view that the address describes has been restored. Until then no
+    /// controller gets an action, because that view belongs to the first run.
     #[must_use]
     pub const fn is_restored(&self) -> bool {
         self.loading.opening.is_none()
     }
 
-    /// Whether an action waits for its controller.
+    /// Returns whether an action is waiting for its controller.
     #[must_use]
     pub const fn is_waiting(&self) -> bool {
         !self.loading.queued.is_empty()
     }
 
-    /// Applies an action, unless it must follow a queued change of the run: a seek or a selection
-    /// may refer to the run after that change. Returns whether the DOM needs an update.
+    /// Applies an action, and returns whether the DOM needs an update.
+    ///
+    /// If a change of the run is still queued, the action is queued behind it, because a seek or a
+    /// selection may refer to the changed run.
     pub(super) fn dispatch_in_order(&mut self, action: Action) -> bool {
         let is_ordered = match &action {
             Action::External(input) => matches!(input, External::HostMessage(..)),
@@ -128,7 +136,7 @@ impl State {
         }
     }
 
-    /// Like [`Self::delegate`], but returns false in place of queueing the action.
+    /// Like [`Self::delegate`], but returns false instead of queueing the action.
     pub(super) fn apply_by_controller(&mut self, action: &Action) -> bool {
         settings::finish_search(self);
         (self.ui.tools.dragged, self.edits.field) = (None, None);
@@ -139,6 +147,8 @@ impl State {
         is_applied
     }
 
+    /// Dispatches the queued actions again, in order. An action whose controller is still missing
+    /// returns to the queue.
     pub(super) fn retry_queued(&mut self) {
         for action in std::mem::take(&mut self.loading.queued) {
             self.dispatch_in_order(action);

@@ -1,4 +1,12 @@
-//! Applies the actions that move through the course, or answer its steps.
+//! Applies the actions that move through the course or answer its steps.
+//!
+//! Opening a page may need a download first: the outline, the lesson's text or a system. The
+//! request is therefore stored in `workspaces.wanted`, and is tried again on `CourseAction::Retry`.
+//! The lessons and the saved progress come from a `Library`.
+//!
+//! This module finds the requested page and builds its `Study`, which holds the open lessons and
+//! the learner's progress. The submodule `pages` then opens the page. The tour has its own code in
+//! `tour`, so that it needs a smaller download.
 
 pub(super) mod attempts;
 pub mod edited;
@@ -32,31 +40,34 @@ use quorumscope_export::link::query_of;
 use quorumscope_export::source::SourceError;
 use std::rc::Rc;
 
-/// Where the built-in lessons and the saved progress come from. What must be downloaded first is
-/// `None`, and [`CourseAction::Retry`] follows.
+/// Supplies the built-in lessons and the saved progress.
+///
+/// A method returns `None` if its result must be downloaded first. [`CourseAction::Retry`] is
+/// dispatched after the download.
 pub trait Library {
-    /// The outline of the course or of the labs.
+    /// Returns the outline of the course or of the labs.
     fn outline(&self, id: &'static str) -> Option<Curriculum>;
-    /// A curriculum with the text and the runs of the lesson with this index.
+    /// Returns `curriculum` with the text and the runs of the lesson at this index filled in.
     fn complete(&self, curriculum: &Shared<Curriculum>, lesson: usize) -> Option<Curriculum>;
-    /// The learner's saved progress in a curriculum.
+    /// Returns the learner's saved progress in a curriculum, and whose work it is.
     fn progress(&self, curriculum: &Curriculum) -> (Progress, Ownership);
-    /// Is told of lessons that are about to open, and may put the visitor's name on work that is
-    /// still blank. Returns whether the learner must give their name.
+    /// Prepares lessons that are about to open, and may put the visitor's name on work that is
+    /// still blank. Returns whether the learner must enter their name.
     fn admit(&self, study: &mut Study) -> bool;
-    /// Whether a lesson that was begun opens at its first unfinished step.
+    /// Returns whether a lesson that the learner has begun opens at its first unfinished step.
     fn resumes(&self) -> bool;
 }
 
-/// The page's state, while an action in the course is applied.
+/// The context in which one action in the course is applied.
 struct Course<'a> {
     state: &'a mut State,
     library: &'a dyn Library,
-    /// Whether the visitor comes back to a page, which is then as they left it.
+    /// Whether the visitor is returning to a page, which should then be as they left it.
     is_return: bool,
 }
 
-/// Executes a step's runs in the page, and evaluates its queries.
+/// The runner for ordinary steps, which simulates a step's runs in the page and evaluates its
+/// queries.
 pub(super) struct Evaluated;
 
 impl Runner for Evaluated {
@@ -80,7 +91,8 @@ impl Runner for Evaluated {
     }
 }
 
-/// Applies an action; false if it is about the tour, files, or whose progress is open.
+/// Applies an action in the course. Returns false for an action that is handled elsewhere, because
+/// it concerns the tour, files, or whose progress is open.
 pub fn apply_in_course(state: &mut State, action: &CourseAction, library: &dyn Library) -> bool {
     match action {
         _ if tour::is_for_tour(state, action) => return false,
@@ -115,27 +127,28 @@ pub fn apply_in_course(state: &mut State, action: &CourseAction, library: &dyn L
         CourseAction::TestSetup => grading::test_setup(state),
         CourseAction::StopTests => lab::stop_lab_tests(state),
         CourseAction::SetEdited(is_edited) => {
-            state.update_study(|it| it.runs.is_edited = *is_edited);
+            state.update_study(|study| study.runs.is_edited = *is_edited);
         }
         _ => return false,
     }
     true
 }
 
-/// Who has signed in to this tab.
+/// Returns the visitor who has signed in to this tab, if any.
 #[must_use]
 pub fn visitor(state: &State) -> Option<Visitor> {
     Visitor::read(&state.bookmarks.get(Bookmarks::STUDENT)?)
 }
 
-/// Remembers who has signed in to this tab, until the next link. `None` forgets it.
+/// Remembers who has signed in to this tab, until another link is opened. `None` forgets the
+/// visitor.
 pub fn set_visitor(state: &mut State, visitor: Option<Visitor>) {
     let text = visitor.as_ref().map(Visitor::write).unwrap_or_default();
     state.bookmarks.set(Bookmarks::STUDENT, &text);
     state.update_study(|study| study.change_ownership(|ownership| ownership.visitor = visitor));
 }
 
-/// Opens the page that was asked for last, unless it still waits for a download.
+/// Opens the page that was requested last, unless the page still waits for a download.
 fn open_wanted(state: &mut State, library: &dyn Library) {
     let mut course = Course {
         state,
@@ -155,6 +168,7 @@ fn open_wanted(state: &mut State, library: &dyn Library) {
 }
 
 impl Course<'_> {
+    /// Opens a page of the current lessons, or of the built-in course if none are open.
     fn open(&mut self, page: CoursePage) {
         let study = self.state.ui.place.study.clone();
         if let Some(study) = study.or_else(|| self.built_in("", &self.assigning_link())) {
@@ -162,6 +176,7 @@ impl Course<'_> {
         }
     }
 
+    /// Opens a step of a built-in lesson, given the lesson's name and the step's number.
     fn find(&mut self, lesson: &str, step: usize) {
         if let Some(mut study) = self.built_in(lesson, &self.assigning_link()) {
             study.is_on_route = false;
@@ -169,6 +184,7 @@ impl Course<'_> {
         }
     }
 
+    /// Opens a step like `find`, and reveals its answer once the step is open.
     fn find_answer(&mut self, lesson: &str, step: usize) {
         self.find(lesson, step);
         let has_arrived = self.state.workspaces.wanted.is_none();
@@ -178,6 +194,7 @@ impl Course<'_> {
         }
     }
 
+    /// Opens the course's contents, with or without the short route.
     fn show_route(&mut self, is_on: bool) {
         if let Some(mut study) = self.built_in("", &self.assigning_link()) {
             study.is_on_route = is_on;
@@ -185,6 +202,7 @@ impl Course<'_> {
         }
     }
 
+    /// Opens an instructor's own lessons.
     fn load(&mut self, parsed: &ParsedLessons) {
         (self.state.notice, self.state.ui.dialogs.edited_lessons) = (None, None);
         let link = parsed
@@ -196,10 +214,12 @@ impl Course<'_> {
         self.open_named(study, &parsed.lesson, parsed.step, &link);
     }
 
+    /// Returns to the page at which the visitor left `section`. If the section is already open,
+    /// shows its contents.
     fn go_to(&mut self, section: Section) {
         let link = self.state.bookmarks.get(Bookmarks::key(section));
         let open = self.state.ui.place.study.as_ref();
-        let is_open = open.is_some_and(|it| it.section() == section && !it.is_tour());
+        let is_open = open.is_some_and(|study| study.section() == section && !study.is_tour());
         match link {
             _ if is_open => self.open(CoursePage::Contents),
             Some(link) => self.follow(link),
@@ -208,6 +228,7 @@ impl Course<'_> {
         }
     }
 
+    /// Opens the page that `link` names, and reuses its lessons if they were open before.
     fn follow(&mut self, link: Rc<str>) {
         self.is_return = true;
         let visited = self
@@ -217,7 +238,7 @@ impl Course<'_> {
             .iter()
             .map(|visit| &visit.study);
         let mut known = self.state.ui.place.study.iter().chain(visited);
-        if let Some(left) = known.find(|it| it.link == link).cloned() {
+        if let Some(left) = known.find(|study| study.link == link).cloned() {
             let study = self.study_of(left.curriculum, left.own, &link);
             return self.open_page(study, left.page);
         }
@@ -236,8 +257,8 @@ impl Course<'_> {
         }
     }
 
-    /// The link whose assignment applies to the built-in course and the labs. That of an
-    /// instructor's own lessons does not.
+    /// Returns the link whose assignment applies to the built-in course and the labs. An assignment
+    /// in a link to an instructor's own lessons does not apply.
     fn assigning_link(&self) -> Rc<str> {
         let state = &self.state;
         let open = state
@@ -251,23 +272,25 @@ impl Course<'_> {
         {
             return Rc::clone(&open.link);
         }
-        let left =
-            [Section::Course, Section::Labs].map(|it| state.bookmarks.get(Bookmarks::key(it)));
+        let left = [Section::Course, Section::Labs]
+            .map(|section| state.bookmarks.get(Bookmarks::key(section)));
         let mut links = [state.address.url.as_str().into()]
             .into_iter()
             .chain(left.into_iter().flatten());
         let assigns =
-            |it: &Rc<str>| !address::has_own_lessons(it) && Assignment::of(it) != Ok(None);
+            |link: &Rc<str>| !address::has_own_lessons(link) && Assignment::of(link) != Ok(None);
         links.find(assigns).unwrap_or_default()
     }
 
-    /// The course, or the labs if `lesson` is one.
+    /// Returns a `Study` of the built-in course, or of the labs if `lesson` is a lab. Returns
+    /// `None` if the outline must be downloaded first.
     fn built_in(&mut self, lesson: &str, link: &str) -> Option<Study> {
         let outline = self.library.outline(prebuilt::outline_for(lesson))?;
         Some(self.study_of(Shared::new(outline), None, link))
     }
 
-    /// Lessons with the learner's progress and a link's assignment. The caller then opens a page.
+    /// Combines a curriculum with the learner's progress and the assignment in `link`. The caller
+    /// then opens a page.
     fn study_of(
         &mut self,
         curriculum: Shared<Curriculum>,
@@ -301,7 +324,8 @@ impl Course<'_> {
         study
     }
 
-    /// Opens a lesson by its name, at a step by its number; for 0, at its beginning.
+    /// Opens the lesson called `name` at the step with the number `step`. The number 0 means the
+    /// lesson's beginning, or its first unfinished step if the library resumes lessons.
     fn open_named(&mut self, study: Study, name: &str, step: usize, link: &str) {
         let found = study.curriculum.find(name);
         if found.is_none() && !name.is_empty() && name != study.curriculum.id {
@@ -322,7 +346,7 @@ impl Course<'_> {
             .position(|step| !progress.is_done(&step.name));
         let is_introduction = query_of(link)
             .iter()
-            .any(|it| it.0 == "step" && it.1 == "0");
+            .any(|pair| pair.0 == "step" && pair.1 == "0");
         let page = match unfinished {
             _ if step == 0 && is_introduction => CoursePage::Introduction(index),
             Some(step) if resumes => CoursePage::Step(index, step),

@@ -1,4 +1,5 @@
-//! The addresses of dialogs: the tools, a sweep and a glossary term.
+//! Connects dialogs to the address, so that a link can open a tool, a parameter sweep or a glossary
+//! term.
 
 use super::State;
 use crate::address::{self, RequestedRun, link_view::LinkView};
@@ -9,7 +10,7 @@ use quorumscope_export::link::query_of;
 use serde_json::{Value, json};
 use std::rc::Rc;
 
-/// Opens the tool that the address names, if the place offers it.
+/// Opens the tool that the address names, if the current place offers that tool.
 pub(super) fn restore_tool(state: &mut State) {
     for (name, value) in query_of(&state.address.url) {
         match TOOLS
@@ -17,7 +18,8 @@ pub(super) fn restore_tool(state: &mut State) {
             .find(|tool| tool.1.eq_ignore_ascii_case(&name))
             .map(|tool| tool.0)
         {
-            // Their runs depend on the lesson, and it may not allow them.
+            // The runs of these dialogs depend on the lesson that is about to open, and the lesson
+            // may not allow the dialogs.
             Some(Dialog::Game | Dialog::Editor(_)) if state.address.followed.is_some() => {}
             Some(Dialog::Game) => {
                 open_case(
@@ -62,7 +64,7 @@ pub(super) fn restore_dialog(state: &mut State, requested: &RequestedRun) {
     }
 }
 
-/// Opens the game at a case, if there is one of this number.
+/// Opens the game at the case with this number, if there is such a case.
 fn open_case(state: &mut State, number: u64) {
     if (1..=MAX_CASE.into()).contains(&number) {
         state.ui.place.case = number as u32;
@@ -70,8 +72,8 @@ fn open_case(state: &mut State, number: u64) {
     }
 }
 
-/// Builds a sweep from the URL parameters `vary`, `seeds` and `metric`. The
-/// fragment holds the sweep from then on.
+/// Builds a sweep's document from the URL parameters `vary`, `seeds` and `metric`. From then on,
+/// the fragment holds the sweep.
 fn sweep_parameters(state: &State) -> Option<Value> {
     let mut document = json!({});
     let mut vary = Vec::new();
@@ -92,7 +94,8 @@ fn sweep_parameters(state: &State) -> Option<Value> {
     })
 }
 
-/// The link of the open sweep's scenario, and the view that reopens the sweep.
+/// Returns the link of the open sweep's scenario, and the view that reopens the sweep. Returns
+/// `None` if no sweep is open.
 pub(super) fn sweep_link(ui: &Ui) -> Option<(Rc<str>, LinkView)> {
     if ui.place.dialog != Some(Dialog::Sweep) {
         return None;

@@ -1,4 +1,11 @@
-//! Dispatches each action to its handler.
+//! Routes each action to the code that handles it.
+//!
+//! Navigation, form edits, pointer input and changes of the view are handled directly. Other
+//! changes of the run, and messages from the host page, are delegated to a controller, whose code
+//! may still have to be downloaded.
+//!
+//! This module also has `State::on_run_changed`, which brings the rest of the state up to date
+//! after the run has changed.
 
 use super::editing::form;
 use super::editing::switch_system;
@@ -23,7 +30,7 @@ use quorumscope_session::target::Target;
 use std::rc::Rc;
 
 impl State {
-    /// Applies an action; true if the DOM needs an update.
+    /// Applies an action, and returns whether the DOM needs an update.
     pub fn dispatch(&mut self, action: Action) -> bool {
         match action {
             Action::Navigation(navigation) => self.navigate(&navigation),
@@ -41,6 +48,7 @@ impl State {
         true
     }
 
+    /// Handles pointer input, and returns whether the DOM needs an update.
     fn handle_pointer(&mut self, pointer: Pointer) -> bool {
         match pointer {
             Pointer::Contact(contact) => return pointer::on_pointer(self, contact),
@@ -63,6 +71,8 @@ impl State {
         true
     }
 
+    /// Handles input from the browser or the host page, and returns whether the DOM needs an
+    /// update.
     fn handle_external(&mut self, input: External) -> bool {
         match input {
             External::Frame(wall) => return self.frame(wall),
@@ -88,6 +98,7 @@ impl State {
         true
     }
 
+    /// Applies a change of what is selected or shown.
     fn update_ui(&mut self, action: UiAction) {
         match action {
             UiAction::Select(target) => self.select(target),
@@ -160,10 +171,12 @@ impl State {
         }
     }
 
+    /// Selects `target`, or clears the selection. If the visitor has opened a menu explicitly,
+    /// clearing only closes that menu.
     fn select(&mut self, target: Option<Target>) {
         self.ui.tools.partitioning &= target.is_some();
         (self.ui.tools.stroke, self.ui.selection.sign) = (None, None);
-        // A menu that came with a selection goes with it.
+        // A menu that was opened by a selection closes when the selection changes.
         let is_asked = self.ui.tools.menu.is_some() && self.ui.tools.menu_cause == MenuCause::Asked;
         if target.is_none() || !is_asked {
             pointer::set_menu(self, None);
@@ -174,11 +187,12 @@ impl State {
         panels::leave_empty_inspector(self);
     }
 
-    /// Opens a dialog if the page offers it, or closes the open one.
+    /// Opens a dialog if the page offers it. `None` closes the open dialog.
     pub(super) fn show_dialog(&mut self, dialog: Option<Dialog>) {
-        let dialog = dialog.filter(|it| self.ui.may_open(*it));
+        let dialog = dialog.filter(|dialog| self.ui.may_open(*dialog));
         (self.ui.place.dialog, self.ui.dialogs.term) = (dialog, None);
-        // These dialogs execute runs of their own, which playback would slow down.
+        // Pause playback for the dialogs that execute runs of their own, because it would slow them
+        // down.
         let computes = matches!(
             dialog,
             Some(
@@ -195,6 +209,7 @@ impl State {
         }
     }
 
+    /// Opens Search at the definition of a glossary term.
     pub(super) fn define(&mut self, term: String) {
         self.show_dialog(Some(Dialog::Search));
         self.ui.dialogs.term = Some(Shared::new(term));
@@ -214,7 +229,8 @@ impl State {
     fn choose_fault(&mut self, fault: Option<&'static str>, draft: Option<FormDraft>) {
         if self.ui.tools.fault != fault {
             self.ui.tools.picking = None;
-            // A finger draws the line only while the stage does not scroll.
+            // The partition tool stops the stage from scrolling, so that a finger can draw the
+            // line.
             self.ui.tools.partitioning = fault == Some("partition");
         }
         self.ui.tools.fault = fault;
@@ -222,6 +238,8 @@ impl State {
         self.edits.action_error = None;
     }
 
+    /// Undoes, redoes or flips the last change, and restores the state that belongs to the
+    /// resulting run.
     fn move_in_history(&mut self, step: History) {
         settings::finish_search(self);
         self.playback
@@ -234,7 +252,8 @@ impl State {
             History::Redo => self.track.session.redo(),
             History::Flip => self.track.session.flip(),
         }
-        // An edit keeps the comparison and the speed, but each unrelated run has its own.
+        // Undoing an edit keeps the comparison and the speed. An unrelated run has its own, which
+        // are restored.
         let after = self.track.session.last_change();
         let crossed = if before.depth > after.depth {
             before
@@ -247,8 +266,8 @@ impl State {
             self.track.annotated = Rc::clone(&kept.annotated);
         }
         if crossed.is_unrelated {
-            self.ui.comparison = kept.and_then(|it| it.comparison.clone());
-            baseline = kept.map(|it| it.baseline);
+            self.ui.comparison = kept.and_then(|kept| kept.comparison.clone());
+            baseline = kept.map(|kept| kept.baseline);
             self.ui.side.term = None;
         }
         self.address.keeps_entry = true;
@@ -263,7 +282,8 @@ impl State {
         ));
     }
 
-    /// After a change of the run, simulates ahead and adopts the new scenario.
+    /// Brings the state up to date after the run has changed: simulates ahead, adopts the new
+    /// scenario, and tells the controllers.
     pub(crate) fn on_run_changed(&mut self) {
         let before = self.track.scenario.latency.sampled_mean();
         let stop = if self.paints_first {
@@ -298,6 +318,7 @@ impl State {
         self.signal(Signal::RunChanged);
     }
 
+    /// Works on a pending seek for up to two time slices.
     pub(crate) fn continue_seek(&mut self) {
         let stop = self.deadline(SLICE_MS * 2.0);
         self.track.session.continue_move(&mut || !stop.passed());

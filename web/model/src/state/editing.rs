@@ -1,4 +1,11 @@
-//! Applies changes to the run: a new scenario, script actions, and the choice of a system.
+//! Applies changes to the run: a new scenario, added script actions, or another system.
+//!
+//! The `Editing` controller receives each `Change` and passes it on. `by_hand` handles the
+//! visitor's faults and repairs, `experiments` the one-click experiments, `injection` the fault
+//! forms, and `switch_system` the choice of a system. Edits of form fields go directly to `form`.
+//!
+//! A change updates the session, and then calls `State::on_run_changed`. Most changes finish by
+//! giving `follow` a `Cue`, which says what playback should show next.
 
 mod by_hand;
 mod experiments;
@@ -30,14 +37,14 @@ use quorumscope_systems::polyfills;
 use serde_json::Value;
 use std::rc::Rc;
 
-/// The last change of the run.
+/// What the page remembers about the last change of the run.
 #[derive(Default)]
 pub struct EditState {
-    /// The field that is being edited, and the instant at which that began.
+    /// The field that is being edited, and the playback position at which the editing began.
     pub(crate) field: Option<(Rc<str>, Time)>,
-    /// What the main settings remember.
+    /// The remembered values of the main settings.
     pub(crate) settings: Settings,
-    /// Which of the presentation's sliders has moved last.
+    /// The index of the presentation's slider that moved last.
     pub(crate) last_slider: usize,
     /// Why the last script action was refused.
     pub action_error: Option<Problem>,
@@ -45,7 +52,7 @@ pub struct EditState {
     pub(crate) injected_at: Option<Time>,
 }
 
-/// Applies changes of the run, and announces undo and redo.
+/// The controller that applies changes of the run, and announces undo and redo.
 pub struct Editing;
 
 impl Controller for Editing {
@@ -55,14 +62,14 @@ impl Controller for Editing {
 
     fn on(&self, state: &mut State, signal: Signal<'_>) {
         if let Signal::HistoryMoved(previous, is_undo) = signal {
-            // The line about a change goes with it.
+            // Remove the notice about the change that was just undone or redone.
             state.notice.take_if(|notice| !notice.is_error);
             injection::announce_undo(state, previous, is_undo);
         }
     }
 }
 
-/// Applies a change; false if it is the audit's or the course's.
+/// Applies a change. Returns false if the change belongs to the audit or the course.
 fn apply_change(state: &mut State, change: Change) -> bool {
     match change {
         Change::Propose(scenario) => open_scenario(state, &scenario),
@@ -93,8 +100,10 @@ fn apply_change(state: &mut State, change: Change) -> bool {
     true
 }
 
-/// Plays a scenario from its start. Beside the run without its causes, the open one plays on from
-/// the present instant.
+/// Plays a scenario from its start.
+///
+/// If the scenario is already open and is being compared with the same run without its causes,
+/// playback continues from the current instant instead.
 fn watch(state: &mut State, scenario: &Scenario) {
     let is_contrasted = matches!(
         state.ui.comparison,
@@ -104,7 +113,7 @@ fn watch(state: &mut State, scenario: &Scenario) {
         let from = state.track.session.destination();
         return follow(state, Cue::Passage(from, state.timeline().end()));
     }
-    // A run with notes has no deciding event, so the instant at which it is open is its point.
+    // A run with notes has no deciding event, so play up to the instant at which the run is open.
     if *scenario == *state.track.scenario && scenario.note_times().next().is_some() {
         return follow(
             state,
@@ -132,7 +141,7 @@ fn open_at(state: &mut State, scenario: &Scenario, moment: Time) {
     state.navigate(&Navigation::PauseAt(moment));
 }
 
-/// Applies the editor's scenario as one undo step. If only annotations changed, the playback
+/// Applies the editor's scenario as one undo step. If only the annotations changed, the playback
 /// position is kept.
 pub(super) fn apply_revision(state: &mut State, scenario: &Scenario) {
     let were_outdated = notes::are_outdated(&state.track);
@@ -168,14 +177,14 @@ pub(crate) fn reveal_faults(state: &mut State) {
     }
 }
 
-/// Keeps a frame's first scenario for its Reset button. Call it before a change.
+/// Saves a frame's first scenario for its *Reset* button. Call this before changing the scenario.
 fn remember_original(state: &mut State) {
     if state.ui.mode.has_sliders && state.ui.side.original.is_none() {
         state.ui.side.original = Some(Rc::clone(&state.track.scenario));
     }
 }
 
-/// Opens another scenario at its start, if it is valid.
+/// Opens another scenario at its start. If the scenario is invalid, shows the problem instead.
 pub(crate) fn open_scenario(state: &mut State, scenario: &Scenario) {
     let preset = state.track.preset;
     (state.ui.side.original, state.ui.side.term) = (None, None);
@@ -185,7 +194,8 @@ pub(crate) fn open_scenario(state: &mut State, scenario: &Scenario) {
     if let Err(problem) = check(scenario) {
         return show_problem(state, &problem);
     }
-    // A variant of a run keeps the look of the latency that the user has set.
+    // If the user has changed the latency, a variant of the run keeps the speed, so that the
+    // latency still looks the same.
     let before = &state.track.scenario;
     let keeps_speed = scenario.spec == before.spec
         && scenario.latency == before.latency
@@ -207,7 +217,7 @@ pub(crate) fn open_scenario(state: &mut State, scenario: &Scenario) {
     }
 }
 
-/// Sets what a Byzantine node sends, and resumes if the run had paused for that.
+/// Sets what a Byzantine node sends, and resumes playback if the run had paused for this choice.
 fn inject_byzantine_choice(state: &mut State, entries: &[Value]) {
     inject(state, entries);
     let answered = state.track.session.present(Span::ZERO).awaited.is_empty();
@@ -216,7 +226,8 @@ fn inject_byzantine_choice(state: &mut State, entries: &[Value]) {
     }
 }
 
-/// Adds actions to the script at the current instant.
+/// Adds actions to the script at the current instant. If an entry is invalid, stores the problem
+/// for the form to show.
 pub(crate) fn inject(state: &mut State, entries: &[Value]) {
     let entries = with_message_signatures(state, entries);
     match parse_actions(&entries, &state.track.scenario) {

@@ -1,4 +1,8 @@
-//! Effects: what the model asks the browser to do.
+//! Defines effects, which are the requests that the model makes to the browser.
+//!
+//! The model never calls the browser to change anything. It collects effects while it applies an
+//! action, and `update` returns them for the page to perform. This lets tests run the model without
+//! a browser.
 
 use super::{HistoryEntry, State};
 use crate::action::Action;
@@ -15,7 +19,7 @@ pub enum Effect {
     Paint,
     /// Scrolls to a part of the page after the next render.
     ScrollTo(PageRegion),
-    /// Sets a canvas's cursor by whether a target is under it.
+    /// Sets a canvas's mouse cursor. The flag says whether a target is under the pointer.
     Cursor(Picture, bool),
     /// Writes a key and its value to local storage.
     Store(String, &'static str),
@@ -23,7 +27,7 @@ pub enum Effect {
     ReplaceEntry(HistoryEntry),
     /// Adds a history entry.
     PushEntry(HistoryEntry),
-    /// Names the tab; an empty title restores the page's own.
+    /// Sets the title of the browser tab. An empty title restores the page's own.
     SetTitle(String),
     /// Applies and saves a colour theme.
     SetTheme(Theme),
@@ -51,6 +55,7 @@ impl State {
         self.emit(Effect::LoadSystem(absent, then));
     }
 
+    /// Starts loading optional parts of systems, without waiting for them.
     pub(super) fn fetch_in_background(&mut self, missing: Vec<Absent>) {
         if !missing.is_empty() {
             self.emit(Effect::PrefetchSystems(missing));

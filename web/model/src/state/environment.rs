@@ -1,32 +1,37 @@
-//! What the model reads from the browser. It writes only through effects.
+//! Defines what the model reads from the browser, and budgets the wall time of its work.
+//!
+//! The model reads through the `Environment` trait, which tests can replace, and writes only
+//! through effects. Simulation and replays run in time slices, each of which ends at a `Deadline`.
 
 use super::{BEFORE_PAINT_MS, Effect, SLICE_MS, State};
 use std::rc::Rc;
 
-/// The most wall time of a frame's background work while playback has a deadline, in milliseconds.
+/// The maximum wall time of a frame's background work while playback has a deadline, in
+/// milliseconds.
 const MAX_PUNCTUAL_SLICE_MS: f64 = 100.0;
 
 /// The browser, or a test's substitute.
 pub trait Environment {
-    /// The wall time, in milliseconds.
+    /// Returns the wall time, in milliseconds.
     fn now_ms(&self) -> f64;
-    /// The page's full URL.
+    /// Returns the page's full URL.
     fn address(&self) -> String;
-    /// The state of the current [history entry](super::HistoryEntry), if the page has written one.
+    /// Returns the state of the current [history entry](super::HistoryEntry), if the page has
+    /// written one.
     fn entry_state(&self) -> Option<String>;
-    /// Whether the page was loaded by Back or Forward, or as a restored or duplicated tab.
+    /// Returns whether the page was loaded by Back or Forward, or as a restored or duplicated tab.
     fn is_loaded_from_history(&self) -> bool {
         false
     }
-    /// A value in local storage.
+    /// Returns the value under `key` in local storage.
     fn stored(&self, key: &str) -> Option<String>;
-    /// Whether the page is in a frame.
+    /// Returns whether the page is in a frame.
     fn is_framed(&self) -> bool;
-    /// The device's memory in gigabytes, if it is known.
+    /// Returns the device's memory in gigabytes, if it is known.
     fn device_memory(&self) -> Option<f64>;
-    /// Whether the user's system asks for reduced motion.
+    /// Returns whether the user's system asks for reduced motion.
     fn prefers_reduced_motion(&self) -> bool;
-    /// The colour theme in use.
+    /// Returns the colour theme in use.
     fn theme(&self) -> quorumscope_scene::theme::Theme;
 }
 
@@ -40,16 +45,18 @@ impl Deadline {
 }
 
 impl State {
-    /// The moment `ms` milliseconds from now.
+    /// Returns a deadline `ms` milliseconds from now.
     pub(super) fn deadline(&self, ms: f64) -> Deadline {
         Deadline(Rc::clone(&self.environment), self.environment.now_ms() + ms)
     }
 
-    /// The deadline that all background work of a frame shares. The first call starts its time.
+    /// Returns the deadline that all background work of a frame shares. The time budget starts with
+    /// the first call in the frame.
     pub(super) fn background_deadline(&self) -> Deadline {
         let ms = match (self.paints_first, self.playback.is_playing()) {
             (true, _) => BEFORE_PAINT_MS,
-            // A deadline needs the replays, so they keep their share of slow frames.
+            // Playback needs the replays to meet its deadline, so they get half of each frame, even
+            // when frames are slow.
             (false, true) if self.playback.has_deadline() => {
                 (self.playback.frame_ms() / 2.0).clamp(SLICE_MS, MAX_PUNCTUAL_SLICE_MS)
             }
@@ -64,7 +71,7 @@ impl State {
         Deadline(Rc::clone(&self.environment), end)
     }
 
-    /// A value in local storage, as it will be after the pending effects.
+    /// Returns the value under `key` in local storage, as it will be after the pending effects.
     pub(super) fn stored(&self, key: &str) -> Option<String> {
         let pending = self.effects.iter().rev().find_map(|effect| match effect {
             Effect::Store(written, value) if written == key => Some((*value).into()),
@@ -73,7 +80,7 @@ impl State {
         pending.or_else(|| self.environment.stored(key))
     }
 
-    /// Whether the page is in a frame.
+    /// Returns whether the page is in a frame.
     #[must_use]
     pub fn is_framed(&self) -> bool {
         self.environment.is_framed()

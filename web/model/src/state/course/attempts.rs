@@ -1,4 +1,7 @@
-//! Bookmarks the attempt at a goal, so that it outlasts a reload. A lab has its drafts instead.
+//! Saves the learner's unfinished attempt at a step's goal, so that the attempt survives a reload.
+//!
+//! An attempt is the scenario as the learner has edited it, and is stored as a bookmark. Labs do
+//! not use this module, because they save their own drafts.
 
 use crate::action::Navigation;
 use crate::state::State;
@@ -10,7 +13,8 @@ use quorumscope_export::link::{LinkExtras, decode, encode};
 /// The learner's scenario, and the instant of its last change.
 type Attempt = (Scenario, LinkExtras);
 
-/// The key of the bookmark. Another learner or an edited step has another.
+/// Returns the bookmark key for an attempt at `step`, or `None` if the step has no goal or is a
+/// lab. The key differs for another learner, and changes when the step is edited.
 fn attempt_key(state: &State, step: &Step) -> Option<String> {
     step.goal().filter(|goal| !goal.is_lab())?;
     let progress = &state.ui.place.study.as_ref()?.progress;
@@ -18,11 +22,13 @@ fn attempt_key(state: &State, step: &Step) -> Option<String> {
     Some([&*step.name, &asked, &progress.course, &progress.who].join(" "))
 }
 
+/// Returns the attempt that was saved for `step`, if any.
 pub(super) fn saved_attempt(state: &State, step: &Step) -> Option<Attempt> {
     decode(&state.bookmarks.get(&attempt_key(state, step)?)?).ok()
 }
 
-/// Bookmarks the run on the stage if it is an unfinished attempt, and else clears the bookmark.
+/// Bookmarks the run on the stage if it is an unfinished attempt, and otherwise clears the
+/// bookmark.
 pub(crate) fn save_attempt(state: &mut State, step: &Step) {
     let (Some(key), Some(study)) = (attempt_key(state, step), &state.ui.place.study) else {
         return;

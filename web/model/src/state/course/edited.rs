@@ -1,4 +1,8 @@
-//! Records what an instructor's step asked, and keeps answers to other questions apart.
+//! Keeps a learner's answers valid when an instructor edits their own lessons.
+//!
+//! Progress is stored under the name of each step, but an edited step may ask a different question
+//! under the same name. Each answer is therefore recorded with a fingerprint of what the step
+//! asked. An answer with another fingerprint is kept apart, and does not count for the edited step.
 
 use crate::state::State;
 use crate::study::Study;
@@ -9,6 +13,7 @@ use quorumscope_export::link::decode;
 use quorumscope_systems::Absent;
 use std::rc::Rc;
 
+/// Returns the steps that come from an instructor's own files.
 fn own_steps(curriculum: &Curriculum) -> impl Iterator<Item = &Rc<Step>> {
     let own = curriculum
         .lessons
@@ -17,7 +22,8 @@ fn own_steps(curriculum: &Curriculum) -> impl Iterator<Item = &Rc<Step>> {
     own.flat_map(|entry| &entry.lesson.steps)
 }
 
-/// Whether a recorded run reaches a step's goal as it is now. A lab's tests would take too long.
+/// Returns whether a recorded run reaches the step's current goal, or `None` if that cannot be
+/// checked. Labs are not checked, because their tests would take too long.
 fn still_reaches(step: &Rc<Step>, record: &Record) -> Option<bool> {
     step.goal().filter(|goal| !goal.is_lab())?;
     let (run, _) = decode(record.run.as_ref()?).ok()?;
@@ -25,17 +31,19 @@ fn still_reaches(step: &Rc<Step>, record: &Record) -> Option<bool> {
     Some(matches!(outcome.verdict?, Verdict::Reached(_)))
 }
 
-/// Leaves under the name of each step only an answer to what it asks now.
+/// Updates `progress` so that each step's name holds only an answer to what the step asks now.
 ///
 /// # Errors
-/// Names a system that must be loaded first. The steps that do not need it are fitted.
+/// Returns a system that must be loaded first. The steps that do not need that system are still
+/// updated.
 pub fn fit(curriculum: &Curriculum, progress: &mut Progress) -> Result<(), Absent> {
     let errors = own_steps(curriculum).filter_map(|step| fingerprint::fit(step, progress).err());
     let absent = errors.filter_map(|error| error.problem.absent).last();
     absent.map_or(Ok(()), Err)
 }
 
-/// [`fit`]s the open progress. A run that was kept apart also counts if it reaches the new goal.
+/// Applies [`fit`] to the progress of the open lessons. A run that was kept apart counts again if
+/// it reaches the new goal.
 ///
 /// # Errors
 /// Fails as [`fit`] does.
@@ -60,16 +68,16 @@ pub fn fit_open(study: &mut Study) -> Result<(), Absent> {
     fitted
 }
 
-/// The fingerprint of the open step, if it is an instructor's own.
+/// Returns the fingerprint of the open step, if the step is an instructor's own.
 pub(crate) fn fingerprint(state: &State, step: &Step) -> Option<String> {
     let study = state.ui.place.study.as_ref()?;
     study.curriculum.lessons[study.page.lesson()?]
         .file
         .as_ref()?;
-    fingerprint::of(step, &study.progress).ok()
+    fingerprint::step_fingerprint(step, &study.progress).ok()
 }
 
-/// Records an answer to the open step with its fingerprint.
+/// Records an answer to the open step, together with the step's fingerprint.
 pub(crate) fn record_answer(state: &mut State, step: &Step, answer: &dyn Fn(&mut Progress)) {
     let name = &step.name;
     let asked = fingerprint(state, step);

@@ -1,4 +1,8 @@
-//! Opens a page of the course: afresh, or as the visitor left it.
+//! Opens a page of the course, either afresh or as the visitor left it.
+//!
+//! `open_page` first makes sure that the lesson and its systems have been downloaded. `enter` then
+//! leaves the current page and fills the stage. If the visitor has been to the step before and
+//! nothing has changed since, the step's saved workspace is resumed instead of being set up again.
 
 use super::{Course, Evaluated, edited};
 use crate::action::Change;
@@ -19,14 +23,14 @@ use quorumscope_session::playback::{Pause, PlaybackCommand};
 use quorumscope_systems::Absent;
 use std::rc::Rc;
 
-/// What must be loaded before the program that was submitted for the open step can run.
+/// Returns what must be loaded before the program that was submitted for the open lab step can run.
 fn absent_for_submitted(study: &Study) -> Option<Absent> {
     let step = study.step().filter(|step| step.is_lab())?;
     let run = study.progress.steps.get(&step.name)?.run.as_ref()?;
     missing_systems(&format!("#s={run}")).first().copied()
 }
 
-/// The nearest page that exists.
+/// Returns `page` if it exists, and otherwise the nearest page that does.
 fn nearest_page(study: &Study, page: CoursePage) -> CoursePage {
     let lessons = &study.curriculum.lessons;
     match (page, page.lesson().and_then(|index| lessons.get(index))) {
@@ -39,7 +43,8 @@ fn nearest_page(study: &Study, page: CoursePage) -> CoursePage {
     }
 }
 
-/// Whether a step is still as it was left: the same lessons, learner, record and run.
+/// Returns whether a step is still as the visitor left it, with the same lessons, learner, record
+/// and given run.
 fn is_unchanged(left: &Study, now: &Study, step: &Step, given: &Scenario) -> bool {
     let then = &left.progress;
     let progress = &now.progress;
@@ -68,7 +73,10 @@ impl Course<'_> {
         let scenarios = step.as_ref().map_or(Ok(Vec::new()), |step| {
             step.scenarios_of_learner(study.progress.seed(&step.name))
         });
-        let absent = scenarios.as_ref().err().and_then(|it| it.problem.absent);
+        let absent = scenarios
+            .as_ref()
+            .err()
+            .and_then(|error| error.problem.absent);
         let absent = absent.or_else(|| absent_for_submitted(&study));
         if let Some(absent) = absent.or_else(|| edited::fit_open(&mut study).err()) {
             return self
@@ -77,6 +85,7 @@ impl Course<'_> {
         }
         study.shows_name_form = shows_name_form;
         let step = if shows_name_form { None } else { step };
+        // Some steps are not shown at all, and lead straight to their run in the full page.
         if let (Some(step), Ok([run, ..])) = (&step, scenarios.as_deref())
             && step.screen().is_some_and(Screen::leaves_at_once)
             && self.state.ui.mode.abilities().navigates
@@ -85,7 +94,10 @@ impl Course<'_> {
         }
         study.predicts = step.as_ref().is_some_and(|step| step.task.is_question());
         (study.phase, study.runs) = (Phase::Open, StepRuns::default());
-        study.runs.problem = scenarios.as_ref().err().map(|it| it.to_string().into());
+        study.runs.problem = scenarios
+            .as_ref()
+            .err()
+            .map(|error| error.to_string().into());
         enter(
             self.state,
             study,
@@ -96,7 +108,8 @@ impl Course<'_> {
     }
 }
 
-/// Makes a page the visitor's place, with the runs of its step or else their own.
+/// Makes the page of `study` the visitor's current place. The stage shows the runs of the page's
+/// step, or the visitor's own run if the step has none.
 pub(super) fn enter(
     state: &mut State,
     mut study: Study,
@@ -113,7 +126,7 @@ pub(super) fn enter(
     study.update_links();
     state.workspaces.wanted = None;
     let was_followed = history::arrive(state);
-    let is_open = |it: &Study| it.link == study.link && !it.shows_name_form;
+    let is_open = |open: &Study| open.link == study.link && !open.shows_name_form;
     let restarts = !is_return && state.ui.place.study.as_ref().is_some_and(is_open);
     workspace::leave_page(state);
     state.bookmarks.set(Bookmarks::PAGE, &study.link);
@@ -145,8 +158,11 @@ pub(super) fn enter(
     }
 }
 
-/// Puts a step's earlier workspace on the stage; false if the step starts afresh. A question
-/// that is chosen anew does, but an attempt at a goal goes on until the step is restarted.
+/// Puts the workspace of an earlier visit to the step back on the stage. Returns false if the step
+/// must start afresh.
+///
+/// A question starts afresh when the visitor chooses it again, rather than returning to it. An
+/// unfinished attempt at a goal continues until the step is restarted.
 fn resume_step(
     state: &mut State,
     step: &Step,

@@ -1,5 +1,8 @@
-//! The tour. It keeps no progress and its results are precomputed, so nothing here may call the
-//! grading, the queries or [`Step::scenarios`]: their code would join the tour's download.
+//! Runs the introductory tour.
+//!
+//! The tour keeps no progress, and its results are precomputed. This keeps its download small.
+//! Nothing here may call the grading, the queries or [`Step::scenarios`], because their code would
+//! then join the tour's download.
 
 use super::pages;
 use crate::action::{Change, tour_step};
@@ -15,9 +18,11 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_export::source::SourceError;
 use std::rc::Rc;
 
-/// Gives the prebuilt tour. If that must be downloaded first, [`CourseAction::Retry`] follows.
+/// Returns the prebuilt tour, or `None` if the tour must be downloaded first.
+/// [`CourseAction::Retry`] is dispatched after the download.
 type TourSource = fn() -> Option<Curriculum>;
 
+/// The runner for the tour's steps, which looks up their results instead of evaluating them.
 struct Precomputed;
 
 impl Runner for Precomputed {
@@ -33,10 +38,10 @@ impl Runner for Precomputed {
     }
 
     fn evaluate(&self, state: &mut State, step: &Rc<Step>) {
-        state.update_study(|it| {
-            if matches!(it.phase, Phase::Evaluating(_)) {
-                it.runs.attempt = step
-                    .precomputed_outcome(Some(it.runs.choice))
+        state.update_study(|study| {
+            if matches!(study.phase, Phase::Evaluating(_)) {
+                study.runs.attempt = step
+                    .precomputed_outcome(Some(study.runs.choice))
                     .map(Shared::new);
             }
         });
@@ -47,7 +52,7 @@ fn is_in_tour(state: &State) -> bool {
     state.ui.place.study.as_ref().is_some_and(Study::is_tour)
 }
 
-/// Whether an action opens the tour, or comes from one of its screens.
+/// Returns whether an action opens the tour, or comes from one of the tour's screens.
 pub(super) fn is_for_tour(state: &State, action: &CourseAction) -> bool {
     use CourseAction::{GoTo, Open, OpenFullPage, Prepare, Retry, Try};
     match action {
@@ -62,7 +67,7 @@ pub(super) fn is_for_tour(state: &State, action: &CourseAction) -> bool {
     }
 }
 
-/// Applies an action; false if it is not the tour's.
+/// Applies an action of the tour. Returns false if the action is not meant for the tour.
 pub fn apply_in_tour(state: &mut State, action: &CourseAction, source: TourSource) -> bool {
     if !is_for_tour(state, action) {
         return false;
@@ -82,14 +87,15 @@ pub fn apply_in_tour(state: &mut State, action: &CourseAction, source: TourSourc
     true
 }
 
-/// Does one frame's work for the tour, if it is open.
+/// Does one frame's work for the tour, if the tour is open.
 pub fn advance_tour(state: &mut State) {
     if is_in_tour(state) {
         screen::advance_screen(state, &Precomputed);
     }
 }
 
-/// Opens the nearest step that exists; `None` if that waits for a download.
+/// Opens the requested step of the tour, or the nearest step that exists. Returns `None` if the
+/// tour must be downloaded first.
 fn open_tour(state: &mut State, wanted: CourseAction, source: TourSource) -> Option<()> {
     let number = tour_step(&wanted)?;
     let is_return = matches!(wanted, CourseAction::Follow(_));

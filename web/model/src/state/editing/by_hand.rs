@@ -1,4 +1,12 @@
-//! Applies a fault or a repair that the visitor has made, and follows its story.
+//! Applies a fault or a repair that the visitor has made by hand, and plays its consequences.
+//!
+//! Appending the action to the script is often not enough to show anything. The workload may
+//! already be finished, the time limit may be too near, or a preset may have later faults of its
+//! own. Where it is allowed to, this module therefore also adds requests, extends the time limit
+//! and removes the preset's later faults. All of this is one undo step.
+//!
+//! Playback then follows the *story* of the action: the fault, the wait, the detection and the
+//! recovery.
 
 use super::{injection, open_chosen, remember_original, show_problem};
 use crate::action::Navigation;
@@ -22,7 +30,7 @@ use quorumscope_session::target::Target;
 use serde_json::{Value, json};
 use std::rc::Rc;
 
-/// What becomes of a preset's faults and repairs that have not begun.
+/// What happens to a preset's faults and repairs that have not begun when the visitor adds a fault.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Future {
     Kept,
@@ -36,7 +44,8 @@ pub(crate) fn apply(state: &mut State, intervention: Intervention) {
         Intervention::Inject(entries) => inject(state, &entries, Future::Dropped),
         Intervention::Insert(entry) => inject(state, &[entry], Future::Kept),
         Intervention::OfMessage(entry, transit, at) => change_message(state, entry, transit, at),
-        // A lesson's goal counts the actions that were added.
+        // A lesson's goal counts the actions that were added, so add a `heal` instead of editing
+        // the existing actions.
         Intervention::End(_) if state.ui.place.study.is_some() => {
             editing::inject(state, &[json!({ "do": "heal" })]);
         }
@@ -46,12 +55,14 @@ pub(crate) fn apply(state: &mut State, intervention: Intervention) {
     }
 }
 
-/// Whether the page may add work to the run. Runs side by side are compared by their totals.
+/// Returns whether the page may add requests to the run. Runs that are shown side by side must not
+/// get any, because they are compared by their totals.
 pub(super) fn may_add_work(state: &State) -> bool {
     state.ui.is_own_run() && !state.has_comparison()
 }
 
-/// The faults that are [`later_faults::yet_to_act`] at an instant of the run.
+/// Returns the script indices of the faults that are [`later_faults::yet_to_act`] at the instant
+/// `at`.
 pub(super) fn yet_to_act(state: &State, at: Time) -> Vec<usize> {
     let session = &state.track.session;
     let replay = (at != session.now()).then(|| trial(&state.track.scenario, at));
@@ -59,8 +70,10 @@ pub(super) fn yet_to_act(state: &State, at: Time) -> Vec<usize> {
     reader.with_world(later_faults::yet_to_act)
 }
 
-/// The visitor's actions in the form that still means the same after a setting has changed. "The
-/// leader" does, and a number may not.
+/// Parses the visitor's actions into a form that keeps its meaning after a setting has changed.
+///
+/// If `names_role` is true, a single action names its node by role. "The leader" stays correct
+/// after a change, whereas a node number may not.
 fn lasting(state: &State, entries: &[Value], names_role: bool) -> Vec<FaultInjection> {
     state.track.session.reader().with_world(|world| {
         let entries = match entries {
@@ -76,8 +89,10 @@ fn lasting(state: &State, entries: &[Value], names_role: bool) -> Vec<FaultInjec
     })
 }
 
-/// Whether a preset may lose the faults and repairs that have not begun. A figure's slider may be
-/// one of their numbers, and it has no *Undo*.
+/// Returns whether the page may remove a preset's faults and repairs that have not begun.
+///
+/// A figure must keep them, because its slider may control one of their numbers, and because it has
+/// no *Undo*.
 pub(super) fn may_drop_future(state: &State) -> bool {
     may_add_work(state) && state.ui.mode.abilities().has_history
 }
@@ -86,7 +101,7 @@ pub(super) fn may_drop_future(state: &State) -> bool {
 fn inject(state: &mut State, entries: &[Value], future: Future) {
     let actions = match parse_actions(entries, &state.track.scenario) {
         Ok(actions) if state.ui.is_own_run() && actions.iter().all(has_story) => actions,
-        // These are added as they are, or their error is shown.
+        // Other actions are added unchanged. If they are invalid, the error is shown.
         _ => return editing::inject(state, entries),
     };
     let now = by_hand::next_instant(state.track.session.now());
@@ -102,12 +117,12 @@ fn inject(state: &mut State, entries: &[Value], future: Future) {
     let has_dropped = future == Future::Dropped
         && may_drop_future(state)
         && drop_future(&mut scenario, past, &yet_to_act(state, past));
-    // The present world knows the roles only for an action that begins now.
+    // The current world knows the nodes' roles only for an action that begins now.
     let actions = lasting(state, entries, names_role && earlier.is_none());
     let index = scenario.script.len();
     let without_actions = scenario.clone();
     for action in actions {
-        // A duration was counted from the present.
+        // The action's end was counted from now, so keep its duration when it starts earlier.
         let until = action.until.map(|end| at + end.since(now).max(Span(1)));
         scenario.script.push(FaultInjection {
             at,
@@ -130,7 +145,8 @@ fn inject(state: &mut State, entries: &[Value], future: Future) {
     follow_story(state, index, has_dropped);
 }
 
-/// Adds an action on one message, and plays on from its instant. The rest of the script stays.
+/// Adds an action that affects one message, and continues playing from the instant `at`. The rest
+/// of the script is kept.
 fn change_message(state: &mut State, mut entry: Value, transit: Transit, at: Time) {
     add_message_signature(&mut entry, [transit], state.track.present.kinds);
     let entries = [entry];
@@ -146,7 +162,8 @@ fn change_message(state: &mut State, mut entry: Value, transit: Transit, at: Tim
         scenario.until = by_hand::needed_limit(&scenario);
     }
     if continue_with(state, &scenario, at) {
-        // The messages are numbered anew.
+        // The messages of the new run are numbered differently, so the selection is no longer
+        // valid.
         state.ui.selection.select(None);
         panels::leave_empty_inspector(state);
         injection::confirm_injection(state, &before, &entries);
@@ -154,14 +171,16 @@ fn change_message(state: &mut State, mut entry: Value, transit: Transit, at: Tim
     }
 }
 
-/// When faults must begin to matter, if a system that runs once is past that instant.
+/// Returns the earlier instant at which `actions` must begin in order to have an effect. This
+/// applies only to a system that runs once and is already past that instant.
 fn earlier_instant(state: &State, actions: &[FaultInjection], now: Time) -> Option<Time> {
     let session = &state.track.session;
     let reader = session.reader();
     let is_repair =
         |action: &FaultInjection| matches!(action.fault.name, names::RESTART | names::HEAL);
     let last_event = reader.event_log(|log| log.events.last().map_or(Time::ZERO, |event| event.at));
-    // Only the time limit ends a system that keeps running, so it has events in its last quarter.
+    // A system that keeps running is ended only by the time limit, so it still has events in the
+    // last quarter of the run.
     let last_quarter = Time(state.track.scenario.until.0 / 4 * 3);
     let is_endless = !session.is_end_known() || last_event >= last_quarter;
     if is_endless || actions.iter().all(is_repair) {
@@ -171,7 +190,7 @@ fn earlier_instant(state: &State, actions: &[FaultInjection], now: Time) -> Opti
     reader.with_world(|world| in_time(world, &nodes, now))
 }
 
-/// Adds to the notice that a preset has lost its later faults.
+/// Extends the notice to say that the preset's later faults were removed.
 pub(super) fn report_dropped(state: &mut State) {
     let dropped =
         t!("The later faults and repairs of the preset were removed. Undo restores them.");
@@ -182,7 +201,7 @@ pub(super) fn report_dropped(state: &mut State) {
     state.notice = Some(Notice::info(earlier.unwrap_or_default() + dropped));
 }
 
-/// Clears the stage for the story of the action at an index, and plays it.
+/// Collapses the details of the selection, and plays the story of the script action at `index`.
 fn follow_story(state: &mut State, index: usize, has_dropped: bool) {
     if has_dropped {
         report_dropped(state);
@@ -193,7 +212,7 @@ fn follow_story(state: &mut State, index: usize, has_dropped: bool) {
     follow(state, Cue::Hand(index));
 }
 
-/// Ends the script actions at these indices now.
+/// Ends the script actions at these indices at the current instant.
 fn end(state: &mut State, indices: &[usize]) {
     let at = state.track.session.now() + Span(1);
     let mut scenario = if may_add_work(state) {
@@ -206,7 +225,8 @@ fn end(state: &mut State, indices: &[usize]) {
             action.until = Some(at);
         }
     }
-    // Dropping later actions shifts the indices, so the first is found again by its value.
+    // Dropping later actions shifts the indices, so the first ended action is found again by its
+    // value.
     let first = indices
         .first()
         .and_then(|index| scenario.script.get(*index))
@@ -226,7 +246,8 @@ fn end(state: &mut State, indices: &[usize]) {
     }
 }
 
-/// The open scenario, with the requests and the time that a change at an instant needs.
+/// Returns the open scenario, extended with the requests and the time that a change at the instant
+/// `at` needs.
 fn with_work(state: &State, at: Time) -> Scenario {
     let mut scenario = (*state.track.scenario).clone();
     let reader = state.track.session.reader();
@@ -236,7 +257,8 @@ fn with_work(state: &State, at: Time) -> Scenario {
     scenario
 }
 
-/// Goes on at an instant of a scenario that is the same until then; false if that cannot be run.
+/// Continues the run at the instant `at` with `scenario`, which must be the same as the open run
+/// until then. Returns false, and shows the problem, if the scenario cannot be run.
 fn continue_with(state: &mut State, scenario: &Scenario, at: Time) -> bool {
     if let Err(problem) = check(scenario) {
         show_problem(state, &problem);
@@ -255,14 +277,17 @@ fn continue_with(state: &mut State, scenario: &Scenario, at: Time) -> bool {
     true
 }
 
-/// A traitor of the main setting lies from the start, and may need another client.
+/// Makes a node a traitor or honest again, by changing the main setting for traitors.
+///
+/// Such a traitor lies from the start, so the run is replayed. The change may also need another
+/// client.
 fn make_traitor(state: &mut State, node: NodeId, is_traitor: bool) {
     let before = Rc::clone(&state.track.scenario);
     let baseline = state.track.baseline;
     let has_begun = state.track.session.now() > Time::ZERO;
     panels::note_first_fault(state);
     remember_original(state);
-    // To the visitor this is still the same run, so it keeps its original and its speed.
+    // To the visitor this is still the same run, so keep its original scenario and its speed.
     let original = state.ui.side.original.take();
     open_chosen(
         state,
@@ -278,7 +303,7 @@ fn make_traitor(state: &mut State, node: NodeId, is_traitor: bool) {
     follow(state, Cue::Run);
 }
 
-/// Applies the first fault or repair that a node offers; by default, the selected node.
+/// Applies the first fault or repair that a node offers. `None` means the selected node.
 fn toggle(state: &mut State, node: Option<NodeId>) {
     let node = match (node, state.ui.selection.current) {
         (Some(node), _) | (None, Some(Target::Node(node))) if state.ui.can_break() => node,

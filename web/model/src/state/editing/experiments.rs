@@ -1,7 +1,8 @@
-//! Runs a one-click experiment.
+//! Runs a one-click experiment, such as *Crash the primary*.
 //!
-//! An action joins the run on the screen, with all its faults and settings. Only a change of the
-//! setup starts over, and a line then says what has changed.
+//! An experiment is of one of two kinds. A script action is added to the run on the screen, which
+//! keeps all its faults and settings. A change of the setup starts the run again, and a notice then
+//! says what has changed.
 
 use super::{by_hand, injection, open_chosen, remember_original};
 use crate::action::Navigation;
@@ -28,7 +29,8 @@ pub(crate) fn run_experiment(state: &mut State, experiment: &Experiment) {
     remember_original(state);
     match experiment.plan(&state.track.scenario) {
         Some(Plan::Rerun(scenario)) => {
-            // A remedy may withdraw another, so the chart follows the setting that it raises.
+            // A remedy may lower another setting, so the chart follows the slider whose value was
+            // raised.
             let before = &state.track.scenario;
             let mut sliders = Presentation::of(&scenario).sliders.iter();
             let raised = sliders.position(|slider| slider.value(&scenario) > slider.value(before));
@@ -42,15 +44,16 @@ pub(crate) fn run_experiment(state: &mut State, experiment: &Experiment) {
     }
 }
 
-/// Opens the run with another setup, and says what has changed.
+/// Opens the run with another setup, and shows a notice that says what has changed.
 fn start_over(state: &mut State, scenario: &Scenario, experiment: &Experiment) {
     let before = Rc::clone(&state.track.scenario);
     let baseline = state.track.baseline;
-    // A frame's *Reset* still leads to its author's run.
+    // Keep the original scenario, so that a frame's *Reset* still leads to the author's run.
     let original = state.ui.side.original.take();
     open_chosen(state, scenario);
     state.ui.side.original = original;
-    // The same network at the same speed shows what the experiment has changed.
+    // If the runs are alike, keep the speed, so that the visitor sees what the experiment has
+    // changed.
     let is_alike = before.until == scenario.until
         && (before.latency == scenario.latency || before.membership != scenario.membership);
     if is_alike {
@@ -67,17 +70,22 @@ fn notice(line: String) -> Notice {
     }
 }
 
+/// Tells the visitor that the experiment has nothing to act on.
 fn report_miss(state: &mut State) {
     let line = t!("Nothing is left for that to act on.");
     state.notice = Some(notice(line.into()));
 }
 
-/// A preset without the faults and repairs that have not begun, if it has any: their stories would
-/// run into that of the new fault. The visitor's own faults stay, and so does a demo's premise.
+/// Returns the open preset without its faults and repairs that have not begun, because their
+/// stories would overlap with the story of the new fault `action`.
+///
+/// Returns `None` if nothing is removed. The visitor's own faults are never removed, and neither is
+/// the premise of a demo.
 fn without_later_faults(state: &State, action: &FaultInjection) -> Option<Scenario> {
     let mut scenario = (*state.track.scenario).clone();
     let now = state.track.session.destination();
-    // A restart alone has no story of its own, and without it the new fault would be a second one.
+    // Keep the later actions if they are all restarts. A restart has no story of its own, and
+    // without it the new fault would be a second simultaneous one.
     let mut later = scenario.script.iter().filter(|old| old.at > now);
     let has_only_restarts =
         later.clone().next().is_some() && later.all(|old| old.fault.name == names::RESTART);
@@ -91,8 +99,11 @@ fn without_later_faults(state: &State, action: &FaultInjection) -> Option<Scenar
     (may_drop && drop_future(&mut scenario, now, &idle)).then_some(scenario)
 }
 
-/// If an experiment ends a fault that has yet to begin: when that fault's story is over. An earlier
-/// repair would come before anyone has noticed the fault.
+/// Returns the earliest time for an experiment that repairs a fault which has not begun yet, or
+/// `None` for any other experiment.
+///
+/// That time is the end of the fault's story. An earlier repair would come before any node had
+/// noticed the fault.
 fn end_of_awaited_fault(state: &State, experiment: &Experiment) -> Option<Time> {
     let scenario = &state.track.scenario;
     let mut recoveries = Presentation::of(scenario).recoveries().iter();
@@ -102,6 +113,8 @@ fn end_of_awaited_fault(state: &State, experiment: &Experiment) -> Option<Time> 
     (is_recovery && is_awaited).then(|| story.end())
 }
 
+/// Adds the experiment's script action to the run at an instant when it has an effect, and plays
+/// its story.
 fn inject(state: &mut State, experiment: &Experiment, entry: &Value) {
     let start = experiment.start(&state.track.scenario);
     let Ok(action) = action_from_value(entry, &start, "") else {
@@ -135,7 +148,8 @@ fn inject(state: &mut State, experiment: &Experiment, entry: &Value) {
     if is_fresh {
         state.track.session.join_changes();
     }
-    // Playback skips to the action, unless the visitor would miss another fault or a passage.
+    // Playback normally skips to the action. It must not if the visitor would miss another fault,
+    // or if the run is meant to be played whole.
     let is_skipped = |other: &FaultInjection| other.is_failure() && now < other.at && other.at < at;
     if at < now {
         let line = t!(

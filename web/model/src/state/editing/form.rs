@@ -1,4 +1,8 @@
-//! Applies edits of form fields: typing in one field is one undo step, and keeps the current instant.
+//! Applies edits of form fields to the scenario.
+//!
+//! Consecutive edits of one field form a single undo step. Each of them is applied to the scenario
+//! as it was before the first, so an intermediate value that the user types leaves no trace. An
+//! edit keeps the playback position where possible.
 
 use super::remember_original;
 use crate::action::{Action, Edit};
@@ -18,7 +22,7 @@ use quorumscope_session::visibility::Fact;
 use quorumscope_systems::Presentation;
 use std::mem::discriminant;
 
-/// How many dropped script actions a notice names.
+/// The maximum number of dropped script actions that a notice names.
 const MAX_NAMED: usize = 3;
 
 /// Applies a form edit to the scenario as it was when the field got the focus.
@@ -41,7 +45,8 @@ pub(crate) fn edit(state: &mut State, edit: &Edit) {
     let (changed, is_main) = match settings::edit(state, edit, &before) {
         Ok(edited) => edited,
         Err(problem) => {
-            // A setting may need a part of the system that has not been loaded yet.
+            // A setting may need a part of the system that has not been loaded yet. Load that part,
+            // and then retry the edit.
             return match problem.absent {
                 Some(absent) => state.load_then(absent, Action::Edit(edit.clone())),
                 None => editing::show_problem(state, &problem),
@@ -60,7 +65,8 @@ pub(crate) fn edit(state: &mut State, edit: &Edit) {
     if is_main && follow::replays_settings(state) {
         seek_to = None;
     }
-    // The same run with other notes has the same events.
+    // If only the notes changed, the run has the same events, so the position within the instant is
+    // still valid.
     let is_same_run = changed.unannotated() == state.track.scenario.unannotated();
     let within = state.track.session.position_within();
     remember_original(state);
@@ -74,7 +80,7 @@ pub(crate) fn edit(state: &mut State, edit: &Edit) {
     if changed != before && changed.unannotated() == before.unannotated() {
         state.track.session.mark_unrelated();
     }
-    // Edits that cancel out leave no undo step for the next one to amend.
+    // Edits that cancel out leave no undo step for the next edit to amend.
     if changed != before {
         state.edits.field = editing;
     }
@@ -84,7 +90,8 @@ pub(crate) fn edit(state: &mut State, edit: &Edit) {
         (state.track.session).seek_to(at, within.filter(|_| is_same_run));
         state.continue_seek();
     }
-    // A small run is simulated ahead at once, so that its timeline and diagram do not jump.
+    // A large run is painted first. A small run is simulated ahead at once, so that its timeline
+    // and diagram do not jump.
     state.paints_first = changed.servers() > SMALL_CLUSTER;
     state.on_run_changed();
     if is_main {
@@ -92,7 +99,7 @@ pub(crate) fn edit(state: &mut State, edit: &Edit) {
     }
 }
 
-/// Notes which slider has moved, for its curve.
+/// Records which slider has moved, so that the chart can show the curve of that slider.
 fn remember_slider(state: &mut State, before: &Scenario, changed: &Scenario) {
     let mut sliders = Presentation::of(changed).sliders.iter();
     if let Some(index) = sliders.position(|slider| slider.value(before) != slider.value(changed)) {
@@ -100,7 +107,10 @@ fn remember_slider(state: &mut State, before: &Scenario, changed: &Scenario) {
     }
 }
 
-/// The playback time after an edit; it is kept if the nodes and the traitors are the same.
+/// Returns the playback position after an edit, or `None` if the run must start over.
+///
+/// The position is kept if the nodes and the traitors are the same. If the edit restores the nodes
+/// and traitors from `before`, the position returns to `started_at`.
 fn time_after_edit(
     state: &State,
     before: &Scenario,
@@ -140,7 +150,8 @@ fn remember_latency(state: &mut State, before: &Latency, changed: &Latency) {
     }
 }
 
-/// The notice about script actions that an edit made invalid and dropped.
+/// Returns a notice about the script actions that an edit has made invalid and dropped, if there
+/// are any.
 fn dropped_actions_notice(state: &State, before: &Scenario, changed: &Scenario) -> Option<Notice> {
     let lost = script_losses(before, changed.membership);
     if lost.is_empty() || before.spec != changed.spec || !state.ui.allows(Fact::Script) {

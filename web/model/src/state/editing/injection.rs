@@ -1,4 +1,8 @@
 //! Injects a fault at the node, link or message that the user picked, and reports what changed.
+//!
+//! The user either opens a fault's form and clicks a target, or drags the fault onto the stage. A
+//! fault whose arguments are complete is injected at once. Otherwise its form opens with the known
+//! values filled in. This module also words the announcements of injections, undo and redo.
 
 use super::by_hand;
 use crate::action::{Action, UiAction};
@@ -19,7 +23,7 @@ use quorumscope_session::visibility::Fact;
 use serde_json::Value;
 use std::rc::Rc;
 
-/// How many added or removed script actions a message names.
+/// The maximum number of added or removed script actions that a message names.
 const MAX_NAMED: usize = 3;
 
 /// Injects the fault that the user has selected into the first of `hits` that it applies to.
@@ -44,7 +48,8 @@ pub(crate) fn apply_fault(state: &mut State, hits: &[Target]) {
     }
 }
 
-/// Toggles the clicked node in the form's node list, or else makes it the fault's target.
+/// Toggles the clicked node in the form's node list. A node that cannot be in the list becomes the
+/// fault's target instead.
 fn pick_node(state: &mut State, fault: &'static Fault, list: &Parameter, hits: &[Target]) {
     let node = |hit: &Target| match *hit {
         Target::Node(node) | Target::Cell(node, _) => Some(node),
@@ -119,7 +124,7 @@ pub(crate) fn confirm_injection(state: &mut State, before: &Scenario, entries: &
     }
 }
 
-/// The sentence for the end of a script action.
+/// Returns the sentence that describes the end of the script action at `index`.
 pub(super) fn describe_end(state: &State, index: usize) -> String {
     let scenario = &state.track.scenario;
     let action = scenario.script.get(index);
@@ -134,7 +139,8 @@ pub(crate) fn announce_undo(state: &mut State, previous: &Scenario, is_undo: boo
     if *current == *previous {
         return;
     }
-    // An edit may have moved or removed a hidden action.
+    // Do not describe actions while the script is hidden, because an edit may have moved or removed
+    // a hidden action.
     let describe = |one, other| {
         if !state.ui.allows(Fact::Script) {
             return None;
@@ -170,9 +176,9 @@ fn describe_added_actions(state: &State, one: &Scenario, other: &Scenario) -> Op
     };
     let extra = |action: &&FaultInjection| !other.script.contains(action);
     let mut extra = Vec::from_iter(one.script.iter().filter(extra));
-    // The requests that came with a fault are not the news.
-    if extra.iter().any(|it| has_story(it)) {
-        extra.retain(|it| has_story(it));
+    // Mention only the faults, and not the requests that were added with them.
+    if extra.iter().any(|action| has_story(action)) {
+        extra.retain(|action| has_story(action));
     }
     let extra = extra.into_iter().take(MAX_NAMED);
     let text: Vec<String> = extra

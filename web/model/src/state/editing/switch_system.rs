@@ -1,4 +1,4 @@
-//! Switching systems: the new one has its own run, speed and chart.
+//! Switches the page to another system, which gets its own run, speed and chart.
 
 use crate::action::Change;
 use crate::edit::setup::transfer::transferred;
@@ -21,8 +21,11 @@ use quorumscope_session::visibility::Fact;
 use quorumscope_systems as systems;
 use std::rc::Rc;
 
-/// Plays a system once it is loaded: its opening run, which within a family takes the settings
-/// that the user has chosen. Undo brings the earlier run back.
+/// Switches to the system called `name` and plays its opening run, loading the system first if
+/// necessary.
+///
+/// Within a family of related systems, the settings that the user has chosen are carried over. Undo
+/// brings the earlier run back.
 pub(crate) fn change_system(state: &mut State, name: &Rc<str>) {
     let preset = registry::system(name).opening().preset;
     let absent = match preset {
@@ -36,7 +39,8 @@ pub(crate) fn change_system(state: &mut State, name: &Rc<str>) {
         return;
     };
     let from = &state.track.scenario;
-    // The settings of a lesson, or of a preset without an attack, are its author's.
+    // Only the user's own settings are carried over. Those of a lesson, or of a preset without an
+    // attack, were chosen by an author.
     let is_own = state.ui.place.study.is_none()
         && state.ui.allows(Fact::Script)
         && (state.track.preset.is_none() || !byzantine_nodes(from).is_empty());
@@ -59,7 +63,8 @@ pub(crate) fn change_system(state: &mut State, name: &Rc<str>) {
             names = left.join("; ")
         )));
     }
-    // An opening run answers no question, so reduced motion shows its start, as its link does.
+    // An opening run has no outcome to skip to. With reduced motion, the page therefore shows its
+    // start, as the run's link does.
     follow(
         state,
         if scenario == opening_run(spec) {
@@ -91,7 +96,7 @@ pub(crate) fn leave_system(state: &mut State) {
     state.playback.apply(PlaybackCommand::ForgetSpeed);
 }
 
-/// Clears what referred to the nodes and charts of the previous system.
+/// Clears the state that referred to the nodes and charts of the previous system.
 pub(crate) fn on_system_changed(state: &mut State) {
     state.track.session.show_ghost(false);
     let ui = &mut state.ui;
