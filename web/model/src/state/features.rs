@@ -1,13 +1,14 @@
-//! The features that work on the run on the stage. Each is one [`Controller`](super::Controller),
-//! whose code is downloaded when the page first needs it.
+//! Holds the features that work on the run on the stage. Each feature is one
+//! [`Controller`](super::Controller), whose code is downloaded when the page first needs it.
 //!
-//! A feature owns what it keeps between two updates: one struct with private fields, which the view
-//! reads through accessors. The structs lie in the run's `Track`, so they leave the stage with their
-//! workspace, and no step finds the chart or the caption of another. Only the compared runs lie
-//! beside it: they are large, and are opened anew from the workspace's `Variation`.
+//! A feature keeps its state between updates in one struct with private fields, which the view
+//! reads through accessors. These structs are stored in the run's `Track`, so they leave the stage
+//! with their workspace, and a lesson's step never finds the chart or the caption of another step.
+//! Only the compared runs are stored outside the `Track`. They are large, and are reopened from the
+//! workspace's `Variation`.
 //!
-//! The player calls the accessors before a feature has loaded, so they must stay trivial. Whatever
-//! they call becomes a part of the player's download.
+//! The player calls the accessors before a feature has loaded, so the accessors must stay trivial.
+//! Any code that they call becomes part of the player's download.
 
 pub(super) mod accounts;
 pub mod adversary;
@@ -32,7 +33,7 @@ pub mod twin;
 
 pub use figure::{Replaying, Tabulating, positions};
 
-/// What the features keep of one run.
+/// The state that each feature keeps for one run.
 #[derive(Default)]
 pub(crate) struct Features {
     pub(super) account: accounts::Proof,
@@ -50,7 +51,7 @@ pub(crate) struct Features {
 }
 
 impl Features {
-    /// Forgets what was true only of the previous scenario.
+    /// Discards the results that were valid only for the previous scenario.
     pub(super) fn on_run_changed(&mut self) {
         self.account = Default::default();
         self.adversary = Default::default();
@@ -62,7 +63,7 @@ impl Features {
         self.stories = Default::default();
     }
 
-    /// Whether background work has results that the view lacks.
+    /// Returns whether background work has results that the view does not show yet.
     pub(super) fn has_news(&self) -> bool {
         self.chart.is_sweeping()
             || self.chart.lacks_axes()

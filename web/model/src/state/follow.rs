@@ -1,11 +1,14 @@
-//! What playback does after a change: it plays the run, rests on the event that decides it, and
-//! leaves one announcement to the result.
+//! Decides what playback does after a change of the run.
 //!
-//! The deciding event comes from replays, which take several frames. Playback does not wait for
-//! them, since a change must show at once. It sets out with a [`Rest`] whose instant is unknown.
-//! When the replays end, the event usually lies ahead, and becomes a limit of each frame. If playback
-//! has passed it, or does not move because of reduced motion, the run jumps there. Any move of the
-//! user's cancels that jump.
+//! The caller passes a `Cue`, which says what kind of change was made. Playback then usually plays
+//! the run and *rests*, which means that it pauses by itself on the event that decides the outcome.
+//! A screen reader gets a single announcement, of the result.
+//!
+//! The deciding event comes from replays, which take several frames. A change must show at once, so
+//! playback does not wait for them, and starts with a [`Rest`] whose instant is still unknown. When
+//! the replays end, the event usually lies ahead, and becomes a limit for each frame. If playback
+//! has already passed the event, or does not move because of reduced motion, the run jumps there.
+//! Any move by the user cancels that jump.
 
 use super::features::outcome::DecidingEvent;
 use super::features::{accounts, stories};
@@ -20,48 +23,55 @@ use quorumscope_session::playback::{Approach, Pause, PlaybackCommand, Rest};
 use quorumscope_session::visibility::Fact;
 use quorumscope_systems::Presentation;
 
-/// What playback is to follow.
+/// The kind of change that playback should follow.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Cue {
-    /// A run that nobody has asked to play, as after a link or an undo. Only a violation stops it.
+    /// Nobody has asked to play the run, as after a link or an undo. Only a violation stops
+    /// playback.
     Unasked,
     /// A main setting has moved.
     Setting,
     /// A button has asked for this run.
     Run,
-    /// A button has added the script action with this index, at the present instant.
+    /// A button has added the script action with this index, at the current instant.
     Action(usize),
-    /// The visitor has added or ended that action by hand. A run that the visitor has paused stays so.
+    /// The visitor has added or ended the script action with this index by hand. A run that the
+    /// visitor has paused stays paused.
     Hand(usize),
-    /// A run that was written to be seen whole, such as a preset. Only a violation or an opening's
-    /// point stops it.
+    /// The run was written to be seen whole, as a preset is. Only a violation, or the point of a
+    /// system's opening run, stops playback.
     Story,
-    /// A run from an instant on, and the instant that shows its point.
+    /// The run plays from the first instant. The second instant shows its point, and is where
+    /// reduced motion goes instead.
     Passage(Time, Time),
 }
 
-/// Whether a main setting replays the run: unless the user has paused, or a lesson has.
+/// Returns whether moving a main setting replays the run. It does unless the run is paused by the
+/// user or in a lesson.
 pub(crate) fn replays_settings(state: &State) -> bool {
     state.playback.is_playing() || (!state.playback.is_held() && state.lesson_limits().is_none())
 }
 
-/// Follows a change: plays up to the deciding event, or with reduced motion jumps there.
+/// Follows a change of the run: plays up to the deciding event, or jumps there if motion is
+/// reduced.
 pub(crate) fn follow(state: &mut State, cue: Cue) {
     if !state.ui.mode.abilities().has_timeline {
         return wait_for_figure(state, cue);
     }
-    // With reduced motion it jumps, like any other run, once the replays have found its end.
+    // With reduced motion, a run that plays whole jumps like any other run, once the replays have
+    // found its end.
     let is_whole = Presentation::of(&state.track.scenario).plays_whole()
         && state.ui.place.study.is_none()
         && !state.ui.preferences.reduced_motion;
     if is_whole && (cue == Cue::Story || (cue == Cue::Setting && replays_settings(state))) {
         return follow(state, Cue::Passage(Time::ZERO, state.timeline().end()));
     }
-    // Even with reduced motion, a run that the user has started plays on after a setting.
+    // Even with reduced motion, a run that the user has started keeps playing after a setting
+    // moves.
     let goes_on = cue == Cue::Setting && state.playback.is_playing();
     let is_still = state.ui.preferences.reduced_motion && !goes_on;
     let now = state.track.session.destination();
-    // Where playback sets out; `None` leaves it as it is.
+    // The instant from which playback starts. `None` leaves playback as it is.
     let start = match cue {
         Cue::Unasked => None,
         Cue::Setting => replays_settings(state).then_some(Time::ZERO),
@@ -71,7 +81,8 @@ pub(crate) fn follow(state: &mut State, cue: Cue) {
         Cue::Passage(from, point) => Some(if is_still { point } else { from }),
     };
     if let Some(start) = start {
-        // A seek also starts the nodes.
+        // A seek also starts the nodes, so a story or a passage seeks even if the run is already
+        // there.
         if start != now || matches!(cue, Cue::Story | Cue::Passage(..)) {
             state.navigate(&Navigation::Seek(start));
         }
@@ -89,7 +100,7 @@ pub(crate) fn follow(state: &mut State, cue: Cue) {
         Cue::Setting | Cue::Run => (Approach::Play, None),
         Cue::Action(index) | Cue::Hand(index) => (Approach::Play, Some(index)),
     };
-    // A passage names its own point, so reduced motion has gone there already.
+    // A passage names its own point, so with reduced motion the run is already there.
     let jumps = is_still && start.is_some() && !matches!(cue, Cue::Passage(..));
     let approach = if jumps { Approach::Jump } else { approach };
     let departure = (jumps || state.playback.is_playing()).then_some(start.unwrap_or(now));
@@ -101,7 +112,8 @@ pub(crate) fn follow(state: &mut State, cue: Cue) {
     prepare_announcement(state, cue, start);
 }
 
-/// Lets a screen reader hear one result of a change, in place of the last change's.
+/// Arranges for a screen reader to hear one result of this change, instead of the result of the
+/// previous change.
 fn prepare_announcement(state: &mut State, cue: Cue, start: Option<Time>) {
     state.narration.announcer.forget_result();
     if cue != Cue::Unasked && (start.is_some() || cue == Cue::Setting) {
@@ -114,25 +126,29 @@ fn prepare_announcement(state: &mut State, cue: Cue, start: Option<Time>) {
     }
 }
 
-/// A figure finds its own rest. It plays the steps there after a fault, and otherwise stands still.
+/// Follows a change in a figure, which finds its own rest. After a fault, the figure plays the
+/// steps up to that rest, and otherwise it stands still.
 fn wait_for_figure(state: &mut State, cue: Cue) {
     let is_fault = matches!(cue, Cue::Action(_) | Cue::Hand(_));
     if is_fault && !state.ui.preferences.reduced_motion {
         state.playback.apply(PlaybackCommand::Play);
     } else if cue != Cue::Unasked {
-        // The same instant of the new run is the nearest picture to the one that is coming.
+        // Stay at the same instant of the new run, which gives the picture closest to the coming
+        // one.
         state.navigate(&Navigation::PauseAt(state.view.present.now));
     }
 }
 
-/// Replaces the rest. Its deciding event is searched for anew.
+/// Replaces the rest that playback expects, and restarts the search for the deciding event.
 fn expect_rest(state: &mut State, rest: Option<Rest>) {
     state.playback.apply(PlaybackCommand::ExpectRest(rest));
     state.track.features.outcomes.forget_search();
 }
 
-/// A lesson, a figure, an author's notes and a loop set their own pace, and a run that hides something has
-/// no outcome to show.
+/// Returns whether playback may rest on the deciding event.
+///
+/// A lesson, a figure, an author's notes and a loop set their own pace. A run that hides something
+/// has no outcome to show.
 fn may_rest(state: &State) -> bool {
     let ui = &state.ui;
     let is_paced = state.lesson_limits().is_some()
@@ -142,7 +158,8 @@ fn may_rest(state: &State) -> bool {
     !is_paced && ui.allows(Fact::GlobalState)
 }
 
-/// Whether a violation stops playback unasked: only where its reason appears, and not in a frame.
+/// Returns whether a violation stops playback without being asked to. This happens only where the
+/// violation's reason is shown, and never in a frame.
 fn stops_at_violation(state: &State) -> bool {
     let view = &state.view;
     view.ui.mode.abilities().autoplays
@@ -152,8 +169,8 @@ fn stops_at_violation(state: &State) -> bool {
         && view.shows_reason_unasked()
 }
 
-/// Whether the run is its system's opening, and the page tells its account. Playing on would pass
-/// over the answer to the system's question.
+/// Returns whether the run is its system's opening run, and the page tells its account. Playback
+/// then stops at the point, because playing on would pass over the answer to the system's question.
 fn stops_at_answer(state: &State) -> bool {
     let opening = registry::system(state.track.scenario.spec.name)
         .opening()
@@ -164,7 +181,8 @@ fn stops_at_answer(state: &State) -> bool {
         && accounts::shown_account(state).is_some()
 }
 
-/// Whether the deciding event is worth its search.
+/// Returns whether playback may stop at the deciding event, so that the search for that event is
+/// worthwhile.
 pub(super) fn needs_deciding_event(state: &State) -> bool {
     let is_violated = !state.track.session.final_violations().is_empty();
     let may_stop = state.playback.is_playing()
@@ -175,12 +193,13 @@ pub(super) fn needs_deciding_event(state: &State) -> bool {
         .is_some_and(|rest| rest.approach() != Approach::Unasked || may_stop)
 }
 
-/// Whether playback has stopped at the deciding event, and is still there.
+/// Returns whether playback has stopped at the deciding event, and is still there.
 pub(crate) fn is_resting(state: &State) -> bool {
     state.playback.is_resting(state.track.session.now())
 }
 
-/// Whether the run has ended or only repeats itself. One that plays whole is over where it rests.
+/// Returns whether the run has ended or only repeats itself. A run that plays whole is over where
+/// it rests.
 pub(crate) fn is_over(state: &State) -> bool {
     let track = &state.track;
     track.present.ended
@@ -190,24 +209,26 @@ pub(crate) fn is_over(state: &State) -> bool {
         || is_resting(state) && Presentation::of(&track.scenario).plays_whole()
 }
 
-/// Whether the search for the deciding event may yet move the run there.
+/// Returns whether the search for the deciding event may still move the run to that event.
 pub(super) fn may_jump(state: &State) -> bool {
     let features = &state.track.features;
-    // The stories come first, so a search may be yet to begin.
+    // The stories are found first, so the search may not have begun yet.
     let is_searching = features.outcomes.has_search()
         || (features.stories.is_working() && needs_deciding_event(state));
     is_searching && state.playback.rest().and_then(Rest::departure).is_some()
 }
 
-/// What playback rests on, if it does.
+/// Describes the rest at which playback stands, if it is resting.
 pub(super) fn rest_point(state: &State) -> Option<RestPoint> {
     let action = state.playback.rest()?.action();
     is_resting(state).then_some(RestPoint { action })
 }
 
-/// Where a link begins that shows the failures so far. A pause or a seek chooses another moment.
+/// Returns the instant, shortly before the first failure, at which a shared link should begin.
+/// Returns `None` if there has been no failure yet, or if a pause or a seek has chosen another
+/// moment.
 pub(super) fn before_failure(state: &State) -> Option<Time> {
-    /// The wall time in which the system is seen working, in milliseconds.
+    /// The wall time for which the system is seen working before the failure, in milliseconds.
     const LEAD_MS: f64 = 800.0;
     let first = stories::shown_stories(state)
         .iter()
@@ -220,13 +241,14 @@ pub(super) fn before_failure(state: &State) -> Option<Time> {
         .then_some(Time(first.0.saturating_sub(lead)))
 }
 
-/// Whether the user has stepped to the present event. That may be within the instant of a rest.
+/// Returns whether the user has stepped to the current event, which may lie within the instant of a
+/// rest.
 fn is_stepping(state: &State) -> bool {
     state.playback.has_stepped() && state.playback.is_at_chosen_moment()
 }
 
-/// Whether the user has paused at the present instant or has gone to it, and the page has not
-/// stopped there by itself.
+/// Returns whether the user has paused at the current instant or has gone to it, as opposed to the
+/// page stopping there by itself.
 pub(super) fn is_moment_chosen(state: &State) -> bool {
     let playback = &state.playback;
     let now = state.track.session.destination();
@@ -242,13 +264,13 @@ pub(super) fn is_moment_chosen(state: &State) -> bool {
         && before_failure(state).is_none()
 }
 
-/// Lets a link that plays come to rest where its sender did.
+/// Makes a link that plays come to rest where its sender's playback did.
 pub(super) fn approach_rest(state: &mut State, RestPoint { action }: RestPoint) {
     let rest = may_rest(state).then_some(Rest::ahead(Approach::Play, action, None));
     expect_rest(state, rest);
 }
 
-/// Rests at the moment of a link, as its sender did.
+/// Rests at the moment of a link, as its sender's playback did.
 pub(super) fn resume_rest(state: &mut State, RestPoint { action }: RestPoint) {
     if may_rest(state) && !state.playback.is_playing() {
         let rest = Rest::of_link(action, state.track.session.destination());
@@ -257,8 +279,8 @@ pub(super) fn resume_rest(state: &mut State, RestPoint { action }: RestPoint) {
     }
 }
 
-/// The deciding event, once it is found. The point of a written account takes its place, unless the
-/// visitor has changed the run after that point.
+/// Returns the deciding event, once it has been found. The point of a written account replaces the
+/// event, unless the visitor has changed the run after that point.
 fn deciding_event(state: &State) -> Option<DecidingEvent> {
     let found = state.track.features.outcomes.deciding_event()?;
     let point = accounts::shown_account(state).map(|account| account.point.at);
@@ -267,7 +289,7 @@ fn deciding_event(state: &State) -> Option<DecidingEvent> {
     Some(DecidingEvent { at, ..found })
 }
 
-/// The instant at which playback is to rest, if that is known.
+/// Returns the instant at which playback should rest, if it is known.
 fn rest_at(state: &State) -> Option<Time> {
     let rest = state.playback.rest()?;
     let DecidingEvent { at, is_violation } = deciding_event(state)?;
@@ -278,12 +300,12 @@ fn rest_at(state: &State) -> Option<Time> {
     stops.then(|| state.track.steady_since().map_or(at, |end| at.min(end)))
 }
 
-/// The same, if it lies ahead.
+/// Returns the instant at which playback should rest, if it is known and lies ahead.
 pub(super) fn rest_ahead(state: &State) -> Option<Time> {
     rest_at(state).filter(|at| *at > state.track.session.now())
 }
 
-/// Acts on the result of the search for the deciding event, once the run's end is known too.
+/// Acts on the result of the search for the deciding event, once the run's end is also known.
 pub(super) fn settle_rest(state: &mut State) {
     let Some(rest) = state.playback.rest() else {
         return;
@@ -297,7 +319,8 @@ pub(super) fn settle_rest(state: &mut State) {
     if let Some(claimed) = rest.unconfirmed()
         && let Some(DecidingEvent { at, .. }) = deciding_event(state)
     {
-        // An edited link may claim a rest at any moment.
+        // A link may have been edited to claim a rest at any moment. Drop the rest if it is not at
+        // the deciding event.
         if !(at.min(state.timeline().end())..=at).contains(&claimed) {
             follow(state, Cue::Unasked);
         }
@@ -306,8 +329,8 @@ pub(super) fn settle_rest(state: &mut State) {
     }
 }
 
-/// Goes to the deciding event if playback will not get there: with reduced motion, or because it
-/// was faster than the search.
+/// Jumps to the deciding event if playback will not get there by itself, because motion is reduced
+/// or because playback was faster than the search.
 fn jump_to_rest(state: &mut State, from: Time, approach: Approach) {
     let jumps = approach == Approach::Jump;
     let at = match rest_at(state) {
@@ -319,7 +342,8 @@ fn jump_to_rest(state: &mut State, from: Time, approach: Approach) {
     };
     let deadline = state.deadline(LOOK_AHEAD_MS);
     let session = &mut state.track.session;
-    // A Byzantine node that the user controls still asks on the way.
+    // Advance instead of seeking, so that a Byzantine node that the user controls still asks for
+    // its choices on the way.
     if jumps && !session.busy() && session.advance(at, &mut || !deadline.passed()) {
         return;
     }

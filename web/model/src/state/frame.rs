@@ -1,4 +1,11 @@
-//! One animation frame: advances the run, and decides whether to update the DOM.
+//! Does the work of one animation frame.
+//!
+//! A frame first advances the run by the wall time since the previous frame. It then gives
+//! background work its time, such as simulating ahead and the controllers' replays, and has the
+//! canvases painted. Updating the DOM costs more than painting, so that happens only when the view
+//! is stale, and at a limited rate.
+//!
+//! The page asks `State::needs_frame` whether to request another frame.
 
 use super::features::{comparison, stories};
 use super::follow;
@@ -13,11 +20,12 @@ use quorumscope_scene::stage_view::StageView;
 use quorumscope_session::playback::{FLASH_MS, Limits, Pause, PlaybackCommand};
 use std::rc::Rc;
 
-/// For how long the facts of a violation stay on the stage, in milliseconds of playback.
+/// How long the facts of a violation stay on the stage, in milliseconds of playback.
 const FACT_MS: f64 = 5_000.0;
 
 impl State {
-    /// Advances and paints the run; true if the DOM needs an update.
+    /// Advances and paints the run at the wall time `wall`. Returns whether the DOM needs an
+    /// update.
     pub(crate) fn frame(&mut self, wall: f64) -> bool {
         let is_moving = self.playback.is_advancing() || comparison::comparison_lags(self);
         let version_before = self.track.session.version();
@@ -60,7 +68,8 @@ impl State {
         let elapsed = self.playback.begin_frame(wall);
         self.track.features.figure.frame_ms = elapsed;
         let deadline = self.deadline(slice);
-        // The note on show limits this frame, and the frame may reach the next one.
+        // Sync the notes before and after playing: the shown note limits this frame, and the frame
+        // may reach the next note.
         notes::sync_notes(self);
         self.narration.notes.cursor.read_for(elapsed);
         let mut limits = self.limits();
@@ -79,7 +88,7 @@ impl State {
         }
     }
 
-    /// What the rest of the page asks of playback in this frame.
+    /// Collects the limits that the rest of the page puts on playback in this frame.
     fn limits(&self) -> Limits {
         let lesson = self.lesson_limits().unwrap_or_default();
         Limits {
@@ -98,11 +107,13 @@ impl State {
         }
     }
 
-    /// Continues to simulate ahead. It is the first background work, since the timeline needs it.
+    /// Continues simulating ahead. This is the first background work of a frame, because the
+    /// timeline needs it.
     fn look_ahead(&mut self) {
         if self.track.session.is_precomputing() && !self.track.session.busy() && !self.paints_first
         {
-            // Each frame takes at least one batch, so that this ends.
+            // Always simulate at least one batch per frame, so that the look-ahead finishes
+            // eventually.
             let mut is_first = true;
             let deadline = self.background_deadline();
             let mut has_time = || std::mem::take(&mut is_first) || !deadline.passed();
@@ -110,11 +121,12 @@ impl State {
         }
     }
 
-    /// How the stage shows the main run now.
+    /// Returns the options with which the stage draws the main run now.
     #[must_use]
     pub fn stage_view(&self) -> StageView<'_> {
         let Self { track, ui, .. } = self;
-        // A violation stays where the text is about it: in a lesson, in a figure, and at the end.
+        // A violation stays on the stage wherever the text is about it: in a lesson, in a figure,
+        // and at the end of the run.
         let is_told = !self.playback.is_playing()
             && (ui.place.study.is_some()
                 || ui.mode.appearance == Appearance::Figure
@@ -142,19 +154,19 @@ impl State {
         }
     }
 
-    /// Whether a comparison run is shown or requested.
+    /// Returns whether a comparison run is shown or requested.
     pub fn has_comparison(&self) -> bool {
         self.ui.shown_comparison().is_some()
             || self.compared.second().is_some() && !self.has_twin()
             || self.ui.second_run().is_some()
     }
 
-    /// Whether the page is a figure of two runs.
+    /// Returns whether the page is a figure of two runs.
     pub(crate) const fn has_twin(&self) -> bool {
         self.track.features.twin.is_shown()
     }
 
-    /// Whether the DOM is out of date.
+    /// Returns whether the DOM is out of date.
     pub(crate) fn is_stale(&self) -> bool {
         self.track.is_stale()
             || self.track.features.has_news()
@@ -168,7 +180,7 @@ impl State {
             || self.is_comparison_stale()
     }
 
-    /// Whether the DOM shows an earlier state of a comparison run.
+    /// Returns whether the DOM shows an earlier state of a comparison run.
     pub(super) fn is_comparison_stale(&self) -> bool {
         let shown = self
             .view
@@ -191,9 +203,10 @@ impl State {
         self.playback.flash_span()
     }
 
-    /// Whether the DOM lags behind the state, or a run is being computed.
+    /// Returns whether the DOM lags behind the state, or a run is being computed.
     pub fn is_updating(&self) -> bool {
-        // During playback, the time in the DOM always lags, and so does the fitted range of the diagram.
+        // During playback, the time in the DOM always lags, and so does the fitted range of the
+        // diagram. Neither counts.
         let lags = if self.playback.is_playing() && self.view.clock.playing {
             let mut shown = self.view.ui.clone();
             let current = self.ui.bottom.window;
@@ -208,7 +221,7 @@ impl State {
         lags || self.has_background_work()
     }
 
-    /// Whether a seek, a search or a replay is unfinished.
+    /// Returns whether a seek, a search or a replay is unfinished.
     fn has_background_work(&self) -> bool {
         let session = &self.track.session;
         session.busy()
@@ -222,7 +235,7 @@ impl State {
             || self.lesson.is_evaluating()
     }
 
-    /// Whether to request another animation frame.
+    /// Returns whether the page should request another animation frame.
     pub fn needs_frame(&self) -> bool {
         self.playback.is_advancing()
             || self.has_background_work()

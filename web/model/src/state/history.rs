@@ -1,5 +1,11 @@
-//! Writes the place to the browser's history: a new entry for another place, and otherwise the
-//! current one.
+//! Writes the visitor's current place to the browser's history, so that Back and a reload restore
+//! it.
+//!
+//! After each action, the place is compared with the one that was written last. Another page,
+//! system or tool adds a history entry. Any other change replaces the current entry.
+//!
+//! Each entry also stores *bookmarks*, which are links to what the visitor has left in other
+//! places, such as their own run while they are in the course.
 
 use super::dialog_links::sweep_link;
 use super::follow;
@@ -22,14 +28,16 @@ use std::rc::Rc;
 /// An entry of the browser's history.
 #[derive(Clone, Debug)]
 pub struct HistoryEntry {
-    /// Its URL.
+    /// The entry's URL.
     pub address: String,
     /// The bookmarks, as JSON.
     pub state: String,
 }
 
-/// Links to what the visitor has left in other places. They are stored with the history entry, so
-/// they outlast a reload, but no other tab and no later link sees them.
+/// Links to what the visitor has left in other places.
+///
+/// Bookmarks are stored with the history entry, so they survive a reload, but no other tab and no
+/// later link sees them.
 #[derive(Default)]
 pub(super) struct Bookmarks {
     links: Map<String, Value>,
@@ -37,17 +45,17 @@ pub(super) struct Bookmarks {
 }
 
 impl Bookmarks {
-    /// The key of the entry's own page of the course.
+    /// The key of the course page that the entry itself shows.
     pub(super) const PAGE: &str = "page";
-    /// The key of the scenario editor's draft, which is a text.
+    /// The key of the scenario editor's draft. Its value is a text, not a link.
     pub(super) const DRAFT: &str = "draft";
-    /// The key of who has signed in. A later link asks again, and so does Back from another
-    /// document, since another student may be at the computer by then.
+    /// The key of the student who has signed in. A later link asks again, and so does Back from
+    /// another document, because another student may be at the computer by then.
     pub(super) const STUDENT: &str = "student";
-    /// The key of what the speed was fitted to, if the latency has changed since.
+    /// The key of the run to which the speed was fitted. Set only if the latency has changed since.
     pub(super) const BASELINE: &str = "baseline";
 
-    /// The key of the last place in a section.
+    /// Returns the key of the last place that was visited in a section.
     pub(super) const fn key(section: Section) -> &'static str {
         match section {
             Section::Explore => "explore",
@@ -56,7 +64,7 @@ impl Bookmarks {
         }
     }
 
-    /// Reads the state of a history entry.
+    /// Reads the bookmarks from the state of a history entry.
     pub(super) fn read(state: Option<String>) -> Self {
         match state.map(|text| json::parse(&text)) {
             Some(Ok(Value::Object(links))) => Self {
@@ -69,10 +77,10 @@ impl Bookmarks {
 
     pub(super) fn get(&self, key: &str) -> Option<Rc<str>> {
         let link = self.links.get(key)?.as_str();
-        link.filter(|it| !it.is_empty()).map(Rc::from)
+        link.filter(|link| !link.is_empty()).map(Rc::from)
     }
 
-    /// Sets a bookmark; an empty link clears it.
+    /// Sets a bookmark. An empty link clears the bookmark.
     pub(super) fn set(&mut self, key: &str, link: &str) {
         if self.links.get(key).and_then(Value::as_str).unwrap_or("") != link {
             self.links.insert(key.into(), link.into());
@@ -84,25 +92,25 @@ impl Bookmarks {
 /// The state of the browser's URL.
 #[derive(Default)]
 pub(crate) struct AddressState {
-    /// The address that was written or followed last. The browser's may lag behind it.
+    /// The address that was last written or followed. The browser's address may lag behind it.
     pub(crate) url: String,
-    /// What that was written from.
+    /// The data from which `url` was written.
     pub(crate) written: Option<Written>,
     /// Whether the page has written this run as parameters.
     pub(crate) was_typed: bool,
     /// Whether the next write replaces the history entry, even if the place has changed.
     pub(crate) keeps_entry: bool,
-    /// While the place in the address has yet to open: the run on the stage. The address stays until
-    /// that run changes, so that a reload tries again.
+    /// The run on the stage, while the place in the address has yet to open. The address is kept
+    /// until that run changes, so that a reload tries again.
     pub(crate) followed: Option<Rc<Scenario>>,
     /// See [`View::place_link`](crate::view::View::place_link).
     pub(crate) place_link: Rc<str>,
 }
 
-/// What an address is written from.
+/// The data from which an address is written.
 #[derive(PartialEq)]
 pub(crate) struct Written {
-    /// The place's name, and the parameter of its tool.
+    /// The name of the place. `tool` is the query parameter of its open tool.
     name: String,
     tool: String,
     title: String,
@@ -112,12 +120,13 @@ pub(crate) struct Written {
     described: (Rc<Scenario>, bool),
 }
 
-/// Keeps the address until its place has opened, which then adds no history entry.
+/// Keeps the address unchanged until its place has opened. Opening the place then adds no history
+/// entry.
 pub fn hold_address(state: &mut State) {
     state.address.followed = Some(Rc::clone(&state.track.scenario));
 }
 
-/// Ends [`hold_address`]; false if the address was not held.
+/// Ends [`hold_address`]. Returns false if the address was not held.
 pub(super) fn arrive(state: &mut State) -> bool {
     let was_held = state.address.followed.take().is_some();
     if was_held {
@@ -126,12 +135,12 @@ pub(super) fn arrive(state: &mut State) -> bool {
     was_held
 }
 
-/// Whether the next refresh has bookmarks to write.
+/// Returns whether the next refresh has bookmarks to write.
 pub(super) const fn has_unsaved_bookmarks(state: &State) -> bool {
     state.bookmarks.is_unsaved && state.address.followed.is_none()
 }
 
-/// The history entry with the last address.
+/// Builds a history entry for the last address, and marks the bookmarks as saved.
 fn entry(state: &mut State) -> HistoryEntry {
     state.bookmarks.is_unsaved = false;
     HistoryEntry {
@@ -163,9 +172,9 @@ pub(super) fn write_address(state: &mut State) {
     if before == Some(&now) && !state.bookmarks.is_unsaved {
         return;
     }
-    let has_moved = before.is_some_and(|it| it.name != now.name);
-    let is_new = has_moved || before.is_some_and(|it| it.tool != now.tool);
-    let is_edited = before.is_some_and(|it| it.described != now.described);
+    let has_moved = before.is_some_and(|written| written.name != now.name);
+    let is_new = has_moved || before.is_some_and(|written| written.tool != now.tool);
+    let is_edited = before.is_some_and(|written| written.described != now.described);
     let link = update_links(state, &now);
     let same_run = !has_moved && !is_edited && state.ui.place.study.is_none();
     if state.ui.place.study.is_none() {
@@ -173,9 +182,10 @@ pub(super) fn write_address(state: &mut State) {
     }
     state.address.url = next_address(state, &now, &link, same_run);
     let entry = entry(state);
-    // A reload restores the author's figure, to whose run alone its sentence belongs.
+    // A figure writes no history. A reload then restores the author's run, which is the only run
+    // that the figure's sentence fits.
     if state.ui.mode.abilities().has_history {
-        // A frame shares the history of its host page.
+        // A frame shares the history of its host page, so it never adds an entry.
         state.emit(if is_new && !keeps_entry && !state.is_framed() {
             Effect::PushEntry(entry)
         } else {
@@ -186,8 +196,10 @@ pub(super) fn write_address(state: &mut State) {
     state.address.written = Some(now);
 }
 
-/// The address of the place. It holds the visitor's run as a person would type it, if that
-/// restores all of it, and otherwise `link`. A packed link that was opened stays packed.
+/// Returns the address of the current place.
+///
+/// The visitor's run is written as readable parameters if they restore all of it, and otherwise as
+/// the packed `link`. A packed link that was opened stays packed.
 fn next_address(state: &mut State, now: &Written, link: &str, same_run: bool) -> String {
     let url = &state.address.url;
     let run = &*state.track.scenario;
@@ -204,7 +216,8 @@ fn next_address(state: &mut State, now: &Written, link: &str, same_run: bool) ->
     let unchanged = with("", true);
     if is_as_opened
         && moment.is_empty()
-        && address::read(&unchanged).is_ok_and(|it| it.scenario.canonical() == run.canonical())
+        && address::read(&unchanged)
+            .is_ok_and(|requested| requested.scenario.canonical() == run.canonical())
     {
         return unchanged;
     }
@@ -215,6 +228,7 @@ fn next_address(state: &mut State, now: &Written, link: &str, same_run: bool) ->
     with(&(query + &moment), false)
 }
 
+/// Collects the data from which the address of the current place is written.
 fn to_write(state: &State) -> Written {
     let place = &state.ui.place;
     let run = &state.track.visible_scenario;
@@ -228,7 +242,8 @@ fn to_write(state: &State) -> Written {
             state.ui.comparison.is_some(),
         ),
         run: match place.study {
-            // The run beside a list is the visitor's, whose bookmark holds its view.
+            // On a course page without a run of its own, the run is the visitor's, and its bookmark
+            // holds its view.
             Some(_) if state.workspaces.owner == Owner::Visitor => (link, link_view(state)),
             Some(_) => (link, LinkView::default()),
             None => sweep_link(&state.ui).unwrap_or_else(|| (link, link_view(state))),
@@ -236,7 +251,8 @@ fn to_write(state: &State) -> Written {
     }
 }
 
-/// Updates the link out and the bookmark of the visitor's run. Returns the address's link.
+/// Updates the link that leads out of a frame, and the bookmark of the visitor's run. Returns the
+/// link for the address.
 fn update_links(state: &mut State, written: &Written) -> Rc<str> {
     let (run, view) = &written.run;
     let key = Bookmarks::key(Section::Explore);
@@ -246,7 +262,7 @@ fn update_links(state: &mut State, written: &Written) -> Rc<str> {
             .set(key, &view.fragment(run).unwrap_or_default());
     }
     if let Some(study) = &state.ui.place.study {
-        let page = Some(&study.link).filter(|it| it.starts_with('?'));
+        let page = Some(&study.link).filter(|link| link.starts_with('?'));
         let out = page.map(|page| lesson_link("", page, state.ui.preferences.language, false));
         state.address.place_link = out.unwrap_or_default().into();
         return page.cloned().unwrap_or_default();
@@ -272,14 +288,14 @@ fn update_links(state: &mut State, written: &Written) -> Rc<str> {
     state.bookmarks.get(key).unwrap_or_default()
 }
 
-/// The view that the address restores. During playback it has no moment, so a reload starts from
-/// the beginning.
+/// Returns the view that the address restores. During playback the view has no moment, so a reload
+/// starts from the beginning.
 fn link_view(state: &State) -> LinkView {
     let stays = state.playback.is_at_chosen_moment() || state.ui.bottom.reason == ReasonMode::Asked;
     let is_paused = stays && !state.playback.is_playing() || follow::is_resting(state);
     let now = state.track.session.destination();
     let mut view = LinkView::of(&state.ui, &state.track.scenario, &state.clock(), now);
-    // The start needs a moment only where a reload would play from there.
+    // A pause at the start needs a moment only if a reload would otherwise play from there.
     let is_still = !state.ui.mode.abilities().autoplays || state.ui.preferences.reduced_motion;
     if state.playback.is_held() && state.options.autoplay.unwrap_or(!is_still) {
         view.moment = Some(now);

@@ -1,5 +1,7 @@
-//! What a host page may read of the run. It chose the run of an exercise itself, but the faults
-//! that a step hides are a secret from it too.
+//! Decides what a host page may read of the run.
+//!
+//! The host of an exercise chose the run itself, and may read its scenario. The faults that a
+//! lesson's step hides are a secret from the host too.
 
 use super::State;
 use quorumscope_engine::scenario::Scenario;
@@ -9,11 +11,13 @@ use quorumscope_session::visibility::Fact;
 use serde_json::{Value, json};
 use std::rc::Rc;
 
+/// Returns whether a lesson's step hides the script.
 fn has_secret(state: &State) -> bool {
     !state.ui.allows(Fact::Script) && state.ui.place.study.is_some()
 }
 
-/// The reply to `getScenario`.
+/// Builds the reply to `getScenario`. If a step hides faults, the reply has only the visible
+/// scenario and no link.
 #[must_use]
 pub fn scenario_for_host(state: &State) -> Value {
     let track = &state.track;
@@ -23,10 +27,11 @@ pub fn scenario_for_host(state: &State) -> Value {
     } else {
         (&track.scenario, &*fragment)
     };
-    json!({ "scenario": scenario.to_value(), "link": Some(link).filter(|it| !it.is_empty()) })
+    json!({ "scenario": scenario.to_value(), "link": Some(link).filter(|link| !link.is_empty()) })
 }
 
-/// The scenario and the format of an export; `None` if it is refused.
+/// Returns the scenario and the format for an export, or `None` if the export is refused. While the
+/// script is hidden, the format's variant for exercises is used.
 #[must_use]
 pub fn export_for_host(
     state: &State,

@@ -1,4 +1,5 @@
-//! The state when the page opens.
+//! Builds the state with which the page opens, from the options in its address and the run that
+//! `startup` has already begun.
 
 use super::controller::LoadState;
 use super::features::links;
@@ -25,7 +26,8 @@ use quorumscope_session::step::StepUnit;
 use std::rc::Rc;
 
 impl State {
-    /// Continues the run that the page started with. The first update completes the view.
+    /// Creates the state around the run that the page started with. The first update completes the
+    /// view.
     #[must_use]
     pub fn new(startup: Startup, environment: Rc<dyn Environment>) -> Self {
         let mut track = Track::of(startup.session);
@@ -76,7 +78,8 @@ impl State {
         state.ui.mode.is_bare =
             !state.is_framed() && address::is_plain(&state.environment.address());
         panels::restore_hint(&mut state);
-        // A link describes its own view.
+        // Restore the visitor's saved panels only on a bare address, because a link describes its
+        // own view.
         if state.ui.mode.is_bare {
             panels::restore_side_panel(&mut state);
             panels::restore_bottom_panel(&mut state);
@@ -101,7 +104,7 @@ fn appearance(options: &Options) -> Appearance {
     }
 }
 
-/// The initial UI state for the URL's options.
+/// Returns the initial UI state for the URL's options.
 fn ui(options: &Options, scenario: &Scenario, reduced_motion: bool, theme: Theme) -> Ui {
     let names_panel = first_panel(options) != Panel::Overview;
     Ui {
@@ -151,7 +154,7 @@ fn ui(options: &Options, scenario: &Scenario, reduced_motion: bool, theme: Theme
     }
 }
 
-/// The panel that the address names, or else the overview.
+/// Returns the side panel that the address names, or otherwise the overview.
 fn first_panel(options: &Options) -> Panel {
     let mut others = Panel::ALL
         .iter()
@@ -161,7 +164,7 @@ fn first_panel(options: &Options) -> Panel {
     named.unwrap_or(Panel::Overview)
 }
 
-/// The panel below the stage, as a new page has it.
+/// Returns the state of the panel below the stage on a newly opened page.
 pub(super) fn first_bottom(options: &Options, scenario: &Scenario) -> BottomState {
     let window = Window::initial(scenario, scenario.latency.sampled_mean());
     BottomState {
@@ -170,13 +173,14 @@ pub(super) fn first_bottom(options: &Options, scenario: &Scenario) -> BottomStat
     }
 }
 
-/// The bottom panel that the URL selects, or else the system's default.
+/// Returns the bottom panel that the URL selects, or otherwise the system's default.
 fn first_bottom_panel(options: &Options, scenario: &Scenario) -> BottomPanel {
     // The scenario decides which chart opens, so the charts are left to the default below.
     let named = BottomPanel::ALL.iter().copied().filter(|panel| {
         options.names_view(panel.name()) && !matches!(panel, BottomPanel::Chart(_))
     });
-    // Among several named views the first row opens, but an analysis gives way to any other view.
+    // If several views are named, the first in the table of views opens, but any other view is
+    // preferred to an analysis.
     let chosen = named.min_by_key(|panel| panel.content() == Content::Analysis);
     let wants = |name| options.views.contains(&name);
     match chosen {

@@ -1,4 +1,8 @@
-//! The open step of a lesson: its runs on stage, and the grading of answers.
+//! Runs the open step of a lesson: puts its runs on the stage, and grades the learner's answers.
+//!
+//! `staging` shows a step's runs, `grading` evaluates them and judges answers, `lab` handles the
+//! tests of a learner's program, and `screen` handles steps in the plain layout. This file holds
+//! what the rest of the page needs from a lesson, such as the limits that a step puts on playback.
 
 pub mod grading;
 pub mod lab;
@@ -15,7 +19,7 @@ use quorumscope_export::source::SourceError;
 use std::any::Any;
 use std::rc::Rc;
 
-/// The evaluation of a lesson's step.
+/// The background work for a lesson's step.
 #[derive(Default)]
 pub(crate) struct LessonState {
     /// The running `Evaluation`, or the tests of a lab. Its type is erased, so that its code loads only with the course.
@@ -25,40 +29,44 @@ pub(crate) struct LessonState {
 }
 
 impl LessonState {
-    /// Whether runs or tests go on in the background.
+    /// Returns whether runs or tests are going on in the background.
     pub(super) const fn is_evaluating(&self) -> bool {
         self.evaluation.is_some()
     }
 
-    /// Ends them.
+    /// Stops the background runs or tests.
     pub(super) fn stop(&mut self) {
         self.evaluation = None;
     }
 }
 
-/// Where a step's scenarios and outcomes come from: the page computes them, or the build has.
+/// Supplies a step's scenarios and outcomes, which either the page computes or the build has
+/// precomputed.
 pub(crate) trait Runner {
     /// Shows the runs of the step that was just opened.
     fn stage(&self, state: &mut State, step: &Rc<Step>, scenarios: &[Scenario], restarts: bool);
-    /// The scenarios of a screen's choice.
+    /// Returns the scenarios of one of a screen's choices.
     fn scenarios(&self, step: &Step, choice: usize) -> Result<Vec<Scenario>, SourceError>;
     /// Does one frame's work towards the outcome that the step waits for.
     fn evaluate(&self, state: &mut State, step: &Rc<Step>);
 }
 
-/// What the open lesson asks of playback. Playback's code reads this, and never the lesson.
+/// The limits that the open lesson puts on playback. Playback's code reads these limits, and never
+/// the lesson itself.
 #[derive(Clone, Copy, Default)]
 pub(super) struct LessonLimits {
-    /// Where playback pauses, because the run has shown the answer.
+    /// The instant at which playback pauses, because the run has shown the answer.
     pub(super) halt: Option<Time>,
-    /// The end of the step's second run, until which the clock goes on.
+    /// The end of the step's second run. The clock keeps going until then.
     pub(super) end: Time,
-    /// Whether a second run is drawn whose messages the clock cannot see, so that it must skip no time.
+    /// Whether a second run is drawn whose messages the clock cannot see. If so, the clock must not
+    /// skip any time.
     pub(super) has_unseen_traffic: bool,
 }
 
 impl State {
-    /// The limits of the open lesson, which sets the pace itself; `None` outside the course.
+    /// Returns the limits of the open lesson, which sets the pace itself, or `None` outside the
+    /// course.
     pub(super) fn lesson_limits(&self) -> Option<LessonLimits> {
         let runs = &self.ui.place.study.as_ref()?.runs;
         Some(LessonLimits {
@@ -68,7 +76,7 @@ impl State {
         })
     }
 
-    /// Changes the state of the open course.
+    /// Changes the state of the open course, if there is one.
     pub fn update_study(&mut self, change: impl FnOnce(&mut Study)) {
         if let Some(study) = &mut self.ui.place.study {
             change(study);

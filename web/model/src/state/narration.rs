@@ -1,4 +1,5 @@
-//! Text that accompanies the run in every page: announcements and the author's notes.
+//! Holds the text that accompanies the run on every kind of page: screen-reader announcements and
+//! the author's notes.
 
 pub(crate) mod announcer;
 pub(crate) mod notes;
@@ -13,6 +14,6 @@ pub(crate) struct NarrationState {
     pub(crate) announcer: Announcer,
     /// The author's notes.
     pub(crate) notes: Notes,
-    /// The captions that playback has waited for, by their topics.
+    /// The topics of the captions for which playback has already waited.
     pub(crate) awaited_topics: Vec<quorumscope_explain::narrator::Topic>,
 }

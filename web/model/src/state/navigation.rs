@@ -1,4 +1,8 @@
-//! Moves through the run.
+//! Applies the actions that move through the run without changing it: playing, pausing, stepping
+//! and seeking.
+//!
+//! A long seek may not finish within one action. The session then stays busy, and continues in the
+//! following frames.
 
 use super::narration::notes;
 use super::{LOOK_AHEAD_MS, State};
@@ -40,7 +44,7 @@ impl State {
             }
         }
         match *navigation {
-            // Play at the end starts again.
+            // Pressing Play at the end starts the run again.
             Navigation::Toggle if plays && self.is_played_out() => {
                 self.track.session.seek(Time::ZERO);
             }
@@ -82,7 +86,7 @@ impl State {
         });
     }
 
-    /// Whether nothing is left to play but repeats.
+    /// Returns whether nothing is left to play, because the run has ended or only repeats itself.
     fn is_played_out(&self) -> bool {
         let session = &self.track.session;
         let is_steady = self
@@ -92,7 +96,7 @@ impl State {
         is_steady || session.due().is_none() && notes::next_note(self).is_none()
     }
 
-    /// Whether playback has reached `at`, or cannot advance further.
+    /// Returns whether playback has reached `at`, or cannot advance further.
     pub(crate) fn has_reached(&self, at: Time) -> bool {
         let session = &self.track.session;
         !session.busy()

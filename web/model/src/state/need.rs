@@ -1,4 +1,8 @@
-//! The conditions under which the page needs a feature.
+//! Describes the conditions under which the page needs a feature.
+//!
+//! Features are downloaded when they are first needed. Each feature lists its `Need`s, and the page
+//! loads the feature as soon as one of them holds. This module also has predicates for use with
+//! `Need::If`.
 
 use super::State;
 use crate::action::Action;
@@ -9,22 +13,23 @@ use std::mem::discriminant;
 /// A reason to load a feature.
 #[derive(Clone, Copy, Debug)]
 pub enum Need {
-    /// Every page needs it.
+    /// Every page needs the feature.
     Always,
     /// This dialog is open, with any arguments.
     Dialog(Dialog),
-    /// Such an action waits for its controller.
+    /// An action that passes this test is waiting for its controller.
     Action(fn(&Action) -> bool),
     /// The page is in a frame.
     Framed,
     /// A step in the plain layout is open.
     Screen,
-    /// Any other condition. It does not count while the cards of the plain layout replace the stage.
+    /// Any other condition. The condition is ignored while the cards of the plain layout replace
+    /// the stage.
     If(fn(&State) -> bool),
 }
 
 impl State {
-    /// Whether a condition holds.
+    /// Returns whether the condition `need` holds.
     #[must_use]
     pub fn has_need(&self, need: Need) -> bool {
         match need {
@@ -60,40 +65,41 @@ impl State {
         self.ui.shown_panel()
     }
 
-    /// Whether the address names a lesson, which has neither opened nor failed to.
+    /// Returns whether the address names a lesson that has neither opened nor failed to open.
     const fn awaits_lesson(&self) -> bool {
         self.address.followed.is_some() && self.ui.place.study.is_none() && self.notice.is_none()
     }
 
-    /// Whether the page shows the main settings.
+    /// Returns whether the page shows the main settings.
     #[must_use]
     pub fn shows_main_settings(&self) -> bool {
         self.ui.offers(Panel::Overview) && !self.awaits_lesson() || self.ui.mode.is_slider_player()
     }
 
-    /// Whether a run on the stage has regions.
+    /// Returns whether a run on the stage has regions.
     #[must_use]
     pub fn has_regions(&self) -> bool {
         let mut compared = self.view.compared_runs();
         self.view.present.board.regions.is_some()
-            || compared.any(|it| it.present.board.regions.is_some())
+            || compared.any(|run| run.present.board.regions.is_some())
     }
 
-    /// Whether the overview's introduction, or the caption beside it, links its glossary terms.
+    /// Returns whether the overview's introduction, or the caption beside it, links its glossary
+    /// terms.
     #[must_use]
     pub fn shows_terms(&self) -> bool {
         self.visible_panel() == Some(Panel::Overview)
             && (self.view.is_still() || self.view.introduced_preset().is_some())
     }
 
-    /// Whether the side panel may suggest a next step.
+    /// Returns whether the side panel may suggest a next step.
     #[must_use]
     pub fn shows_suggestion(&self) -> bool {
         self.view.has_room_for_suggestion() && !self.awaits_lesson()
     }
 
-    /// Whether the page shows the context menu, handles of script actions, the button of a
-    /// partition, or the comparison with the run before the last change.
+    /// Returns whether the page shows an editing tool: the context menu, the handles of script
+    /// actions, the button of a partition, or the comparison with the run before the last change.
     #[must_use]
     pub fn shows_editing_tools(&self) -> bool {
         let view = &self.view;
@@ -110,13 +116,13 @@ impl State {
     }
 
     /// Withdraws the dialog and the actions that wait for a feature that failed to load, so that
-    /// they do not surprise the user when it arrives after all. Returns whether there were any.
+    /// they do not surprise the user if the feature arrives later. Returns whether there were any.
     pub fn withdraw(&mut self, needs: &[Need]) -> bool {
         let before = (self.ui.place.dialog, self.loading.queued.len());
         for need in needs {
             match need {
                 Need::Dialog(_) if self.has_need(*need) => self.ui.place.dialog = None,
-                Need::Action(is_own) => self.loading.queued.retain(|it| !is_own(it)),
+                Need::Action(is_own) => self.loading.queued.retain(|action| !is_own(action)),
                 _ => {}
             }
         }

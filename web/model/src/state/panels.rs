@@ -1,5 +1,9 @@
-//! Opens panels, and saves the user's choice for the next visit. An embedded page neither reads nor
-//! writes it.
+//! Opens the side panel and the panel below the stage, and remembers the user's choice for the next
+//! visit.
+//!
+//! The `open_` functions act on the user's own choice, and save it in local storage. The `show_`
+//! functions are for the page's own decisions, and save nothing. An embedded page neither reads nor
+//! writes the saved choice.
 
 use super::{Effect, State};
 use crate::ui::{BottomPanel, Panel, TableKind};
@@ -12,7 +16,8 @@ fn bottom_key(state: &State) -> String {
     format!("quorumscope-view-{}", state.track.scenario.spec.name)
 }
 
-/// Whether the layout is the user's own, and not that of a host page, a lesson or the address.
+/// Returns whether the layout is the user's own, rather than set by a host page, a lesson or the
+/// address.
 fn is_user_layout(state: &State) -> bool {
     let ui = &state.ui;
     !state.is_framed()
@@ -58,6 +63,7 @@ pub(super) fn leave_empty_inspector(state: &mut State) {
     }
 }
 
+/// Opens a side panel at the user's request, and saves the choice.
 pub(super) fn open_panel(state: &mut State, panel: Panel) {
     show_panel(state, panel);
     // Only a tab is saved, because the next visit has no comparison to return to.
@@ -65,10 +71,12 @@ pub(super) fn open_panel(state: &mut State, panel: Panel) {
     save_panel(state, SIDE_KEY.into(), code);
 }
 
+/// Opens a panel below the stage at the user's request, and saves the choice for this system.
 pub(super) fn open_bottom_panel(state: &mut State, panel: BottomPanel) {
     state.ui.bottom.show(panel);
     state.ui.bottom.reason = ReasonMode::Dismissed;
-    // Such a panel would take the stage's room, and its runs the processor, at the start of every visit.
+    // Do not save a panel with runs of its own. At the start of every visit, it would take the
+    // stage's room and occupy the processor.
     if !panel.has_own_runs() {
         save_panel(state, bottom_key(state), panel.code());
     }
@@ -88,8 +96,8 @@ pub(super) fn restore_bottom_panel(state: &mut State) {
     }
 }
 
-/// Whether the open panel stays after a change of the system. A table is about whichever system is
-/// on the stage, provided that this system has it.
+/// Returns whether the open bottom panel stays after a change of the system. A table stays if the
+/// new system has that table too.
 pub(super) fn keeps_bottom_panel(state: &State) -> bool {
     let table = TableKind::of(state.ui.bottom.panel);
     table.is_some_and(|kind| kind.refusal(&state.track.scenario).is_none())
@@ -114,10 +122,10 @@ pub(crate) fn show_bottom_panel(state: &mut State, panel: BottomPanel) {
     }
 }
 
-/// The key in local storage that says that the visitor has broken a node.
+/// The key in local storage that records that the visitor has broken a node.
 const HAS_BROKEN: &str = "quorumscope-has-broken";
 
-/// Ends the hint that nodes can be broken, for good.
+/// Permanently ends the hint that nodes can be broken.
 pub(super) fn note_first_fault(state: &mut State) {
     if !std::mem::replace(&mut state.ui.preferences.has_broken, true) {
         state.emit(Effect::Store(HAS_BROKEN.into(), "1"));

@@ -1,4 +1,5 @@
-//! What the canvases last showed, which pointer input refers to.
+//! Keeps the scenes that the canvases last painted, so that pointer input can be matched with what
+//! the visitor sees.
 
 use super::{SMALL_CLUSTER, State};
 use crate::ui::Picture;
@@ -20,11 +21,11 @@ pub struct Pictures {
     pub diagram_width: f32,
     /// The open chart.
     pub chart: Rc<Scene>,
-    /// Its axes. They are a closure, so that their code loads only with the charts.
+    /// The chart's axes. They are a closure, so that their code loads only with the charts.
     pub chart_axes: ChartAxes,
-    /// Grows by one in each frame in which a scene may have changed.
+    /// A counter that grows by one in each frame in which a scene may have changed.
     pub version: u64,
-    /// Whether an action or a render has come since the last frame.
+    /// Whether an action or a render has happened since the last frame.
     pub(super) is_outdated: bool,
 }
 
@@ -47,7 +48,8 @@ impl Pictures {
         (self.chart_axes)(at(x, y))
     }
 
-    /// The target at a point. If several overlap there, returns the one that follows `last`.
+    /// Returns the target at a point. If several targets overlap there, returns the one that
+    /// follows `last`.
     pub(super) fn target_at(
         &self,
         picture: Picture,
@@ -58,7 +60,7 @@ impl Pictures {
         next_target(&self.hits(picture, x, y), last)
     }
 
-    /// All targets under a point of a picture.
+    /// Returns all targets under a point of a picture.
     pub(super) fn hits(&self, picture: Picture, x: f32, y: f32) -> Vec<Target> {
         let scene = match picture {
             Picture::Stage => &self.stage,
@@ -69,15 +71,17 @@ impl Pictures {
     }
 }
 
-/// The target after `last`, so that repeated clicks cycle through overlapping ones.
+/// Returns the target after `last`, so that repeated clicks cycle through overlapping targets.
 pub(super) fn next_target(all: &[Target], last: Option<Target>) -> Option<Target> {
     let after = last.and_then(|last| all.iter().position(|target| *target == last));
     let next = after.map_or(0, |index| (index + 1) % all.len());
     all.get(next).copied()
 }
 
-/// The version of the space-time diagrams. Those of a large cluster play at half the frame rate:
-/// they are dense, and move much less than the messages on the stage.
+/// Returns the version of the space-time diagrams, which changes when they must be repainted.
+///
+/// For a large cluster, the diagrams play at half the frame rate. They are dense, and move much
+/// less than the messages on the stage.
 #[must_use]
 pub fn diagram_version(state: &State) -> u64 {
     let is_halved = state.playback.is_advancing() && state.track.scenario.servers() > SMALL_CLUSTER;

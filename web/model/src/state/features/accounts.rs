@@ -1,8 +1,13 @@
-//! Keeps the written account of the run on the stage. Its steps are the captions, playback rests on
-//! its point, and that point closes the run.
+//! Finds the written account of the run on the stage, and decides how much of it the page tells.
 //!
-//! A demo has its passages instead of steps. A violation is told by the narrator and its reason,
-//! unless an opening stages it; beyond its system's bound, the point explains it.
+//! An *account* explains a run in a few captioned steps, which lead to its *point*. The steps
+//! become the captions, playback rests on the point, and the point closes the run. A written
+//! account applies only if its claims hold in this run, so it is proved in the background, one time
+//! slice at a time.
+//!
+//! The steps are not always told. A demo has its own passages instead. A violation is told by the
+//! narrator and its reason, unless the run is the system's opening preset. If the run has more
+//! faults than the system's bound allows, the point explains the violation.
 
 use crate::state::{State, follow, settings};
 use crate::ui::Part;
@@ -15,7 +20,7 @@ use quorumscope_systems::{Presentation, bound};
 use std::rc::Rc;
 use std::task::Poll;
 
-/// The search for one run's written account.
+/// The progress of the search for one run's written account.
 #[derive(Default)]
 pub(crate) enum Proof {
     #[default]
@@ -24,11 +29,12 @@ pub(crate) enum Proof {
     Done(Option<Box<FoundAccount>>),
 }
 
-/// An account, and how much of it the page tells before the end of the run.
+/// An account, and how much of it the page tells before the run ends.
 pub(crate) struct FoundAccount {
     account: Account,
     shows_steps: bool,
-    /// Whether its point is told as the cause of a violation, or at a rest without a story.
+    /// Whether the run exceeds its system's bound and only the point is told: as the cause of a
+    /// violation, or at a rest without a story.
     is_beyond_bound: bool,
 }
 
@@ -45,8 +51,10 @@ impl Proof {
     }
 }
 
-/// Whether the page may tell an account during playback. A lesson, an author's notes and a figure
-/// have their own words, and one account cannot speak for two runs.
+/// Returns whether the page may tell an account during playback.
+///
+/// A lesson, an author's notes and a figure have their own words. A comparison has no account,
+/// because one account cannot describe two runs.
 fn is_wanted(state: &State) -> bool {
     let ui = &state.ui;
     ui.allows(Fact::Outcome)
@@ -58,32 +66,35 @@ fn is_wanted(state: &State) -> bool {
         && !state.narration.notes.narrate()
 }
 
-/// The account whose steps the page tells, once it is proved.
+/// Returns the account whose steps the page tells, once the account has been proved.
 pub(crate) fn shown_account(state: &State) -> Option<&Account> {
     let found = state.track.features.account.found()?;
     (found.shows_steps && is_wanted(state)).then_some(&found.account)
 }
 
-/// The account of a run beyond its system's bound, if only its point is told.
+/// Returns the account of a run beyond its system's bound, if only its point is told.
 pub(crate) fn beyond_bound(state: &State) -> Option<&Account> {
     let found = state.track.features.account.found()?;
     (found.is_beyond_bound && is_wanted(state)).then_some(&found.account)
 }
 
-/// The account whose point closes the run. A point about one instant would give away a lesson's
-/// next answer, and notes have their own place.
+/// Returns the account whose point closes the run.
+///
+/// A point that is about one instant is used only where accounts are told during playback. It would
+/// give away a lesson's next answer, and notes have their own place.
 pub(super) fn closing(state: &State) -> Option<&Account> {
     let account = &state.track.features.account.found()?.account;
     (account.concludes || is_wanted(state)).then_some(account)
 }
 
-/// Continues the proof, until it is done or the time for background work is up.
+/// Continues proving the account, until the proof is done or the time for background work is up.
 pub(super) fn work(state: &mut State) {
     if matches!(state.track.features.account, Proof::Done(_)) {
         return;
     }
     let proof = std::mem::take(&mut state.track.features.account);
-    // Only its steps are needed before the end. One step of a user's program can take a frame.
+    // Only the account's steps are needed before the run ends. The proof for a user's program waits
+    // until then, because one step of such a program can take a whole frame.
     let scenario = Rc::clone(&state.track.scenario);
     let is_ours = !scenario.spec.is_programmable() || state.track.preset.is_some();
     let is_early = is_wanted(state) && is_ours;
@@ -105,6 +116,7 @@ pub(super) fn work(state: &mut State) {
     };
 }
 
+/// Decides which parts of a proved account the page tells.
 fn found(state: &State, account: Account) -> Box<FoundAccount> {
     let scenario = &state.track.scenario;
     let opening = registry::system(scenario.spec.name).opening().preset;

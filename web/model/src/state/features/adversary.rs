@@ -1,19 +1,23 @@
-//! The search over the choices of a Byzantine node that the user plays.
+//! Searches the choices of a Byzantine node that the user controls.
+//!
+//! The run pauses when such a node must choose what to send. While the node waits, this feature
+//! runs an `AdversarySearch` over the possible choices, one time slice per refresh.
 
 use crate::state::{Controller, Signal, State};
 use quorumscope_exploration::adversary::{AdversarySearch, SearchOutcome};
 
-/// The search over the choices of the node that waits.
+/// The search over the choices of the Byzantine node that is waiting for the user.
 #[derive(Default)]
 pub(crate) struct ChoiceSearch {
-    /// The number of events before that wait.
+    /// The number of events before the current wait, which identifies that wait.
     events: Option<u64>,
-    /// `None` also if the run has no choices that can be searched.
+    /// The search in progress. `None` if no node waits, or if the run has no choices that can be
+    /// searched.
     search: Option<AdversarySearch>,
 }
 
 impl ChoiceSearch {
-    /// What it has found so far.
+    /// Returns what the search has found so far.
     pub(crate) fn outcome(&self) -> Option<SearchOutcome> {
         self.search.as_ref().map(AdversarySearch::outcome)
     }
@@ -23,7 +27,7 @@ impl ChoiceSearch {
     }
 }
 
-/// Continues the search while the node waits for the user.
+/// The controller that continues the search while the node waits for the user.
 pub struct Adversary;
 
 impl Controller for Adversary {
@@ -34,9 +38,11 @@ impl Controller for Adversary {
     }
 }
 
-/// The milliseconds of a frame that the adversary search may take; the run is paused meanwhile.
+/// The time that the search may take in one frame, in milliseconds. The run is paused meanwhile.
 const SEARCH_SLICE_MS: f64 = 30.0;
 
+/// Continues the search for one time slice. Starts a new search when the run has moved to another
+/// wait, and drops the search when no node waits.
 fn search_adversary(state: &mut State) {
     let stop = state.deadline(SEARCH_SLICE_MS);
     let track = &mut state.track;

@@ -1,4 +1,8 @@
-//! The audit of the run on the stage: turns it on, and hides the observer's marks while it is open.
+//! Opens and closes the audit of the run on the stage.
+//!
+//! The audit looks for proofs of misbehaviour in the logs of the servers. Opening it turns the
+//! scenario's setting `audit` on. While its panel is open, the page hides the marks that only an
+//! outside observer could know.
 
 use crate::action::{Action, Change, Edit};
 use crate::state::editing::form;
@@ -13,7 +17,7 @@ use quorumscope_engine::t;
 use quorumscope_session::exercise::Concealment;
 use quorumscope_systems as systems;
 
-/// Opens and closes the audit, and lets a figure show its proof.
+/// The controller that opens and closes the audit, and lets a figure show the audit's proof.
 pub struct Auditing;
 
 impl Controller for Auditing {
@@ -36,7 +40,8 @@ impl Controller for Auditing {
     }
 }
 
-/// Turns the setting on, as one step that can be undone, and opens the panel.
+/// Turns the setting `audit` on, as one undo step, and opens the panel. If `pools_all` is true, the
+/// logs of all servers are pooled.
 fn open_audit(state: &mut State, pools_all: bool) {
     let servers = state.track.scenario.servers();
     if !audit::is_offered(state.track.scenario.spec) || !state.ui.offers(Panel::Audit) {
@@ -64,7 +69,8 @@ fn open_audit(state: &mut State, pools_all: bool) {
     state.emit(Effect::ScrollTo(PageRegion::Panel));
 }
 
-/// Hides the marks while the panel is shown. It closes once the run is no longer audited.
+/// Hides the observer's marks while the audit panel is shown. Closes the panel once the run is no
+/// longer audited.
 fn follow_audit_panel(state: &mut State) {
     if state.ui.side.panel == Panel::Audit && !audit::is_on(&state.track.scenario.settings) {
         state.ui.side.panel = Panel::Overview;
@@ -84,7 +90,7 @@ fn follow_audit_panel(state: &mut State) {
     if !is_open {
         state.ui.selection.pool(0);
     }
-    // Charts show what only the observer knows.
+    // Charts show what only the observer knows, so the panel below the stage must be chosen again.
     let is_chart = |panel| matches!(panel, BottomPanel::Chart(_));
     if is_chart(state.ui.bottom.panel) || is_chart(BottomPanel::default_for(&state.track.scenario))
     {

@@ -1,8 +1,12 @@
-//! Chooses the run's line for the caption, and lets playback wait for one that is new.
+//! Chooses the caption below the stage, and makes playback wait until a new caption has been read.
 //!
-//! During playback, the caption is a step of the run's account or a demo's passage, or else a story's
-//! beat, or else the present step. A paused run gets a full sentence. An outcome or a lesson's answer
-//! replaces any of these.
+//! During playback, the caption is the first of these that exists: a step of the run's account or a
+//! passage of a demo; a *beat* of a failure's story (the fault, the wait, the detection or the
+//! recovery); or the current step of the protocol. A paused run gets a full sentence instead. The
+//! outcome, or a lesson's answer, replaces any of these.
+//!
+//! Each caption has a *topic*. A new topic holds playback for its reading time. A topic that has
+//! already been read gets less time, or is skipped.
 
 use super::closing::{self, Closing};
 use super::{accounts, clicker, no_effect, stories};
@@ -30,22 +34,26 @@ use quorumscope_systems::Presentation;
 use std::rc::Rc;
 use std::task::Poll;
 
-/// How many of the latest narration lines are candidates for the caption of a paused run.
+/// The number of recent narration lines that are candidates for the caption of a paused run.
 const RECENT_LINES: usize = 8;
-/// The least wall time of a phase's caption, which the bar repeats, in milliseconds.
+/// The minimum wall time of a phase's caption, in milliseconds. It is short because the phase bar
+/// shows the same information.
 const GLIMPSE_MS: f64 = 350.0;
-/// For how long a caption is safe from one that was said before, in milliseconds of playback.
+/// The minimum time before a caption may be replaced by one that was said before, in milliseconds
+/// of playback.
 const DWELL_MS: f64 = 800.0;
 
-/// The least wall time of a beat, in which the eye finds its node, in milliseconds.
+/// The minimum wall time of a beat, in milliseconds. The viewer needs this time to find the beat's
+/// node.
 const BEAT_MS: f64 = 1_500.0;
-/// The most wall time for which a beat that was read stays until the next, in milliseconds.
+/// The maximum wall time for which a beat that has been read stays until the next beat, in
+/// milliseconds.
 const SEQUEL_MS: f64 = 700.0;
 
-/// For how long playback holds on the first ring that a phase closes, in milliseconds.
+/// How long playback holds when a phase closes its first ring of votes, in milliseconds.
 const CLOSED_RING_MS: f64 = 600.0;
 
-/// Chooses the caption.
+/// The controller that chooses the caption.
 pub struct Captions;
 
 impl Controller for Captions {
@@ -55,7 +63,8 @@ impl Controller for Captions {
                 let shown = state.track.features.captions.playing.as_ref();
                 let now = state.track.session.now();
                 if shown.is_none_or(|caption| !caption.during.contains(&now)) {
-                    // The caption and the phase change in the same frame as the stage.
+                    // Force a render, so that the caption and the phase change in the same frame as
+                    // the stage.
                     state.rendered_at = f64::NEG_INFINITY;
                 }
             }
@@ -66,7 +75,8 @@ impl Controller for Captions {
                 }
             }
             Signal::Refreshing => {
-                // A fault's first caption is already that of the account, if the run is small.
+                // Start on the account now. In a small run, a fault's first caption then already
+                // comes from the account.
                 if !state.track.features.account.is_working() {
                     accounts::work(state);
                 }
@@ -82,32 +92,35 @@ impl Controller for Captions {
     }
 }
 
-/// The caption of a run.
+/// The candidates for a run's caption, and what has been shown so far.
 #[derive(Default)]
 pub(crate) struct Captioner {
     steps: Steps,
-    /// Those of a demo, with the number of stories and the added action that were known then.
+    /// The passages of a demo, keyed by the number of stories and the visitor's added action at the
+    /// time they were built.
     passages: Option<((usize, Option<usize>), Passages)>,
     playing: Option<Caption>,
     paused: Option<Line>,
     /// The ending of the account, which replaces the caption once the run is over.
     closing: Option<Closing>,
-    /// A step's answer, likewise. Its times stay as exact as those in the step's text.
+    /// The answer to a lesson's step, which also replaces the caption. Its times stay as exact as
+    /// those in the step's text.
     answer: Option<Line>,
-    /// The step at which the clicker has stopped, likewise.
+    /// The step at which the clicker has stopped, which also replaces the caption.
     stop: Option<Line>,
     warning: Option<Rc<str>>,
     violations: Rc<[Violation]>,
-    /// How many of them were announced to screen readers.
+    /// The number of violations that have been announced to screen readers.
     announced: usize,
-    /// How many phases of the first request had closed a ring in the previous frame.
+    /// The number of phases of the first request that had closed a ring in the previous frame.
     closed_phases: usize,
-    /// On how many of those phases playback has held.
+    /// The number of closed phases on which playback has already held.
     held_phases: usize,
 }
 
 impl Captioner {
-    /// The text below the stage, given the run's outcome if the page has or awaits one.
+    /// Returns the text below the stage. `outcome` is pending while the page is still working out
+    /// the run's outcome.
     pub(crate) fn shown(
         &self,
         names: Names<'_>,
@@ -124,42 +137,43 @@ impl Captioner {
         Some(Rc::new(names.line(told.or(self.line())?)))
     }
 
-    /// Why the action of the present instant has no effect, if it has none.
+    /// Returns why the script action at the current instant has no effect, if it has none.
     pub(crate) fn warning(&self, names: Names<'_>) -> Option<Rc<str>> {
         Some(names.sentence(self.warning.as_ref()?).into())
     }
 
-    /// The first violation of each property so far.
+    /// Returns the first violation of each property so far.
     pub(crate) fn violations(&self) -> Rc<[Violation]> {
         Rc::clone(&self.violations)
     }
 
-    /// Those that have come since the last call.
+    /// Returns the violations that have occurred since the last call.
     pub(crate) fn take_new_violations(&mut self) -> &[Violation] {
         let announced = std::mem::replace(&mut self.announced, self.violations.len());
         self.violations.get(announced..).unwrap_or_default()
     }
 
-    /// What playback is telling.
+    /// Returns the topic of the caption that playback is showing.
     #[cfg(test)]
     pub(crate) fn topic(&self) -> Option<quorumscope_explain::narrator::Topic> {
         Some(self.playing.as_ref()?.topic)
     }
 
-    /// Whether a passage of a demo sets the speed. It skips nothing, however fast that is.
+    /// Returns whether a passage of a demo sets the speed. A passage skips nothing, however fast it
+    /// plays.
     pub(crate) fn is_in_passage(&self) -> bool {
         self.playing
             .as_ref()
             .is_some_and(|caption| caption.topic.0 == PASSAGE)
     }
 
-    /// The caption of the present instant.
+    /// Returns the ordinary caption of the current instant.
     fn line(&self) -> Option<&Line> {
         let playing = self.playing.as_ref().map(|caption| &caption.line);
         playing.or(self.paused.as_ref())
     }
 
-    /// The time of the action that the caption reports, if any.
+    /// Returns the time of the script action that the caption reports, if any.
     pub(crate) fn action_time(&self) -> Option<Time> {
         let line = self.line()?;
         (line.tone == Tone::Action).then_some(line.at)
@@ -172,7 +186,8 @@ fn update_caption(state: &mut State) -> Vec<Violation> {
         visibility: state.ui.visibility(),
         dwell: Span((DWELL_MS * state.playback.speed()) as u64),
     };
-    // It is taken out, so that it can change while the rest of the state is read.
+    // Take the captioner out of the state, so that it can change while the rest of the state is
+    // read.
     let mut captioner = std::mem::take(&mut state.track.features.captions);
     let previous = captioner.playing.take();
     let (mut passage, passage_ms) = passage(state, &mut captioner).unzip();
@@ -196,7 +211,8 @@ fn update_caption(state: &mut State) -> Vec<Violation> {
                 let has_reason =
                     explains_phases(state) && caption.add_reason(narrator, phases, present);
                 if has_reason && !is_repeat(state, &caption) {
-                    // The messages travel for as long as the two sentences take to read.
+                    // Slow the messages down so that they travel for as long as the two sentences
+                    // take to read.
                     caption.tempo = Tempo::Wait;
                 }
                 if skips(state, &caption, previous.as_ref()) {
@@ -220,8 +236,8 @@ fn update_caption(state: &mut State) -> Vec<Violation> {
     violated
 }
 
-/// Skips to the deciding event in place of a new caption that could not be read before playback's
-/// deadline.
+/// Skips to the deciding event, instead of showing a new caption that could not be read before
+/// playback's deadline.
 fn keep_deadline(state: &mut State, previous: Option<&Caption>) {
     let Some(event) = follow::rest_ahead(state) else {
         return;
@@ -239,13 +255,16 @@ fn keep_deadline(state: &mut State, previous: Option<&Caption>) {
     }
 }
 
-/// Whether captions say why each phase is needed. A run with faults is about those, and a visitor who
-/// has moved a setting is waiting for its result.
+/// Returns whether the captions say why each phase is needed.
+///
+/// The captions of a run with faults are about the faults instead. A visitor who has moved a
+/// setting is waiting for its result, and gets no explanations either.
 fn explains_phases(state: &State) -> bool {
     !story::is_possible(&state.track.scenario) && !state.playback.has_deadline()
 }
 
-/// The written caption of a run that plays, and its remaining wall time.
+/// Returns the written caption of a playing run and its remaining wall time in milliseconds. The
+/// caption is a step of the account, or otherwise a passage of a demo.
 fn passage(state: &State, captioner: &mut Captioner) -> Option<(Caption, f64)> {
     let State { track, ui, .. } = state;
     let stories = stories::shown_stories(state);
@@ -272,8 +291,10 @@ fn passage(state: &State, captioner: &mut Captioner) -> Option<(Caption, f64)> {
     })
 }
 
-/// The caption that skips to the next beat: in a story that has grown long, and before a preset's
-/// first fault, among repeated steps or the single steps of several clients.
+/// Returns a caption that skips to the next beat, if playback is taking too long.
+///
+/// This happens in a story that has grown long. It also happens before a preset's first fault,
+/// during repeated steps or the single steps of several clients.
 fn shortcut(
     state: &State,
     position: &StoryPosition<'_>,
@@ -296,12 +317,12 @@ fn shortcut(
     position.shortcut(step, previous, is_late)
 }
 
-/// Whether a caption has no news: it is a filler, or its topic has been read.
+/// Returns whether a caption says nothing new, because it is a filler or its topic has been read.
 fn is_repeat(state: &State, caption: &Caption) -> bool {
     matches!(caption.topic, LULL | SKIP) || state.narration.awaited_topics.contains(&caption.topic)
 }
 
-/// Whether playback hurries past this caption. One that is being read stays.
+/// Returns whether playback hurries past `caption`. A caption that is still being read stays.
 fn skips(state: &State, caption: &Caption, previous: Option<&Caption>) -> bool {
     let now = state.track.session.now();
     let is_read = state.playback.wait().is_some_and(|wait| wait.ms > 0.0);
@@ -316,9 +337,11 @@ fn skips(state: &State, caption: &Caption, previous: Option<&Caption>) -> bool {
     }
 }
 
-/// Lets playback wait until a new caption is read, and keeps a repeated one from flickering.
+/// Makes playback wait until a new caption has been read, and keeps a repeated caption from
+/// flickering.
 fn wait_for_caption(state: &mut State, previous: Option<&Caption>, passage_ms: Option<f64>) {
-    // A chosen speed, an author's note and the way to a lesson's answer set the pace themselves.
+    // Captions do not set the pace if the user has chosen a speed, an author's note is shown, or
+    // playback is heading for a lesson's answer.
     let is_paced = state.playback.is_speed_chosen()
         || state.track.has_goal
         || state.narration.notes.cursor.shown().is_some()
@@ -337,7 +360,7 @@ fn wait_for_caption(state: &mut State, previous: Option<&Caption>, passage_ms: O
         _ => return state.playback.apply(PlaybackCommand::WaitFor(None)),
     };
     let previous = previous.zip(wait);
-    // A topic counts as said only if its caption stayed until the last word.
+    // A topic counts as read only if its caption stayed until the last word.
     if let Some((shown, wait)) = previous
         && !shown.line.reads_as(&caption.line)
         && wait.ms < WORD_MS
@@ -365,7 +388,8 @@ fn has_closed_a_ring(state: &mut State) -> bool {
         .closed_for_first_request(present.servers());
     let captioner = &mut state.track.features.captions;
     let before = std::mem::replace(&mut captioner.closed_phases, closed);
-    // Like the wait for a caption, the hold is only for somebody who sees it for the first time.
+    // Like the wait for a caption, the hold applies only the first time that the viewer sees a
+    // phase close.
     if closed <= before.max(captioner.held_phases) || !state.playback.is_playing() {
         return false;
     }
@@ -373,19 +397,20 @@ fn has_closed_a_ring(state: &mut State) -> bool {
     state.ui.allows(Fact::GlobalState) && !state.ui.mode.hidden.contains(&Part::Phases)
 }
 
-/// The wall time that a caption still needs, given the one before and what is left of its wait.
+/// Returns the wall time that `caption` still needs, in milliseconds. `previous` is the caption of
+/// the last update, with what is left of its wait.
 fn wait_ms(state: &State, caption: &Caption, previous: Option<(&Caption, Wait)>) -> f64 {
-    // The title of a beat is seen, and not read.
+    // The title of a beat is taken in at a glance, so it does not count as a word.
     let words = caption.line.words() - usize::from(caption.line.beat.is_some());
     let reading = WORD_MS * words as f64;
     let is_same = |shown: &Caption| {
         shown.line.reads_as(&caption.line) && shown.is_sequel == caption.is_sequel
     };
-    // For how long it would stay if playback did not wait.
+    // `natural` is how long the caption would stay if playback did not wait.
     let remaining = caption.during.end.since(state.track.session.now());
     let natural = remaining.0 as f64 / state.playback.speed();
     match previous {
-        // The same caption goes on, and so does its wait.
+        // The same caption continues, and so does its wait.
         Some((shown, wait))
             if is_same(shown)
                 && (caption.tempo != Tempo::Wait || shown.during.end == caption.during.end) =>
@@ -396,7 +421,7 @@ fn wait_ms(state: &State, caption: &Caption, previous: Option<(&Caption, Wait)>)
         Some((shown, _)) if is_same(shown) => natural.min(SEQUEL_MS),
         _ if matches!(caption.tempo, Tempo::Wait | Tempo::Beat) => reading.max(BEAT_MS),
         _ if !is_repeat(state, caption) => DWELL_MS.max(reading),
-        // What was said before gets a glimpse, or half its reading time.
+        // A caption that was said before gets only a glimpse, or half its reading time.
         _ if caption.topic == LULL || caption.topic.0 == state.track.present.spec.name => {
             GLIMPSE_MS
         }
@@ -404,7 +429,10 @@ fn wait_ms(state: &State, caption: &Caption, previous: Option<(&Caption, Wait)>)
     }
 }
 
-/// The full sentence of the user's action or step, of a violation, or of the latest event.
+/// Returns the full sentence for a paused run.
+///
+/// In order of preference, the sentence describes the user's action or single step, a violation at
+/// this instant, the current beat, the point of a run beyond its bound, or the latest event.
 fn full_caption(
     state: &State,
     narrator: Narrator<'_>,
@@ -417,7 +445,8 @@ fn full_caption(
     let shown = |event: &Event| viewer.visibility.shows_once_past(event);
     let story = |level| NarratedLog::new(narrator, level, &shown);
     let step_at = |level| most_important(story(level).step(events));
-    // The chosen level may have no words for the event of a single step.
+    // The chosen level of detail may have no words for the event of a single step, so fall back to
+    // the most detailed level.
     let step = || step_at(level).or_else(|| step_at(Level::Paper));
     let mut recent = story(level).newest(events, RECENT_LINES);
     recent.extend(fallback(narrator, level, &shown, events, recent.last()));
@@ -432,7 +461,7 @@ fn full_caption(
         .or_else(|| state.playback.has_stepped().then(step)?)
         .or_else(|| {
             let mut line = violation?.line.clone();
-            // Steps that have led to a violation end on their own point.
+            // If the account's steps have led to this violation, end on the account's point.
             if let Some(account) =
                 accounts::shown_account(state).filter(|own| own.point.at == present.now)
             {
@@ -452,8 +481,10 @@ fn full_caption(
         .or_else(|| recent.pop())
 }
 
-/// The part of the account, or else the beat, at which the run stands. A single step has the sentence
-/// of its event, and so has a lesson, whose text may refer to that.
+/// Returns the part of the account, or otherwise the beat, at which the paused run stands.
+///
+/// Returns `None` after a single step, which gets the sentence of its event. The same applies in a
+/// lesson, whose text may refer to that sentence.
 fn paused_beat(state: &State) -> Option<Line> {
     let present = &state.track.present;
     if state.playback.has_stepped() || state.ui.place.study.is_some() {
@@ -482,8 +513,11 @@ pub(in crate::state) fn narrator<'a>(state: &'a State, log: &'a EventLog) -> Nar
     }
 }
 
-/// The answer of a lesson's step, where its run stops to show it. The latest event there is often
-/// an arbitrary one. A violation at that instant keeps its own caption.
+/// Returns the answer of a lesson's step as a caption, at the instant where the run stops to show
+/// it.
+///
+/// The latest event at that instant is often arbitrary, and would make a poor caption. A violation
+/// at that instant keeps its own caption.
 fn answer_line(state: &State) -> Option<Line> {
     let study = state.ui.place.study.as_ref()?;
     let outcome = study.explained_outcome()?;
@@ -501,7 +535,7 @@ fn answer_line(state: &State) -> Option<Line> {
     if violations.any(|violation| violation.line.at == present.now) {
         return None;
     }
-    // Where the learner selects an event, that event is the answer.
+    // If the learner had to select an event, that event is the answer.
     let selected = outcome.evidence.filter(|event| {
         matches!(step.task, Task::Point(_)) && (event.run, event.at) == (0, present.now)
     });
@@ -514,7 +548,7 @@ fn answer_line(state: &State) -> Option<Line> {
     narrated.or_else(|| measured(&outcome.exhibits, step.beside().is_some(), present))
 }
 
-/// Joins the narration lines that report violations into one line; if there are none, returns the
+/// Joins the narration lines that report violations into one line. If there are none, returns the
 /// last line.
 fn most_important(lines: Vec<Line>) -> Option<Line> {
     let last = lines.last().cloned()?;

@@ -1,6 +1,11 @@
 //! Computes the plot of the open chart, within a time limit for each frame.
 //!
-//! A plot is kept together with what it was computed from, so neither outlasts the other.
+//! A chart is drawn either from the run on the stage, or from a sweep of many runs that execute in
+//! the background. Each plot is stored together with the input from which it was computed, so that
+//! neither outlasts the other.
+//!
+//! The same chart is also plotted for a lesson's second run or a figure's *twin*, which is the run
+//! shown beside the main one.
 
 pub(crate) mod axes;
 
@@ -23,21 +28,23 @@ use quorumscope_session::visibility::Fact;
 use quorumscope_systems as systems;
 use std::rc::Rc;
 
-/// A chart that takes longer than this, in milliseconds, skips some updates during playback.
+/// A chart that takes longer than this to plot, in milliseconds, skips some updates during
+/// playback.
 const SLOW_PLOT_MS: f64 = 10.0;
 const PLOTS_SKIPPED: u8 = 10;
 
-/// The chart that compares systems, which must be loaded for it.
+/// The name of the chart that compares systems. Those systems must be loaded for it.
 const COST_CHART: &str = COST.name;
 const LATENCY_CHART: &str = LATENCIES.name;
 
-/// The open chart of one run, if it is shown.
+/// The open chart of one run. Empty while no chart is shown.
 #[derive(Default)]
 pub(crate) struct OpenChart {
     plotted: Option<Plotted>,
     axes: axes::FixedAxes,
 }
 
+/// A plot, with the name of its chart and its input.
 struct Plotted {
     name: &'static str,
     plot: Rc<Plot>,
@@ -50,7 +57,7 @@ enum Input {
     Run {
         progress: u64,
         pick: Pick,
-        /// How many more updates a slow chart skips.
+        /// The number of updates that a slow chart will still skip.
         skips: u8,
     },
     /// Many runs in the background.
@@ -59,31 +66,35 @@ enum Input {
 
 impl OpenChart {
     pub(crate) fn plot(&self) -> Option<Rc<Plot>> {
-        self.plotted.as_ref().map(|it| Rc::clone(&it.plot))
+        self.plotted
+            .as_ref()
+            .map(|plotted| Rc::clone(&plotted.plot))
     }
 
-    /// Whether the chart waits for its background runs.
+    /// Returns whether the chart is waiting for its background runs.
     pub(super) fn is_sweeping(&self) -> bool {
-        matches!(self.plotted.as_ref().map(|it| &it.input), Some(Input::Sweep(runs)) if !runs.is_shown())
+        matches!(self.plotted.as_ref().map(|plotted| &plotted.input), Some(Input::Sweep(runs)) if !runs.is_shown())
     }
 
-    /// The plot whose axes a figure keeps.
+    /// Returns the plot whose axes a figure keeps.
     pub(crate) fn fixed_axes(&self) -> Option<&Plot> {
         self.axes.plot.as_deref()
     }
 
-    /// Whether the axes of a figure are still being found.
+    /// Returns whether the axes of a figure are still being computed.
     pub(super) const fn lacks_axes(&self) -> bool {
         self.axes.work.is_some()
     }
 
-    /// Drops the plot of a single run. A sweep knows itself which changes concern it.
+    /// Drops the plot of a single run. A sweep is kept, because it decides by itself which changes
+    /// affect it.
     pub(super) fn on_run_changed(&mut self) {
         self.plotted
-            .take_if(|it| matches!(it.input, Input::Run { .. }));
+            .take_if(|plotted| matches!(plotted.input, Input::Run { .. }));
     }
 
-    /// Plots a chart of one run, unless the plot is current or `may_skip` lets a slow one wait.
+    /// Plots a chart of one run, unless the plot is up to date or `may_skip` lets a slow chart skip
+    /// this update.
     fn plot_run(
         &mut self,
         chart: &Chart,
@@ -115,7 +126,7 @@ impl OpenChart {
     }
 }
 
-/// The plot of a chart of one run.
+/// Computes the plot of a chart of one run. Returns `None` for a chart of many runs.
 fn plot(chart: &Chart, reader: &RunReader, pick: Pick) -> Option<Plot> {
     match chart.plot {
         ChartSource::Run(plot) => Some(reader.with_world(plot)),
@@ -124,7 +135,8 @@ fn plot(chart: &Chart, reader: &RunReader, pick: Pick) -> Option<Plot> {
     }
 }
 
-/// The plot with which the open chart shares its axes: a figure's widest, or that of the second run.
+/// Returns the plot with which the open chart shares its axes: a figure's widest plot, or otherwise
+/// the plot of the second run.
 #[must_use]
 pub fn axes_partner(state: &State) -> Option<Rc<Plot>> {
     let second = || state.view.comparison.as_ref()?.plot.clone();
@@ -138,7 +150,7 @@ struct PlottedRun {
     pick: Pick,
 }
 
-/// Keeps the plots up to date.
+/// The controller that keeps the plots up to date.
 pub struct Charts;
 
 impl Controller for Charts {
@@ -169,7 +181,8 @@ impl Controller for Charts {
     }
 }
 
-/// The move of a slider to the point of its curve that is nearest to the cursor.
+/// Returns the edit that moves a slider to the point of its curve nearest to the cursor. Returns
+/// `None` if the slider is already there or may not move.
 fn move_to_point(state: &State) -> Option<Edit> {
     let may_edit =
         state.shows_main_settings() && !state.ui.mode.locked && state.ui.place.study.is_none();
@@ -199,6 +212,7 @@ fn move_to_point(state: &State) -> Option<Edit> {
     })
 }
 
+/// Returns the chart below the stage, if one is open and may be shown.
 fn shown_chart(State { ui, track, .. }: &State) -> Option<&'static Chart> {
     let charts = registry::system(track.scenario.spec.name).charts();
     match ui.bottom.panel {
@@ -209,6 +223,7 @@ fn shown_chart(State { ui, track, .. }: &State) -> Option<&'static Chart> {
     }
 }
 
+/// Updates the plot of the main run, or drops it if no chart is shown.
 fn plot_main_run(state: &mut State, chart: Option<&Chart>) {
     let Some(chart) = chart else {
         state.track.features.chart = OpenChart::default();
@@ -237,7 +252,7 @@ fn plot_main_run(state: &mut State, chart: Option<&Chart>) {
     open.plot_run(chart, &run, state.playback.is_playing(), &|| stop.passed());
 }
 
-/// Continues a chart's background runs; restarts them if the scenario has changed.
+/// Continues a chart's background runs, and restarts them if the scenario has changed.
 fn plot_sweep(state: &mut State, name: &'static str, sweep: Sweep) {
     let stop = state.background_deadline();
     let scenario = Rc::clone(&state.track.scenario);
@@ -247,7 +262,7 @@ fn plot_sweep(state: &mut State, name: &'static str, sweep: Sweep) {
         .chart
         .plotted
         .as_mut()
-        .filter(|it| it.name == name);
+        .filter(|plotted| plotted.name == name);
     let is_new = old.is_none();
     if let Some(old) = old
         && let Input::Sweep(runs) = &mut old.input
@@ -264,7 +279,7 @@ fn plot_sweep(state: &mut State, name: &'static str, sweep: Sweep) {
             [] => systems::absent_deciders(),
             all => all
                 .iter()
-                .filter_map(|it| registry::system(it).missing_to_run())
+                .filter_map(|system| registry::system(system).missing_to_run())
                 .collect(),
         });
     }

@@ -1,10 +1,12 @@
-//! In projector mode, a presenter's clicker stops at the steps of the run's account: those of its
-//! figure.
+//! Handles a presenter's clicker, which moves through the run one step at a time.
 //!
-//! It goes no further than the point, and back from the first step to the start. Outside projector
-//! mode, in a lesson, and while the outcome is hidden, it steps by phase, which gives nothing away.
+//! In projector mode, the clicker stops at the steps of the run's account, which are also the steps
+//! of its figure. Going forward ends at the account's point, and going back from the first step
+//! leads to the start. Outside projector mode, in a lesson, and while the outcome is hidden, the
+//! clicker steps by phase instead, which gives nothing away.
 //!
-//! The first press starts the replays that find the steps, and all presses wait for them.
+//! Finding the steps needs replays. The first press starts them, and all presses are queued until
+//! they have finished.
 
 use super::closing;
 use crate::action::{Navigation, UiAction};
@@ -29,23 +31,24 @@ struct Stop {
     caption: StopCaption,
 }
 
-/// What the caption has at a stop.
+/// What the caption shows at a stop.
 enum StopCaption {
     Step(Rc<str>),
     Point(String),
-    /// The author's note of that instant.
+    /// The author's note for that instant.
     Note,
 }
 
-/// The stops of one run.
+/// The clicker's stops in one run, and its position among them.
 #[derive(Default)]
 pub(crate) struct Clicker {
-    /// In the order of time; empty until they are known.
+    /// The stops in order of time. Empty until they are known.
     stops: Vec<Stop>,
     work: Option<Sliced<'static, Vec<Stop>>>,
     /// The presses that wait for the stops.
     presses: Vec<StepDirection>,
-    /// The index of the stop on show. Several may share an instant.
+    /// The index of the stop that is shown. An index is needed because several stops may share an
+    /// instant.
     shown: Option<usize>,
 }
 
@@ -54,18 +57,18 @@ impl Clicker {
         self.work.is_some()
     }
 
-    /// The instant of the last stop, which may be after the last event.
+    /// Returns the instant of the last stop, which may be after the last event.
     pub(crate) fn end(&self) -> Time {
         self.stops.last().map_or(Time::ZERO, |stop| stop.at)
     }
 
-    /// Lets any other move leave the stop.
+    /// Forgets the current stop. Called when the run is moved by other means.
     pub(crate) const fn leave(&mut self) {
         self.shown = None;
     }
 }
 
-/// Whether the clicker stops at the account's steps.
+/// Returns whether the clicker stops at the account's steps, rather than stepping by phase.
 #[must_use]
 pub fn follows_account(state: &State) -> bool {
     let ui = &state.ui;
@@ -75,7 +78,7 @@ pub fn follows_account(state: &State) -> bool {
         && ui.allows(Fact::Outcome)
 }
 
-/// Steps by phase, or hands the press to the controller that has the replays.
+/// Handles a press: steps by phase, or delegates the press to the controller that runs the replays.
 pub(crate) fn dispatch(state: &mut State, direction: StepDirection) {
     if follows_account(state) {
         state.delegate(UiAction::Clicker(direction).into())
@@ -84,7 +87,7 @@ pub(crate) fn dispatch(state: &mut State, direction: StepDirection) {
     }
 }
 
-/// The index of the stop at which the run stands.
+/// Returns the index of the stop at which the run stands.
 fn shown(state: &State) -> Option<usize> {
     let clicker = &state.track.features.clicker;
     let is_there = |index: &usize| clicker.stops[*index].at == state.track.session.destination();
@@ -92,13 +95,15 @@ fn shown(state: &State) -> Option<usize> {
     clicker.shown.filter(|index| is_told && is_there(index))
 }
 
-/// Whether the run stands at a step, whose sentence no earlier note may cover.
+/// Returns whether the run stands at a step of the account. An earlier note must not cover that
+/// step's sentence.
 pub(crate) fn is_at_step(state: &State) -> bool {
     let stops = &state.track.features.clicker.stops;
     shown(state).is_some_and(|index| !matches!(stops[index].caption, StopCaption::Note))
 }
 
-/// The caption of that step.
+/// Returns the caption of the stop at which the run stands. A note has its own place, and gives
+/// `None`.
 pub(super) fn line(state: &State) -> Option<Line> {
     let track = &state.track;
     let stop = &track.features.clicker.stops[shown(state)?];
@@ -140,7 +145,8 @@ pub(super) fn press(state: &mut State, direction: StepDirection) {
     work(state);
 }
 
-/// The stops of a run's account, which tells the action that the visitor has `added`.
+/// Builds the stops from a run's account. `added` is the index of the action that the visitor has
+/// added, which the account then tells.
 async fn steps(run: &Scenario, added: Option<usize>) -> Vec<Stop> {
     let moment = None;
     let account = account::build(run, Focus { moment, added }).await;
@@ -186,6 +192,8 @@ pub(super) fn work(state: &mut State) {
     }
 }
 
+/// Moves to the next or the previous stop. Going back from the first stop leads to the start of the
+/// run.
 fn go(state: &mut State, direction: StepDirection) {
     let now = state.track.session.destination();
     let stops = &state.track.features.clicker.stops;

@@ -1,8 +1,8 @@
-//! The closing caption, which stands below the stage once the run is over.
+//! Builds the closing caption, which stands below the stage once the run is over.
 //!
-//! [`Ending::choose`] picks its words, as it does for a figure. The feature `outcome` supplies the
-//! outcome. A lesson, a small frame and a user's program go without its replays, and so state the
-//! bare result.
+//! [`Ending::choose`] picks the words, as it does for a figure. The feature `outcome` supplies the
+//! outcome, which needs replays. A lesson, a small frame and a user's program do without those
+//! replays, and so state only the bare result.
 
 use super::accounts;
 use crate::state::{State, follow};
@@ -19,7 +19,7 @@ use std::task::Poll;
 
 /// The closing caption, as far as it is known without the outcome.
 pub(super) struct Closing {
-    /// The line with the bare result.
+    /// The line that states the bare result.
     bare: Line,
     written: Option<Account>,
     /// The tone of the line if the outcome accepts the run's violations.
@@ -27,7 +27,8 @@ pub(super) struct Closing {
 }
 
 impl Closing {
-    /// Returns the line to show. There is none while an outcome that it needs is being worked out.
+    /// Returns the line to show, or `None` while an outcome that the line needs is still being
+    /// worked out.
     pub(super) fn line(&self, outcome: Poll<Option<&Outcome>>) -> Option<Line> {
         let outcome = match outcome {
             Poll::Ready(outcome) => outcome,
@@ -46,8 +47,10 @@ impl Closing {
     }
 }
 
-/// Returns the closing caption, if the run is over. A step or an action that the user has just made
-/// keeps its own caption. So does a rest that has a story's beat, unless the run plays whole.
+/// Returns the closing caption, if the run is over.
+///
+/// A step or an action that the user has just made keeps its own caption. So does a rest at which a
+/// story has a beat (`has_beat`), unless the run plays whole.
 pub(super) fn closing_caption(state: &State, has_beat: bool) -> Option<Closing> {
     let State { track, ui, .. } = state;
     let present = &track.present;
@@ -77,6 +80,8 @@ pub(super) fn closing_caption(state: &State, has_beat: bool) -> Option<Closing> 
     }))
 }
 
+/// Returns the tone of the closing caption. A violation of the property that the scenario
+/// deliberately trades away does not count.
 pub(super) fn tone(world: &dyn World) -> Tone {
     let scenario = world.scenario();
     let is_unmeant =
@@ -85,6 +90,7 @@ pub(super) fn tone(world: &dyn World) -> Tone {
         .map_or_else(|| calm_tone(world), |_| Tone::Violation)
 }
 
+/// Returns the tone for a run without a violation, which depends on whether any request failed.
 fn calm_tone(world: &dyn World) -> Tone {
     if !world.scenario().spec.is_programmable() && Requests::of(world).failed > 0 {
         Tone::Lost

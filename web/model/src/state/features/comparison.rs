@@ -1,4 +1,11 @@
-//! The comparison runs: kept at the same instant as the main run, and given the same script actions.
+//! Runs one or two comparison runs beside the main run.
+//!
+//! A comparison run is either a variation of the main run, which follows its edits and gets the
+//! same script actions, or a fixed scenario that a lesson or a figure supplies. A figure's second
+//! run is called its *twin*.
+//!
+//! Each comparison run has its own `Session`, but no clock. After every frame, `sync_comparison`
+//! moves it towards the instant of the main run for one time slice.
 
 pub mod aligned;
 
@@ -33,23 +40,25 @@ use quorumscope_session::target::Target;
 use quorumscope_systems::comparison::{paired_with, short_title};
 use std::rc::Rc;
 
-/// With three runs, the other two prolong the playback, and keep it from skipping their events.
+/// What playback must know about the other two runs when three are compared. They prolong playback,
+/// and keep it from skipping their events.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct SharedClock {
-    /// When the later of them ends.
+    /// The time at which the later of the two runs ends.
     pub(crate) end: Time,
-    /// Their next event before that.
+    /// The time of the next event in either run, up to `end`.
     pub(crate) due: Option<Time>,
-    /// Whether one of them has messages in flight.
+    /// Whether either run has messages in flight.
     pub(crate) has_traffic: bool,
 }
 
-/// The runs beside the main one.
+/// The runs that are shown beside the main run.
 #[derive(Default)]
 pub struct ComparedRuns {
     /// The second run, and then the third.
     runs: Vec<Comparison>,
-    /// Their view models. The controller makes them, so that the code for their titles loads with it.
+    /// The view models of the runs. The controller builds them, so that the code for their titles
+    /// loads with it.
     views: Vec<ComparisonRun>,
     clock: SharedClock,
     /// Whether the controller has loaded.
@@ -57,23 +66,23 @@ pub struct ComparedRuns {
 }
 
 impl ComparedRuns {
-    /// All of them, in order.
+    /// Returns all comparison runs, in order.
     pub fn iter(&self) -> impl Iterator<Item = &Comparison> {
         self.runs.iter()
     }
 
-    /// The run next to the main one.
+    /// Returns the run next to the main run.
     pub(crate) fn second(&self) -> Option<&Comparison> {
         self.runs.first()
     }
 
-    /// The same, for drawing it.
+    /// Returns the run next to the main run mutably, for drawing.
     pub fn second_mut(&mut self) -> Option<&mut Comparison> {
         self.runs.first_mut()
     }
 
-    /// The view model of the run with this index. The plot is added here, so that the order of the
-    /// controllers does not matter.
+    /// Returns the view model of the run with this index. The plot is added here, so that the order
+    /// of the controllers does not matter.
     pub(crate) fn view(&self, index: usize) -> Option<ComparisonRun> {
         Some(ComparisonRun {
             plot: self.runs.get(index)?.chart.plot(),
@@ -81,12 +90,12 @@ impl ComparedRuns {
         })
     }
 
-    /// What they ask of playback.
+    /// Returns what playback must know about the comparison runs.
     pub(crate) const fn clock(&self) -> SharedClock {
         self.clock
     }
 
-    /// Closes them.
+    /// Closes all comparison runs.
     pub(crate) fn clear(&mut self) {
         *self = Self {
             is_loaded: self.is_loaded,
@@ -94,7 +103,7 @@ impl ComparedRuns {
         };
     }
 
-    /// Makes the next frame describe the present instant of each anew.
+    /// Makes the next frame rebuild the `Present` of each run.
     pub(crate) fn invalidate(&mut self) {
         for run in &mut self.runs {
             run.present_version = None;
@@ -102,7 +111,7 @@ impl ComparedRuns {
     }
 }
 
-/// Keeps the comparison runs at the instant of the main run.
+/// The controller that keeps the comparison runs at the instant of the main run.
 pub struct Comparing;
 
 impl Controller for Comparing {
@@ -121,30 +130,30 @@ impl Controller for Comparing {
     }
 }
 
-/// The milliseconds of a frame that each comparison run may take.
+/// The time that each comparison run may take in one frame, in milliseconds.
 const SLICE_MS: f64 = 5.0;
 
-/// The source of the comparison run.
+/// Where a comparison run comes from.
 #[derive(Clone, PartialEq)]
 enum ComparisonSource {
-    /// It is derived from the main run, and follows its edits.
+    /// The run is derived from the main run, and follows its edits.
     Variation(Variation),
     /// A lesson's second run or a figure's twin, with its caption.
     Given(Shared<Scenario>, Rc<str>),
 }
 
-/// The comparison run.
+/// A run that is compared with the main run.
 pub struct Comparison {
     origin: ComparisonSource,
-    /// The main run's scenario, from which this one was derived.
+    /// The main run's scenario, from which this run was derived.
     main_scenario: Rc<Scenario>,
     pub(crate) scenario: Rc<Scenario>,
     omitted: Rc<[(usize, String)]>,
     adapted: Rc<[(usize, FaultInjection)]>,
     message_delays: [Option<usize>; 2],
-    /// The run.
+    /// The session that moves this run.
     pub session: Session,
-    /// Its snapshot that is painted.
+    /// The snapshot of this run that is painted.
     pub present: Rc<Present>,
     /// The `Marks` for this run's space-time diagram.
     pub(super) marks: Marks,
@@ -159,6 +168,7 @@ pub struct Comparison {
 }
 
 impl Comparison {
+    /// Opens the run that `origin` describes, given the main run's scenario `first`.
     fn open(first: &Rc<Scenario>, origin: &ComparisonSource) -> Result<Self, Problem> {
         let varied = match origin {
             ComparisonSource::Variation(variation) => apply_variation(first, variation)?,
@@ -189,7 +199,8 @@ impl Comparison {
         })
     }
 
-    /// Follows an edit of the main run, without a restart if only future actions were added.
+    /// Follows an edit of the main run. The comparison run restarts, unless the edit only added
+    /// future actions.
     fn follow_edit(self, first: &Rc<Scenario>) -> Result<Self, Problem> {
         if Rc::ptr_eq(&self.main_scenario, first)
             || matches!(self.origin, ComparisonSource::Given(..))
@@ -204,7 +215,7 @@ impl Comparison {
         Ok(next)
     }
 
-    /// Moves towards an instant for one time slice.
+    /// Moves the run towards the instant `now`, for one time slice.
     fn advance_to(&mut self, now: Time, recent: Span, stop: &Deadline) {
         let more = &mut || !stop.passed();
         if !self.session.busy() && now < self.session.now() {
@@ -225,7 +236,8 @@ impl Comparison {
                 ActiveNodes::default(),
             ));
         }
-        // The run of a program meets its message kinds as it goes.
+        // A user's program reveals its message kinds as it runs, so the scenario adopts the latest
+        // `Spec`.
         if !std::ptr::eq(self.scenario.spec, self.present.spec) {
             Rc::make_mut(&mut self.scenario).spec = self.present.spec;
         }
@@ -235,15 +247,16 @@ impl Comparison {
     fn look_ahead(&mut self, stop: &Deadline) {
         let is_wanted = !self.has_looked_ahead || self.session.is_precomputing();
         if is_wanted && !self.session.busy() {
-            // Each frame takes at least one batch, so that this ends.
+            // Always simulate at least one batch per frame, so that the look-ahead finishes
+            // eventually.
             let mut is_first = true;
             (self.session).precompute(&mut || std::mem::take(&mut is_first) || !stop.passed());
             self.has_looked_ahead = true;
         }
     }
 
-    /// The end of the run, as far as it is known. Periodic messages after the response to the last
-    /// request do not count.
+    /// Returns the end of the run, as far as it is known. Periodic messages after the response to
+    /// the last request do not count.
     fn end(&self) -> Time {
         let (horizon, _) = self.session.horizon();
         let is_served = |log: &EventLog| {
@@ -257,14 +270,14 @@ impl Comparison {
         }
     }
 
-    /// Whether this run has yet to reach `now`, or is being simulated ahead.
+    /// Returns whether this run has yet to reach `now`, or is being simulated ahead.
     fn lags(&self, now: Time) -> bool {
         let due = self.session.due();
         let is_busy = self.session.busy() || self.session.is_precomputing();
         is_busy || now < self.session.now() || due.is_some_and(|due| due <= now)
     }
 
-    /// The time of the last response, once the whole run has been simulated.
+    /// Returns the time of the last response, once the whole run has been simulated.
     fn last_response_time(&self) -> Option<Time> {
         let (_, complete) = self.session.horizon();
         let last_response = |run: &EventLog| {
@@ -277,7 +290,7 @@ impl Comparison {
         })
     }
 
-    /// Draws its space-time diagram, with the time axis of the first run's.
+    /// Draws this run's space-time diagram, with the same time axis as the main run's diagram.
     pub fn diagram(&mut self, ui: &Ui, now: Time, size: (f32, f32)) -> Scene {
         let reader = self.session.reader();
         self.marks.update(&reader);
@@ -296,7 +309,7 @@ impl Comparison {
         })
     }
 
-    /// The view model of this run, without its plot.
+    /// Builds the view model of this run, without its plot.
     fn view(&self) -> ComparisonRun {
         ComparisonRun {
             title: match &self.origin {
@@ -318,8 +331,8 @@ impl Comparison {
     }
 }
 
-/// The actions that `after` appends to `before`, if nothing else differs and all begin just after
-/// `now`, where [`Session::inject`] puts them.
+/// Returns the actions that `after` appends to `before`. Returns `None` unless nothing else differs
+/// and all the actions begin just after `now`, where [`Session::inject`] puts them.
 fn appended_actions(before: &Scenario, after: &Scenario, now: Time) -> Option<Vec<FaultInjection>> {
     let new = after.script.strip_prefix(before.script.as_slice())?;
     let same = Scenario {
@@ -331,21 +344,22 @@ fn appended_actions(before: &Scenario, after: &Scenario, now: Time) -> Option<Ve
     only_appends.then(|| new.to_vec())
 }
 
-/// The comparison run that a preset opens by default, if any.
+/// Returns the comparison that a preset opens by default, if any.
 pub(crate) fn paired_variation(preset: Option<&Preset>) -> Option<Variation> {
     Some(Variation::System(paired_with(preset?.name)?.into()))
 }
 
-/// After another run is opened, opens or closes the comparison that its preset defines.
+/// Opens or closes the comparison that a preset defines, after another run has replaced the preset
+/// `previous`.
 pub(crate) fn apply_preset_comparison(state: &mut State, previous: Option<&Preset>) {
     let paired = paired_variation(state.track.preset);
-    // The user's own comparison stays, but that of the previous preset goes with it.
+    // The user's own comparison stays, but a comparison that the previous preset opened is closed.
     if paired.is_some() || paired_variation(previous).is_some() {
         state.ui.comparison = paired;
     }
 }
 
-/// Brings the comparison runs to the main run's time.
+/// Opens or closes the comparison runs as needed, and moves them towards the main run's time.
 pub(crate) fn sync_comparison(state: &mut State) {
     if let Some(variation) = state.ui.shown_comparison().cloned()
         && let Some(absent) = variation
@@ -375,14 +389,15 @@ pub(crate) fn sync_comparison(state: &mut State) {
     }
 }
 
-/// Gives the two runs of a lesson's step or of a figure one layout, if they are of one system and shape.
+/// Gives the two runs of a lesson's step or of a figure the same layout, if they have the same
+/// system and shape.
 fn share_layout(state: &mut State) {
     let first = &mut state.track.present;
     let runs = &mut state.compared.runs;
     let second = runs
         .first_mut()
         .filter(|run| matches!(run.origin, ComparisonSource::Given(..)));
-    let Some(second) = second.map(|it| &mut it.present) else {
+    let Some(second) = second.map(|run| &mut run.present) else {
         return;
     };
     let shape = |present: &Present| {
@@ -392,7 +407,7 @@ fn share_layout(state: &mut State) {
         )
     };
     let is_alike = shape(first) == shape(second);
-    let partners = [&*second, &*first].map(|it| is_alike.then(|| partner(&it.board)));
+    let partners = [&*second, &*first].map(|present| is_alike.then(|| partner(&present.board)));
     for (present, partner) in [first, second].into_iter().zip(partners) {
         if present.board.partner.as_deref() != partner.as_ref() {
             Rc::make_mut(present).board.partner = partner.map(Rc::new);
@@ -400,14 +415,15 @@ fn share_layout(state: &mut State) {
     }
 }
 
-/// The run from this origin, advanced for one time slice. It continues `existing` if it can.
+/// Returns the comparison run for `origin`, advanced for one time slice. The `existing` run is
+/// continued if possible.
 fn synced(
     state: &State,
     origin: &ComparisonSource,
     existing: Option<Comparison>,
 ) -> Result<Comparison, Problem> {
     let first = &state.track.scenario;
-    let mut run = match existing.filter(|it| it.origin == *origin) {
+    let mut run = match existing.filter(|run| run.origin == *origin) {
         Some(run) => run.follow_edit(first)?,
         None => Comparison::open(first, origin)?,
     };
@@ -428,7 +444,7 @@ fn synced(
     Ok(run)
 }
 
-/// The sources of the second and the third run.
+/// Returns the sources of the second and the third run.
 fn origins(state: &State) -> [Option<ComparisonSource>; 2] {
     if let Some((scenario, title)) = state.track.features.twin.given() {
         return [Some(ComparisonSource::Given(scenario, title)), None];
@@ -436,17 +452,21 @@ fn origins(state: &State) -> [Option<ComparisonSource>; 2] {
     if let Some(study) = &state.ui.place.study {
         let label = Rc::clone(&study.runs.labels[1]);
         let second = state.ui.second_run().cloned();
-        return [second.map(|it| ComparisonSource::Given(it, label)), None];
+        return [
+            second.map(|scenario| ComparisonSource::Given(scenario, label)),
+            None,
+        ];
     }
     let (second, third) = state.ui.shown_comparison().map(Variation::runs).unzip();
-    [second, third.flatten()].map(|it| it.map(ComparisonSource::Variation))
+    [second, third.flatten()].map(|variation| variation.map(ComparisonSource::Variation))
 }
 
 fn has_three_runs(state: &State) -> bool {
     matches!(state.ui.shown_comparison(), Some(Variation::Systems(_)))
 }
 
-/// What the other runs ask of the playback; nothing unless there are three.
+/// Computes what playback must know about the other runs. The result is empty unless there are
+/// three runs.
 fn clock_of_others(state: &State) -> SharedClock {
     if !has_three_runs(state) {
         return SharedClock::default();
@@ -461,9 +481,11 @@ fn clock_of_others(state: &State) -> SharedClock {
     }
 }
 
-/// The time to advance the comparison run to: the main run's time or, once the main run has
-/// ended or only repeats itself, that of the comparison run's last response. Three runs always
-/// show the same instant.
+/// Returns the time to which a comparison run should advance.
+///
+/// This is normally the main run's time. Once the main run has ended or only repeats itself, the
+/// comparison run continues to its last response. Three runs, a lesson's runs and a figure's twins
+/// always show the same instant.
 fn target_time(state: &State, comparison: &Comparison) -> Time {
     let now = state.track.session.now();
     let is_steady = state.track.steady_since().is_some_and(|since| now >= since);
@@ -478,7 +500,7 @@ fn target_time(state: &State, comparison: &Comparison) -> Time {
     }
 }
 
-/// Whether a comparison run has yet to catch up.
+/// Returns whether a comparison run has yet to be opened, closed or brought to its target time.
 pub(crate) fn comparison_lags(state: &State) -> bool {
     let wanted = state.ui.shown_comparison().is_some()
         || state.ui.second_run().is_some()
@@ -489,7 +511,7 @@ pub(crate) fn comparison_lags(state: &State) -> bool {
                 || state
                     .compared
                     .iter()
-                    .any(|it| it.lags(target_time(state, it)))
+                    .any(|run| run.lags(target_time(state, run)))
         }
         None => wanted && state.compared.is_loaded,
     }

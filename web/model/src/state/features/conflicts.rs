@@ -1,4 +1,7 @@
-//! Loads what finds and draws conflicting values, violations and partitions, for the runs that can have them.
+//! Loads the code that finds and draws conflicting values, violations and partitions.
+//!
+//! This code is a download of its own. `may_show_conflict` tells the page whether the runs on the
+//! stage need it.
 
 use crate::state::{Controller, State};
 use quorumscope_engine::fault::Family;
@@ -6,7 +9,7 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_scene::hooks;
 use quorumscope_session::present::Present;
 
-/// Enables conflicts on the stage.
+/// The controller that enables the drawing of conflicts on the stage.
 pub struct Conflicts;
 
 impl Controller for Conflicts {
@@ -16,14 +19,14 @@ impl Controller for Conflicts {
     }
 }
 
-/// Whether a run on the stage has a traitor, a violation, a partition, or values that always
-/// have their looks.
+/// Returns whether a run on the stage has a traitor, a violation, a partition, or values that are
+/// always drawn with a fixed look.
 #[must_use]
 pub fn may_show_conflict(state: &State) -> bool {
     let may = |scenario: &Scenario, present: &Present| {
         let values = scenario.spec.values;
-        values.is_some_and(|it| {
-            it.fixed.is_some()
+        values.is_some_and(|values| {
+            values.fixed.is_some()
                 || scenario
                     .script
                     .iter()

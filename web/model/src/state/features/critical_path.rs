@@ -1,4 +1,9 @@
-//! Chooses the response whose critical path is shown, and runs the trials of regions.
+//! Keeps the state of the panel *Where the time goes*, which shows the critical path of one
+//! response.
+//!
+//! The panel shows the response that the visitor has chosen, or otherwise the next response in the
+//! run. In the background, it also runs *trials* for each region, which measure the latency with
+//! the leader in that region, and with that region's servers down.
 
 use crate::edit::placement::{Placement, placement};
 use crate::state::{Controller, Signal, State};
@@ -16,17 +21,18 @@ use quorumscope_session::visibility::Fact;
 use std::rc::Rc;
 use std::task::Poll;
 
-/// During playback, a path stays for at least this many milliseconds, so that it can be read.
+/// The minimum time for which a path stays during playback, so that it can be read, in
+/// milliseconds.
 const READING_MS: f64 = 1500.0;
 
-/// What is kept of a run while the panel is open.
+/// The state that is kept for a run while the panel is open.
 #[derive(Default)]
 pub(crate) struct PathState {
-    /// The scenario that the rest belongs to.
+    /// The scenario to which the other fields belong.
     scenario: Option<Rc<Scenario>>,
-    /// The path, and the wall time since which it is shown.
+    /// The path that is shown, and the wall time at which it appeared.
     shown: Option<(Rc<CriticalPath>, f64)>,
-    /// The same path, for the pictures.
+    /// The shown path, as an overlay for the pictures.
     overlay: Option<Rc<dyn Overlay>>,
     trials: Option<Sliced<'static, Option<Placement>>>,
     placement: Option<Rc<Placement>>,
@@ -49,7 +55,7 @@ impl PathState {
     }
 }
 
-/// Keeps the panel "Where the time goes" up to date.
+/// The controller that keeps the panel *Where the time goes* up to date.
 pub struct CriticalPaths;
 
 impl Controller for CriticalPaths {
@@ -62,6 +68,7 @@ impl Controller for CriticalPaths {
     }
 }
 
+/// Continues the trials of regions until they finish or the time for background work is up.
 fn run_trials(state: &mut State) {
     let stop = state.background_deadline();
     let kept = &mut state.track.features.path;
@@ -74,7 +81,7 @@ fn run_trials(state: &mut State) {
     }
 }
 
-/// The panel; `None` if it is closed, or would reveal what is hidden.
+/// Rebuilds the panel. Returns `None` if the panel is closed, or would reveal something hidden.
 fn refresh(state: &mut State) -> Option<PathPanel> {
     let ui = &state.ui;
     let track = &mut state.track;
@@ -91,14 +98,15 @@ fn refresh(state: &mut State) -> Option<PathPanel> {
     let panel = (track.session.reader()).with_world(|world| panel(state, world));
     let kept = &mut state.track.features.path;
     let path = panel.path.clone().ok();
-    if kept.shown.as_ref().map(|it| it.0.op) != path.as_ref().map(|path| path.op) {
+    if kept.shown.as_ref().map(|shown| shown.0.op) != path.as_ref().map(|path| path.op) {
         kept.shown = path.clone().map(|path| (path, state.environment.now_ms()));
     }
     kept.overlay = path.map(|path| path as Rc<dyn Overlay>);
     Some(panel)
 }
 
-/// The responses to choose from: those of the selected client, or else all.
+/// Returns the responses to choose from: those of the selected client, or otherwise all. Later
+/// responses are left out while the future is hidden.
 fn responses<'a>(
     state: &State,
     world: &'a dyn World,
@@ -115,14 +123,15 @@ fn responses<'a>(
         _ => all,
     };
     let until = (!state.ui.allows(Fact::Future)).then(|| state.track.session.now());
-    lists.iter().flatten().filter_map(move |it| {
-        let (at, _) = it
+    lists.iter().flatten().filter_map(move |request| {
+        let (at, _) = request
             .response
             .filter(|response| until.is_none_or(|now| response.0 <= now))?;
-        Some(((at, (it.op.client, it.op.number)), it))
+        Some(((at, (request.op.client, request.op.number)), request))
     })
 }
 
+/// Chooses a response, and builds the panel for its critical path.
 fn panel(state: &State, world: &dyn World) -> PathPanel {
     let kept = &state.track.features.path;
     let now = state.track.session.now();
@@ -135,6 +144,7 @@ fn panel(state: &State, world: &dyn World) -> PathPanel {
         }
         _ => state.ui.bottom.request.map(|request| (now, request)),
     };
+    // Prefer the wanted response, then the next response, and then the last one.
     let chosen = (all.clone().find(|response| Some(response.0) == wanted))
         .or_else(|| {
             all.clone()
@@ -150,10 +160,10 @@ fn panel(state: &State, world: &dyn World) -> PathPanel {
         _ if world.scenario().membership.clients() == 0 => Err(t!("This run has no clients, so it has no responses.")),
         _ => Err(t!("No request has a response so far.")),
     };
-    let chosen = chosen.map(|it| it.0);
+    let chosen = chosen.map(|response| response.0);
     let keys = all.clone().map(|response| response.0);
     let slowest = all.max_by_key(|(response, record)| response.0.since(record.at));
-    let is_over = world.ended() || state.track.steady_since().is_some_and(|it| it <= now);
+    let is_over = world.ended() || state.track.steady_since().is_some_and(|since| since <= now);
     let is_lost = |request: &&RequestRecord| {
         request.response.is_none() && (is_over || request.failed.is_some_and(|(at, _)| at <= now))
     };
@@ -163,7 +173,9 @@ fn panel(state: &State, world: &dyn World) -> PathPanel {
         path,
         previous: keys.clone().filter(|key| Some(*key) < chosen).max(),
         next: keys.filter(|key| Some(*key) > chosen).min(),
-        slowest: slowest.map(|it| it.0).filter(|it| Some(*it) != chosen),
+        slowest: slowest
+            .map(|response| response.0)
+            .filter(|key| Some(*key) != chosen),
         unanswered: issued_requests(world).filter(is_lost).count(),
         placement: if may_compare {
             kept.placement.clone()

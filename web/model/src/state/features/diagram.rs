@@ -1,4 +1,8 @@
-//! The space-time diagram of the main run: its time range, timestamps and scene.
+//! Prepares and draws the space-time diagram of the main run.
+//!
+//! Before each paint, the controller chooses the diagram's scale, which may compress intervals in
+//! which nothing happens. It then fits the visible time range to the run, or to the events that a
+//! lesson points out. `quorumscope_scene` does the drawing itself.
 
 use crate::state::{Controller, Signal, State};
 use crate::study::Study;
@@ -13,7 +17,8 @@ use quorumscope_session::visibility::Fact;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::trace::event_log::EventLog;
 
-/// Fits the diagram's time range, and computes logical timestamps if it shows them.
+/// The controller that fits the diagram's time range, and computes logical timestamps if the
+/// diagram shows them.
 pub struct Diagram;
 
 impl Controller for Diagram {
@@ -30,7 +35,8 @@ impl Controller for Diagram {
     }
 }
 
-/// Chooses the diagram's scale. It is linear where two runs share it, or a lesson measures on it.
+/// Chooses how far the diagram's scale compresses idle time. The scale stays linear if two runs
+/// share it, or if a lesson measures an interval on it.
 fn compress_idle_time(state: &mut State) {
     let ui = &state.ui;
     let session = &state.track.session;
@@ -43,13 +49,15 @@ fn compress_idle_time(state: &mut State) {
     } else if ui.allows(Fact::Outcome) {
         Time::NEVER
     } else {
-        // A compressed interval ahead would reveal that nothing happens in it.
+        // While the outcome is hidden, compress only the past. A compressed interval ahead would
+        // reveal that nothing happens in it.
         session.now()
     };
     state.track.marks.compress_idle_time(until);
 }
 
-/// Fits the diagram's time range to the events that a lesson step highlights, or else to the runs.
+/// Fits the diagram's time range to the critical path if one is shown, then to the events that a
+/// lesson's step highlights, and otherwise to the runs.
 fn fit_window(state: &mut State) {
     let ui = &mut state.ui;
     let track = &mut state.track;
@@ -94,7 +102,8 @@ fn fit_window(state: &mut State) {
     );
 }
 
-/// Widens the time range to the events that an answered step names, while its run rests.
+/// Widens the time range to include the events that an answered step names, while the step's run
+/// rests.
 fn include_named_events(state: &mut State) {
     let now = state.track.session.now();
     let ui = &mut state.ui;
@@ -116,7 +125,7 @@ fn include_named_events(state: &mut State) {
     }
 }
 
-/// Draws the diagram.
+/// Draws the diagram of the main run.
 #[must_use]
 pub fn scene(state: &State, size: (f32, f32)) -> Scene {
     let figure = state.track.features.figure.shown();
@@ -125,7 +134,8 @@ pub fn scene(state: &State, size: (f32, f32)) -> Scene {
     scene_resting_at(state, instant, spotlight, size)
 }
 
-/// Draws the diagram: that of a figure, if it has a telling instant.
+/// Draws the diagram of the main run. For a figure, `instant` is the key instant, and the diagram
+/// covers the time that leads up to it.
 pub(crate) fn scene_resting_at(
     State { track, ui, .. }: &State,
     instant: Option<&KeyInstant>,

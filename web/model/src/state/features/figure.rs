@@ -1,9 +1,14 @@
-//! A figure rests at its run's telling instant. A change goes to the new one, and *Play* tells the
-//! steps that lead there.
+//! Controls a figure: a small embedded simulation with one picture, one sentence and a few
+//! controls.
 //!
-//! The steps come from the same function as the still in the host page, so the two agree. The build
-//! has stored those of the presets, so only a changed run needs the code that replays it. That takes
-//! several frames, during which the former sentence stays, marked as outdated.
+//! A figure rests at its run's *key instant*, which shows the point of the run. When the reader
+//! moves a control, the figure goes to the key instant of the new run. *Play* tells the steps that
+//! lead there.
+//!
+//! The steps come from the same function as the still image in the host page, so the two agree. The
+//! build has stored the steps of the presets, so only a changed run needs the code that replays it.
+//! A replay takes several frames, during which the previous sentence stays and is marked as
+//! outdated.
 
 mod film;
 pub mod positions;
@@ -28,18 +33,19 @@ use quorumscope_engine::t;
 use std::rc::Rc;
 use std::task::Poll;
 
-/// What the replays have found.
+/// The result of a figure's replays: the key instant with its steps, or a sentence about what a
+/// setting has changed.
 enum ReplayResult {
     Instant(KeyInstant),
     Change(Option<String>),
 }
 
-/// How far the steps of the run on the stage are.
+/// The progress of finding the steps of the run on the stage.
 #[derive(Default)]
 enum StepSearch {
     #[default]
     Done,
-    /// The stored steps have not been looked at, or are being downloaded.
+    /// The stored steps have not been looked up yet, or are being downloaded.
     Stored,
     /// The code for replays is being downloaded.
     Unstarted,
@@ -50,11 +56,11 @@ enum StepSearch {
     Replaying(Sliced<'static, ReplayResult>),
 }
 
-/// The figure of a page.
+/// The state of the page's figure.
 #[derive(Default)]
 pub(crate) struct FigureState {
     shown: Option<Rc<FigureView>>,
-    /// What the steps are for, and the run before that.
+    /// The run, and the figure's options, for which the steps are found.
     request: Option<Request>,
     former: Option<Rc<Scenario>>,
     work: StepSearch,
@@ -63,9 +69,9 @@ pub(crate) struct FigureState {
     film: Option<Film>,
     presentation: presenting::Presentation,
     visited: positions::Visited,
-    /// Whether it sets the pace, in place of playback's clock.
+    /// Whether the figure sets the pace, instead of playback's clock.
     pub(crate) is_steering: bool,
-    /// The wall time of the present frame, in milliseconds.
+    /// The wall time that the current frame covers, in milliseconds.
     pub(crate) frame_ms: f64,
     was_playing: bool,
     is_new: bool,
@@ -76,14 +82,16 @@ impl FigureState {
         self.shown.clone()
     }
 
-    /// Where playback stops.
+    /// Returns the instant at which playback must stop.
     pub(crate) fn halt(&self) -> Option<Time> {
         Some(self.shown.as_ref()?.current()?.at)
     }
 
-    /// Whether it has replays to do, is moving, or has results that the view lacks.
+    /// Returns whether the figure has replays to do, is moving, or has results that the view does
+    /// not show yet.
     pub(super) fn has_news(&self) -> bool {
-        // On the way to a position, one frame moves a control and the next one asks for the steps.
+        // On the way to a position, one frame moves a control and the next frame asks for the
+        // steps.
         let is_between_runs = matches!(self.work, StepSearch::Done | StepSearch::Stored)
             && (self.shown.as_ref()).is_some_and(|shown| shown.further.goal.is_some());
         matches!(self.work, StepSearch::Replaying(_))
@@ -92,13 +100,14 @@ impl FigureState {
             || is_between_runs
     }
 
+    /// Modifies the figure's view, and notes that the page must show it again.
     fn change(&mut self, change: impl FnOnce(&mut FigureView)) {
         change(Rc::make_mut(self.shown.get_or_insert_default()));
         self.is_new = true;
     }
 }
 
-/// Keeps a figure at its telling instant, and plays its steps.
+/// The controller that keeps a figure at its key instant, and plays its steps.
 pub struct Illustrating;
 
 impl Controller for Illustrating {
@@ -124,7 +133,7 @@ impl Controller for Illustrating {
     }
 }
 
-/// Lets a figure show a table.
+/// The controller that lets a figure show a table.
 pub struct Tabulating(pub &'static dyn TableFigure);
 
 impl Controller for Tabulating {
@@ -133,7 +142,8 @@ impl Controller for Tabulating {
     }
 }
 
-/// Reads what the address says about the author's run.
+/// Sets the figure up for the author's run, with the controls, positions and chart that the address
+/// names. Problems are shown as a notice.
 fn open(state: &mut State) {
     let scenario = Rc::clone(&state.track.scenario);
     let options = state.options.figure.clone().unwrap_or_default();
@@ -143,7 +153,7 @@ fn open(state: &mut State) {
         Vec::new()
     });
     let mut offered = options.offered(&scenario).unwrap_or_else(|problem| {
-        // A wrong name is also the reason why the positions cannot be read.
+        // A wrong name also makes the positions unreadable, so the problem may already be listed.
         if !problems.contains(&problem) {
             problems.push(problem);
         }
@@ -175,7 +185,7 @@ fn open(state: &mut State) {
         );
         state.notice = Some(Notice::info(problems.join(" ")));
     }
-    // A preset may bring a second run, for which there is no room.
+    // A preset may open a comparison run, for which a figure has no room.
     state.ui.comparison = None;
     let mut buttons = options.buttons(&scenario);
     if state.ui.mode.locked {
@@ -202,11 +212,11 @@ fn open(state: &mut State) {
     });
 }
 
-/// Asks for the steps of a new run, once its time limit is known.
+/// Requests the steps of a new run, once the run's time limit is known.
 fn follow_run(state: &mut State) {
     let run = Rc::clone(&state.track.scenario);
     let known = state.track.features.figure.request.as_ref();
-    // A run that has resolved a name such as "leader" is the same run.
+    // Resolving a name such as "leader" creates a new scenario value, but the run is the same.
     if known.is_some_and(|known| Rc::ptr_eq(&known.run, &run) || known.run == run) {
         return;
     }
@@ -250,13 +260,14 @@ fn follow_run(state: &mut State) {
     };
 }
 
-/// Begins the runs of a table; `None` until all that they need has arrived.
+/// Starts the runs of a table. Returns `None` until everything that the runs need has been
+/// downloaded.
 fn start_table_runs(
     kind: TableKind,
     request: &Request,
     source: Option<prebuilt::StepsSource>,
 ) -> Option<Sliced<'static, ReplayResult>> {
-    // Only a map has so many runs that the build stores their results.
+    // Only the map of n and f has so many runs that the build stores their results.
     let source = source.filter(|_| kind == TableKind::Bound);
     let stored = match source.map(|source| source(request.run.spec.name)) {
         Some(Poll::Pending) => return None,
@@ -267,7 +278,8 @@ fn start_table_runs(
     Some(Box::pin(async { ReplayResult::Instant(steps.await) }))
 }
 
-/// Gives the replays most of a frame: nothing moves while the reader waits for them.
+/// Continues finding the steps. The replays get most of a frame, because nothing moves while the
+/// reader waits for them.
 fn work(state: &mut State) {
     let stop = state.deadline(LOOK_AHEAD_MS);
     loop {
@@ -312,7 +324,8 @@ fn work(state: &mut State) {
     }
 }
 
-/// Shows a run's steps, unless the figure only passes this run on its way to a position.
+/// Shows the steps that were found for a run, unless the figure only passes through this run on its
+/// way to a position.
 fn arrive(state: &mut State, instant: KeyInstant) {
     state.track.session.set_min_end(instant.at);
     state.track.session.set_callouts(instant.callouts);
@@ -338,7 +351,7 @@ fn arrive(state: &mut State, instant: KeyInstant) {
     };
 }
 
-/// Begins the comparison of the run on the stage with an earlier one.
+/// Starts comparing the run on the stage with an earlier run, to say what a setting has changed.
 fn compare(state: &mut State) {
     let figure = &mut state.track.features.figure;
     let comparison =

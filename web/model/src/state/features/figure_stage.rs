@@ -1,4 +1,7 @@
-//! Chooses a figure's kind of drawing, once for all positions of its sliders.
+//! Chooses how a figure draws its nodes.
+//!
+//! The choice is made once for all positions of the figure's sliders, so that the kind of drawing
+//! does not change while the reader moves a slider.
 
 #[cfg(test)]
 mod tests;
@@ -16,7 +19,8 @@ use quorumscope_systems::attack::with_count;
 use quorumscope_systems::bound_map::Cost;
 use std::rc::Rc;
 
-/// The kind of drawing for a figure of a run, or why the run cannot have the one that it asks for.
+/// Returns the kind of drawing for a figure of `scenario`, or the reason why the run cannot have
+/// the picture that the figure asks for.
 pub(crate) fn choose(figure: &Figure, scenario: &Scenario) -> Result<Staging, String> {
     hooks::install_figures();
     if let Some(why) = figure.table.and_then(|table| table.refusal(scenario)) {
@@ -35,7 +39,8 @@ pub(crate) fn choose(figure: &Figure, scenario: &Scenario) -> Result<Staging, St
             Err(t!("view=votes needs a system that counts votes.").into())
         };
     }
-    // Without an author's range, the slider reaches sizes that only dots can show.
+    // Lay the stage out for the largest size in the author's range. Without a range, the slider
+    // reaches sizes that only dots can show.
     let role = scenario.spec.main_role();
     let size = Field::Count(role);
     let mut offered = figure.offered(scenario).unwrap_or_default().into_iter();

@@ -1,4 +1,4 @@
-//! Looks up the selected message while the inspector is open.
+//! Looks up the details of the selected message while the inspector panel is open.
 
 use crate::state::track::Track;
 use crate::state::{Controller, Signal, State};
@@ -19,7 +19,7 @@ impl SelectedMessage {
     }
 }
 
-/// Keeps them up to date.
+/// The controller that keeps the details of the selected message up to date.
 pub struct Inspector;
 
 impl Controller for Inspector {
@@ -35,6 +35,7 @@ impl Controller for Inspector {
     }
 }
 
+/// Returns the details of the message that `target` refers to, if there is one.
 fn look_up(track: &mut Track, target: Target) -> Option<MessageDetails> {
     let focus = track.selection(Some(target));
     let reader = track.session.reader();

@@ -1,5 +1,11 @@
-//! Links and the address: follows a new address, writes the current one, and checks that a shared
-//! run ends with the trace hash that its link carries.
+//! Keeps the run, its link and the browser's address in step.
+//!
+//! When the address changes, this feature opens the run or the lesson that the address names, and
+//! restores its view. When the run changes, the feature writes a new link.
+//!
+//! A shared link also carries the final trace hash of its author's run. Once the run has been
+//! simulated to its end, the hashes are compared, and a notice says if the run now turns out
+//! differently.
 
 use crate::action::{Action, Change, External, Navigation};
 use crate::address::{self, RequestedRun, RunFingerprint, options::options, outdated_notes};
@@ -32,35 +38,38 @@ use std::rc::Rc;
 #[derive(Default)]
 pub(crate) struct RunLink {
     fragment: Rc<str>,
-    /// The same without the notes that no longer fit the run, which the address keeps for their author.
+    /// The fragment for sharing. It omits the notes that no longer fit the run, which the address
+    /// keeps for their author.
     shared: Rc<str>,
     /// Whether the fragment includes the final trace hash.
     has_hash: bool,
-    /// The trace hash in the link that was opened, until it is compared with this run's.
+    /// The fingerprint from the link that was opened, kept until it has been compared with this
+    /// run.
     expected: Option<RunFingerprint>,
     is_confirmed: bool,
     forecast: Option<(Forecast, bool)>,
-    /// Whether that is still the estimate for an earlier scenario.
+    /// Whether `forecast` is still the estimate for an earlier scenario.
     needs_forecast: bool,
 }
 
 impl RunLink {
-    /// The fragment that opens the run; empty if the run is too long for one.
+    /// Returns the fragment that opens the run. The fragment is empty if the run is too long for a
+    /// link.
     pub(crate) fn fragment(&self) -> Rc<str> {
         Rc::clone(&self.fragment)
     }
 
-    /// The fragment for others.
+    /// Returns the fragment for sharing the run with others.
     pub(crate) fn shared(&self) -> Rc<str> {
         Rc::clone(&self.shared)
     }
 
-    /// Whether the run has ended with the trace hash of the link that opened it.
+    /// Returns whether the run has ended with the trace hash of the link that opened it.
     pub(crate) const fn is_confirmed(&self) -> bool {
         self.is_confirmed
     }
 
-    /// How large the run is going to be, and whether there is memory for it.
+    /// Returns the estimated size of the run, and whether there is enough memory for it.
     pub(crate) const fn forecast(&self) -> Option<(Forecast, bool)> {
         self.forecast
     }
@@ -71,12 +80,13 @@ impl RunLink {
     }
 }
 
-/// Keeps the run, its share link and the browser's URL in sync.
+/// The controller that keeps the run, its share link and the browser's URL in sync.
 pub struct Links;
 
 impl Controller for Links {
     fn start(&self, state: &mut State) {
-        // The page is already laid out without the address's options, so start again.
+        // The page was laid out without the address's options, because their parser had failed to
+        // load. Reload to apply them.
         if state.loading.parser_failed && state.view.version > 0 {
             return state.emit(Effect::Reload);
         }
@@ -103,7 +113,7 @@ impl Controller for Links {
         match signal {
             _ if !state.is_restored() => {}
             Signal::RunChanged => {
-                // Whoever changes a vacant stage makes it their own.
+                // A run that belongs to nobody becomes the visitor's own as soon as they change it.
                 if state.workspaces.owner == Owner::Nobody && state.track.session.can_undo_redo().0
                 {
                     state.workspaces.owner = Owner::Visitor;
@@ -118,7 +128,8 @@ impl Controller for Links {
                 identify_scenario(state);
             }
             Signal::Refreshing => {
-                // The estimate takes trial runs, which are needless if simulating ahead finds the end.
+                // The estimate needs trial runs, which are unnecessary if simulating ahead finds
+                // the end.
                 let track = &mut state.track;
                 if !track.session.is_precomputing()
                     && std::mem::take(&mut track.features.link.needs_forecast)
@@ -154,7 +165,7 @@ fn identify_scenario(state: &mut State) {
     ));
 }
 
-/// Restores the view of a link whose run is on the stage, at its moment.
+/// Restores the view of a link. The link's run must already be on the stage, at the link's moment.
 pub(crate) fn restore_view(state: &mut State, requested: &RequestedRun) {
     let view = &requested.view;
     view.set_pacing(&mut state.playback);
@@ -164,7 +175,8 @@ pub(crate) fn restore_view(state: &mut State, requested: &RequestedRun) {
     {
         state.track.session.seek_within(at, events);
         state.continue_seek();
-        // The caption is that of the event, as after the sender's step.
+        // Treat the move as a step, so that the caption describes the event, as it did for the
+        // sender.
         state
             .playback
             .apply(PlaybackCommand::Moved { is_step: true });
@@ -204,7 +216,7 @@ fn restore(state: &mut State, requested: &RequestedRun) {
     verify_trace(state);
 }
 
-/// The language that the address names, or else the one that the user has chosen.
+/// Returns the language that the address names, or otherwise the language that the user has chosen.
 fn chosen_language(state: &State) -> Option<&'static str> {
     let named = options(&query_of(&state.address.url)).view.language;
     let stored = state.stored(LANGUAGE_KEY);
@@ -212,7 +224,7 @@ fn chosen_language(state: &State) -> Option<&'static str> {
     named.or_else(|| codes.find(|code| stored.as_deref() == Some(code)))
 }
 
-/// Reads the bookmarks of the page before a reload.
+/// Restores the bookmarks that the page had before a reload.
 fn restore_bookmarks(state: &mut State) {
     state.bookmarks = Bookmarks::read(state.environment.entry_state());
     state.bookmarks.set(Bookmarks::PAGE, "");
@@ -221,7 +233,7 @@ fn restore_bookmarks(state: &mut State) {
     }
     state.ui.dialogs.draft = state.bookmarks.get(Bookmarks::DRAFT).unwrap_or_default();
     let baseline = state.bookmarks.get(Bookmarks::BASELINE);
-    if let Some(baseline) = baseline.and_then(|it| FittedRun::read(&it)) {
+    if let Some(baseline) = baseline.and_then(|text| FittedRun::read(&text)) {
         speed::set_baseline(state, baseline);
     }
     if state.workspaces.owner != Owner::Nobody {
@@ -241,7 +253,8 @@ fn restore_bookmarks(state: &mut State) {
     }
 }
 
-/// Goes to the place that the address names: after Back, Forward, or a new fragment.
+/// Goes to the place that the address names. Called after Back, Forward, or a change of the
+/// fragment.
 fn follow_address(state: &mut State) {
     let address = state.environment.address();
     let entry = state.environment.entry_state();
@@ -251,7 +264,10 @@ fn follow_address(state: &mut State) {
     if !is_return {
         state.bookmarks.set(Bookmarks::STUDENT, "");
     }
-    state.loading.queued.retain(|it| !it.is_for_course());
+    state
+        .loading
+        .queued
+        .retain(|action| !action.is_for_course());
     let page = Bookmarks::read(entry).get(Bookmarks::PAGE);
     let page = page.or_else(|| address::is_lesson(&address).then(|| address.as_str().into()));
     if let Some(page) = page
@@ -270,8 +286,9 @@ fn follow_address(state: &mut State) {
             if state.options.figure.is_none() {
                 requested.restore_notes();
             }
-            // The run was too long for a link.
-            let is_typed = query_of(&address).iter().any(|it| is_parameter(&it.0));
+            // If the run was too long for a link, its history entry names no run, so keep the
+            // current one.
+            let is_typed = query_of(&address).iter().any(|pair| is_parameter(&pair.0));
             if is_return
                 && !is_typed
                 && find_in(&address).is_none()
@@ -291,7 +308,8 @@ pub(crate) fn follow_lesson(state: &mut State, link: Rc<str>) {
     state.delegate(Change::Study(CourseAction::Follow(link)).into());
 }
 
-/// Opens a link's run in Explore. After Back or Forward, the panels and the focus follow.
+/// Opens a link's run in Explore. After Back or Forward (`is_return`), also resets the panels and
+/// the focus.
 fn open_requested(state: &mut State, requested: &RequestedRun, is_return: bool) {
     (state.address.followed, state.address.written) = (None, None);
     state.workspaces.owner = Owner::Visitor;

@@ -1,4 +1,4 @@
-//! Warns of a script action that has no effect.
+//! Finds the warning to show when a script action has no effect on the run.
 
 use crate::state::State;
 use quorumscope_engine::analysis::no_effect::warning;
@@ -8,10 +8,10 @@ use quorumscope_engine::t;
 use quorumscope_session::visibility::Fact;
 use std::rc::Rc;
 
-/// The warning about an action that begins now or that the caption reports.
+/// Returns the warning about an action that begins now, or that the caption reports.
 ///
-/// An action that never begins has its warning at the start and at the end of the run, and one that
-/// waits for a leader in vain at the end.
+/// An action that never begins gets its warning at the start and at the end of the run. An action
+/// that waits in vain for a leader gets its warning at the end.
 pub(crate) fn script_warning(state: &State) -> Option<Rc<str>> {
     if state.track.preset.is_some() || !state.ui.allows(Fact::Outcome) {
         return None;
@@ -33,7 +33,7 @@ pub(crate) fn script_warning(state: &State) -> Option<Rc<str>> {
         current.chain(never).find_map(|(index, injection)| {
             let at = injection.at;
             let warning = warning(world, index)?;
-            // The caption already states this action.
+            // The caption already describes this action, so the warning need not repeat it.
             if Some(at) == reported && script().filter(|action| action.1.at == at).count() == 1 {
                 return Some(warning);
             }

@@ -1,4 +1,12 @@
-//! Computes the run's outcome and its deciding event, and announces the result.
+//! Explains the outcome of the run on the stage, finds its deciding event, and announces the
+//! result.
+//!
+//! An explanation needs replays of the run, which are done in slices over several frames. Three
+//! kinds are tracked: the outcome at the current instant, the outcome at the *deciding event*, on
+//! which playback rests, and the outcome of each run in a comparison.
+//!
+//! An explanation of the main run arrives in two parts. The reason is shown first, and further
+//! trial runs then look for a next step to suggest.
 
 use super::{conflicts, stories};
 use crate::edit::next_step::next_step;
@@ -18,15 +26,17 @@ use quorumscope_systems::Presentation;
 use std::rc::Rc;
 use std::task::Poll;
 
-/// What replays find: an explanation, and the time of the deciding event if that was asked for.
+/// The result of the replays: an explanation, and the time of the deciding event if that was
+/// requested.
 type FoundExplanation = (Option<Rc<Explanation>>, Option<Time>);
 
 /// The explanation of an outcome, which is worked out over several frames.
 #[derive(Default)]
 struct Explained {
-    /// The severity and the time of the violation that it is for, if any.
+    /// The severity and the time of the violation that is explained, if any.
     violation: Option<(u8, Time)>,
-    /// Whether it is for the whole run, whose subject may be another than an early violation.
+    /// Whether the explanation covers the whole run, whose subject may differ from an early
+    /// violation.
     is_final: bool,
     /// The replays, until they are done.
     work: Option<Sliced<'static, FoundExplanation>>,
@@ -36,7 +46,7 @@ struct Explained {
     is_seen: bool,
 }
 
-/// The event that decides a run.
+/// The event that decides a run's outcome.
 #[derive(Clone, Copy)]
 pub(crate) struct DecidingEvent {
     pub(crate) at: Time,
@@ -46,23 +56,24 @@ pub(crate) struct DecidingEvent {
 /// The outcomes that are known or being worked out.
 #[derive(Default)]
 pub(crate) struct Outcomes {
-    /// That at the present instant.
+    /// The outcome at the current instant.
     present: Option<Explained>,
-    /// That at the deciding event, once its search has begun.
+    /// The outcome at the deciding event, once the search for that event has begun.
     deciding: Option<Explained>,
-    /// That of each of the runs that stand side by side, with its scenario.
+    /// The outcome of each run that is shown side by side, with the run's scenario.
     compared: Vec<(Rc<Scenario>, Explained)>,
     shown: Option<Rc<Explanation>>,
     shown_compared: [Option<Rc<Explanation>>; 3],
 }
 
 impl Outcomes {
-    /// The explanation of the main run alone, if one is due.
+    /// Returns the explanation of the main run when it is shown alone, if one is due.
     pub(crate) fn shown(&self) -> Option<Rc<Explanation>> {
         self.shown.clone()
     }
 
-    /// The outcome of the main run, alone or beside others, unless replays are still to find it.
+    /// Returns the outcome of the main run, whether it is alone or beside others. The result is
+    /// pending while replays are still looking for the outcome.
     pub(crate) fn of_stage(&self) -> Poll<Option<&outcome::Outcome>> {
         match self.shown.as_ref().or(self.shown_compared[0].as_ref()) {
             None if self.all().any(|explained| !explained.is_known()) => Poll::Pending,
@@ -70,12 +81,12 @@ impl Outcomes {
         }
     }
 
-    /// Those of the runs that stand side by side.
+    /// Returns the explanations of the runs that are shown side by side.
     pub(crate) fn shown_compared(&self) -> [Option<Rc<Explanation>>; 3] {
         self.shown_compared.clone()
     }
 
-    /// The deciding event, once it is found.
+    /// Returns the deciding event, once it has been found.
     pub(crate) fn deciding_event(&self) -> Option<DecidingEvent> {
         let search = self.deciding.as_ref()?;
         Some(DecidingEvent {
@@ -84,12 +95,12 @@ impl Outcomes {
         })
     }
 
-    /// Whether the search for it has begun.
+    /// Returns whether the search for the deciding event has begun.
     pub(crate) const fn has_search(&self) -> bool {
         self.deciding.is_some()
     }
 
-    /// Whether that search has found the event, or has ended without one.
+    /// Returns whether the search has found the deciding event, or has ended without one.
     pub(crate) fn is_search_over(&self) -> bool {
         self.deciding.as_ref().is_some_and(Explained::is_known)
     }
@@ -98,22 +109,23 @@ impl Outcomes {
         self.deciding = None;
     }
 
-    /// Whether any replays are unfinished.
+    /// Returns whether any replays are unfinished.
     pub(crate) fn is_working(&self) -> bool {
-        self.all().any(|it| it.work.is_some())
+        self.all().any(|explained| explained.work.is_some())
     }
 
-    /// Whether the view has each verdict, even if it still lacks a next step.
+    /// Returns whether the view has every verdict, even if it still lacks a next step.
     pub(crate) fn are_final(&self) -> bool {
-        self.all().all(|it| it.is_seen && it.is_known())
+        self.all()
+            .all(|explained| explained.is_seen && explained.is_known())
     }
 
     pub(super) fn has_news(&self) -> bool {
-        self.all().any(|it| !it.is_seen)
+        self.all().any(|explained| !explained.is_seen)
     }
 
     fn all(&self) -> impl Iterator<Item = &Explained> {
-        let compared = self.compared.iter().map(|(_, it)| it);
+        let compared = self.compared.iter().map(|(_, explained)| explained);
         self.present.iter().chain(&self.deciding).chain(compared)
     }
 
@@ -122,7 +134,7 @@ impl Outcomes {
     }
 }
 
-/// Explains the outcome.
+/// The controller that explains the outcome.
 pub struct Explaining;
 
 impl Controller for Explaining {
@@ -144,9 +156,9 @@ impl Controller for Explaining {
                     .features
                     .outcomes
                     .of_main_run()
-                    .for_each(|it| it.is_seen = true);
-                for (_, it) in &mut state.track.features.outcomes.compared {
-                    it.is_seen = true;
+                    .for_each(|explained| explained.is_seen = true);
+                for (_, explained) in &mut state.track.features.outcomes.compared {
+                    explained.is_seen = true;
                 }
             }
             _ => {}
@@ -154,13 +166,14 @@ impl Controller for Explaining {
     }
 }
 
-/// The outcome at an instant. It comes from a run of its own, so it does not depend on how the page
-/// got there.
+/// Explains the outcome at an instant. The explanation comes from a separate run, so it does not
+/// depend on how the page got there.
 async fn explain(scenario: Rc<Scenario>, at: Time) -> FoundExplanation {
     let outcome = outcome::explain_at(&scenario, at).await;
     (outcome.map(without_next_step), None)
 }
 
+/// Finds the event on which playback should rest, and explains the outcome there.
 async fn find_deciding_event(
     scenario: Rc<Scenario>,
     action: Option<usize>,
@@ -182,6 +195,7 @@ fn without_next_step(outcome: outcome::Outcome) -> Rc<Explanation> {
     })
 }
 
+/// Completes an explanation with a suggestion of what to try next.
 async fn add_next_step(
     scenario: Rc<Scenario>,
     outcome: outcome::Outcome,
@@ -196,16 +210,16 @@ impl Explained {
         self.result.is_some() || self.work.is_none()
     }
 
-    /// Does slices of the replays while `has_time` allows, and at least one. With a `scenario`, it
-    /// then looks for the next step.
+    /// Does at least one slice of the replays, and more while `has_time` allows. If `scenario` is
+    /// given, then goes on to look for a next step.
     fn work_on(&mut self, scenario: Option<&Rc<Scenario>>, has_time: &dyn Fn() -> bool) {
         while let Some(work) = &mut self.work {
             if let Poll::Ready((result, at)) = advance(work) {
-                // The reason does not wait for the trial runs of the next step.
+                // Publish the reason now, without waiting for the trial runs of the next step.
                 self.work = match (&self.result, &result, scenario) {
-                    (None, Some(it), Some(scenario)) => Some(Box::pin(add_next_step(
+                    (None, Some(explanation), Some(scenario)) => Some(Box::pin(add_next_step(
                         Rc::clone(scenario),
-                        it.outcome.clone(),
+                        explanation.outcome.clone(),
                         at,
                     ))),
                     _ => None,
@@ -218,14 +232,15 @@ impl Explained {
     }
 }
 
-/// Whether the page needs the explanation of outcomes: to show one, or to stop at a violation.
+/// Returns whether the page needs the code that explains outcomes, either to show an outcome or to
+/// stop at a violation.
 #[must_use]
 pub fn needs_outcome(state: &State) -> bool {
     let view = &state.view;
     if !view.ui.mode.abilities().has_timeline {
         return false;
     }
-    // A small frame saves the download, unless a green verdict could hide an idle traitor.
+    // A small frame avoids the download, unless a green verdict could hide an idle traitor.
     let is_wanted = !view.ui.mode.hides_bottom
         || view.ui.mode.has_sliders
         || view.ui.bottom.reason == ReasonMode::Asked
@@ -235,13 +250,13 @@ pub fn needs_outcome(state: &State) -> bool {
         || view.comparison.is_some() && view.is_over()
 }
 
-/// Whether the outcome is explained only on request.
+/// Returns whether the outcome is so costly to explain that this is done only on request.
 pub(crate) fn is_outcome_costly(state: &State) -> bool {
     verdict::is_outcome_costly(&state.track.present, state.ui.mode.has_sliders)
 }
 
-/// Announces the bound, the verdict and the reason once the run stands still. A lesson has its
-/// own reply.
+/// Announces the bound, the verdict and the reason to screen readers, once the run stands still. A
+/// lesson has its own reply instead.
 fn announce_result(state: &mut State) {
     let Some(explanation) = &state.track.features.outcomes.shown else {
         return state.narration.announcer.forget_result();
@@ -256,7 +271,8 @@ fn announce_result(state: &mut State) {
     }
 }
 
-/// The explanation of the present instant; it changes only with the gravest violation.
+/// Returns the explanation of the current instant, and starts the replays for it if necessary. The
+/// explanation changes only when the gravest violation does.
 fn explain_outcome(state: &mut State) -> Option<Rc<Explanation>> {
     let track = &state.track;
     let ui = &state.ui;
@@ -274,7 +290,8 @@ fn explain_outcome(state: &mut State) -> Option<Rc<Explanation>> {
     let is_steady = track.steady_since().is_some_and(|at| present.now >= at);
     let is_over = present.ended || is_steady;
     let at = verdict::outcome_instant(present, violation.is_some(), is_over)?;
-    // In consensus, every violation is the subject.
+    // In a consensus system, every violation is the subject of the outcome, so the end of the run
+    // needs no new explanation.
     let is_final = is_over && !state.view.has_own_reasons();
     let is_asked = ui.bottom.reason == ReasonMode::Asked;
     if track
@@ -282,7 +299,7 @@ fn explain_outcome(state: &mut State) -> Option<Rc<Explanation>> {
         .outcomes
         .present
         .as_ref()
-        .is_none_or(|it| it.violation != violation || it.is_final != is_final)
+        .is_none_or(|explained| explained.violation != violation || explained.is_final != is_final)
     {
         let is_shown = is_over && ui.place.study.is_none() || ui.mode.has_sliders;
         let is_unwanted = !is_shown && !state.view.has_own_reasons();
@@ -307,7 +324,7 @@ fn explain_outcome(state: &mut State) -> Option<Rc<Explanation>> {
         .clone()
 }
 
-/// Side by side, works out the outcome of each run once the main one is over.
+/// Works out the outcome of each run in a comparison, once the main run is over.
 fn explain_compared(state: &mut State) {
     let own = &mut state.track.features.outcomes;
     let mut known = std::mem::take(&mut own.compared);
@@ -324,12 +341,15 @@ fn explain_compared(state: &mut State) {
     }
     let others = state.compared.iter();
     let runs = std::iter::once((&state.track.scenario, &state.track.present))
-        .chain(others.map(|it| (&it.scenario, &it.present)));
+        .chain(others.map(|run| (&run.scenario, &run.present)));
     for (index, (scenario, present)) in runs.enumerate() {
         // A lesson's second run stops with the first, whether or not it is over.
         let is_cut_short = index > 0 && ui.place.study.is_some() && !present.ended;
         let is_violated = state.view.has_own_reasons()
-            && FirstViolation::gravest(&present.properties, &|it| it.may_lead(scenario)).is_some();
+            && FirstViolation::gravest(&present.properties, &|violation| {
+                violation.may_lead(scenario)
+            })
+            .is_some();
         if is_cut_short
             || is_violated
             || !present.awaited.is_empty()
@@ -337,7 +357,10 @@ fn explain_compared(state: &mut State) {
         {
             continue;
         }
-        let explained = match known.iter().position(|(it, _)| Rc::ptr_eq(it, scenario)) {
+        let explained = match known
+            .iter()
+            .position(|(known_scenario, _)| Rc::ptr_eq(known_scenario, scenario))
+        {
             Some(place) => known.swap_remove(place).1,
             None => Explained {
                 work: Some(Box::pin(explain(Rc::clone(scenario), Time::NEVER))),
@@ -354,13 +377,13 @@ fn explain_compared(state: &mut State) {
     }
 }
 
-/// The run's stories; `None` while they are still to come.
+/// Returns the run's stories, or `None` while they are still being computed.
 fn known_stories(state: &State) -> Option<Rc<[Story]>> {
     let known = state.track.features.stories.all().cloned();
     known.or_else(|| (!stories::needs_stories(state)).then(Rc::default))
 }
 
-/// Begins the search for the deciding event, if a rest is expected.
+/// Starts the search for the deciding event, if playback is expected to rest there.
 fn seek_deciding_event(state: &mut State) {
     if follow::needs_deciding_event(state)
         && let Some(rest) = state.playback.rest()
@@ -382,7 +405,7 @@ fn seek_deciding_event(state: &mut State) {
     }
 }
 
-/// The explanation of the deciding event, while playback rests on it.
+/// Returns the explanation of the deciding event, while playback rests on that event.
 fn explain_rest(state: &State) -> Option<Rc<Explanation>> {
     let is_shown = follow::is_resting(state) && state.view.can_explain();
     if !is_shown {
@@ -407,7 +430,7 @@ fn continue_explaining(state: &mut State) {
     for explained in state.track.features.outcomes.of_main_run() {
         explained.work_on(editable, &|| !stop.passed());
     }
-    for (_, it) in &mut state.track.features.outcomes.compared {
-        it.work_on(None, &|| !stop.passed());
+    for (_, explained) in &mut state.track.features.outcomes.compared {
+        explained.work_on(None, &|| !stop.passed());
     }
 }

@@ -1,4 +1,8 @@
-//! Works out the stories of the run's failures, which captions and playback then follow.
+//! Works out the stories of the run's failures, which the captions and playback then follow.
+//!
+//! A *story* follows one failure through its *beats*: the fault, the wait, the detection and the
+//! recovery. Finding the stories needs replays, which get a slice of each frame. After a visitor's
+//! fault, playback waits briefly for the result, so that it does not run past the first beats.
 
 use crate::state::narration::notes;
 use crate::state::{Controller, Signal, State, settings};
@@ -11,10 +15,10 @@ use quorumscope_session::visibility::Fact;
 use std::rc::Rc;
 use std::task::Poll;
 
-/// The longest that playback waits for the story of a visitor's fault, in milliseconds.
+/// The maximum time that playback waits for the story of a visitor's fault, in milliseconds.
 const MAX_WAIT_MS: f64 = 2_000.0;
 
-/// The stories of one run.
+/// The stories of one run, and the progress of finding them.
 #[derive(Default)]
 pub(crate) struct Stories {
     /// The replays that are under way. They take a slice of each frame.
@@ -22,12 +26,12 @@ pub(crate) struct Stories {
     all: Option<Rc<[Story]>>,
     /// Whether `all` has arrived since the view was last refreshed.
     is_new: bool,
-    /// How long playback has waited for them, in milliseconds.
+    /// How long playback has waited for the stories, in milliseconds.
     waited_ms: f64,
 }
 
 impl Stories {
-    /// All of them, once they are known.
+    /// Returns all stories, once they are known.
     pub(crate) fn all(&self) -> Option<&Rc<[Story]>> {
         self.all.as_ref()
     }
@@ -41,7 +45,7 @@ impl Stories {
     }
 }
 
-/// Tells failures as stories.
+/// The controller that finds the stories of the run's failures.
 pub struct StoryController;
 
 impl Controller for StoryController {
@@ -49,7 +53,8 @@ impl Controller for StoryController {
         match signal {
             Signal::Advanced => work(state),
             Signal::Refreshing => {
-                // A fault's first caption is already that of its story, if the run is small.
+                // Start on the stories now. In a small run, a fault's first caption then already
+                // comes from its story.
                 if !state.track.features.stories.is_working() {
                     work(state);
                 }
@@ -60,11 +65,12 @@ impl Controller for StoryController {
     }
 }
 
-/// Whether the run has failures, and the page may tell what becomes of them.
+/// Returns whether the run has failures, and the page may tell what becomes of them.
 #[must_use]
 pub fn needs_stories(state: &State) -> bool {
     let scenario = &state.track.scenario;
-    // One step of a user's program can take longer than a frame.
+    // Replaying a user's program is costly, because a single step of it can take longer than a
+    // frame.
     let is_costly = scenario.spec.is_programmable() && !state.ui.mode.has_sliders;
     story::is_possible(scenario)
         && state.ui.allows(Fact::Outcome)
@@ -73,15 +79,17 @@ pub fn needs_stories(state: &State) -> bool {
         && !is_costly
 }
 
-/// The stories that may be told.
+/// Returns the stories that the page may tell. There are none while the outcome is hidden.
 pub(crate) fn shown_stories(state: &State) -> &[Story] {
     let all = state.track.features.stories.all.as_deref();
     all.filter(|_| state.ui.allows(Fact::Outcome))
         .unwrap_or_default()
 }
 
-/// Whether playback waits for the story of a visitor's fault in this frame of `elapsed`
-/// milliseconds. A slow device would otherwise play past the first beats before it knows them.
+/// Returns whether playback should wait for the story of a visitor's fault, and counts this frame's
+/// `elapsed` milliseconds towards the limit.
+///
+/// Without the wait, a slow device would play past the first beats before it knows them.
 pub(crate) fn is_awaited(state: &mut State, elapsed: f64) -> bool {
     let features = &mut state.track.features;
     let is_unknown = features.stories.is_working() || features.account.is_working();
@@ -92,8 +100,9 @@ pub(crate) fn is_awaited(state: &mut State, elapsed: f64) -> bool {
     features.stories.waited_ms < MAX_WAIT_MS
 }
 
-/// When the last beat of the run begins, which may be after its last event. A lesson's run ends
-/// where its author saw it end.
+/// Returns when the run's last beat begins, which may be after its last event.
+///
+/// Returns zero in a lesson, whose run ends where its author saw it end.
 pub(crate) fn last_beat(state: &State) -> Time {
     let last = shown_stories(state)
         .last()
@@ -101,8 +110,8 @@ pub(crate) fn last_beat(state: &State) -> Time {
     last.map_or(Time::ZERO, Story::end)
 }
 
-/// Whether a story only delays some kinds of message from the start, and nobody waits for them. That
-/// arranges the order of events, and is told as a plain step.
+/// Returns whether a story only delays some kinds of message from the start, with no node waiting
+/// for them. Such a fault merely arranges the order of events, and is told as a plain step.
 fn sets_scene(story: &Story, scenario: &Scenario) -> bool {
     let arranges = |index: &usize| {
         let action = &scenario.script[*index];
@@ -119,7 +128,7 @@ fn sets_scene(story: &Story, scenario: &Scenario) -> bool {
         && story.actions.iter().all(arranges)
 }
 
-/// Continues to find the stories, until they are known or the time for background work is up.
+/// Continues finding the stories, until they are known or the time for background work is up.
 fn work(state: &mut State) {
     let is_due = state.track.features.stories.all.is_none()
         && needs_stories(state)

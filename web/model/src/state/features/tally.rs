@@ -1,10 +1,13 @@
-//! Loads what counts the votes for a table of them, for the systems that vote.
+//! Loads the code that counts votes for the table of votes, in systems that vote.
+//!
+//! This code, called the tally, is a download of its own. `has_votes` tells the page whether it is
+//! needed.
 
 use crate::state::{Controller, State};
 use crate::ui::Dialog;
 use quorumscope_scene::hooks;
 
-/// Enables the tally.
+/// The controller that enables the counting of votes.
 pub struct Tallies;
 
 impl Controller for Tallies {
@@ -14,11 +17,11 @@ impl Controller for Tallies {
     }
 }
 
-/// Whether the page may show a table of votes.
+/// Returns whether the page may show a table of votes.
 #[must_use]
 pub fn has_votes(state: &State) -> bool {
     let view = &state.view;
-    // A shared figure may have room for them where this stage has none.
+    // A figure made in *Share* may have room for the table, even where this stage has none.
     let is_shared = state.ui.place.dialog == Some(Dialog::Share) && view.present.has_votes();
     // The inspector of a message shows the table of a view change.
     let is_inspected = view.details.is_some() && view.present.has_votes();

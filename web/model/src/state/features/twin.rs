@@ -1,5 +1,7 @@
-//! The second run of a figure. It is derived anew after each change of the first, and *Side by side*
-//! keeps it at the same instant.
+//! Derives the *twin* of a figure, which is a second run shown beside the first.
+//!
+//! The twin is derived again after each change of the first run. The feature *Side by side*
+//! (`comparison`) then keeps both runs at the same instant.
 
 pub mod picture;
 
@@ -20,13 +22,14 @@ use std::task::Poll;
 #[derive(Default)]
 pub(crate) struct Pairing {
     has_asked_for_system: bool,
-    /// What the address says, once it has been read; `None` inside if that is wrong.
+    /// The twin that the address describes. The outer `None` means that the address has not been
+    /// read yet, and the inner `None` that its value is invalid.
     #[expect(clippy::option_option, reason = "unread differs from wrong")]
     twin: Option<Option<Twin>>,
-    /// The run from which `run` was derived.
+    /// The main run from which `run` was derived.
     first: Option<Rc<Scenario>>,
     run: Option<(Rc<TwinRun>, Shared<Scenario>)>,
-    /// The violation that it marks.
+    /// Which violation the twin marks on its stage.
     pub(crate) callouts: Callouts,
     layouts: [LayoutCache; 2],
 }
@@ -36,13 +39,13 @@ impl Pairing {
         self.run.is_some()
     }
 
-    /// Its scenario and its title.
+    /// Returns the twin's scenario and title.
     pub(super) fn given(&self) -> Option<(Shared<Scenario>, Rc<str>)> {
         let (run, scenario) = self.run.as_ref()?;
         Some((scenario.clone(), run.titles[1].as_str().into()))
     }
 
-    /// How the full page shows it.
+    /// Returns the variation with which the full page shows the twin.
     pub(crate) fn variation(&self) -> Option<&Variation> {
         self.twin.as_ref()?.as_ref()?.variation()
     }
@@ -55,19 +58,19 @@ impl Pairing {
     }
 }
 
-/// Whether the address asks for a twin.
+/// Returns whether the address asks for a twin.
 #[must_use]
 pub fn is_requested(state: &State) -> bool {
     requested(state).is_some()
 }
 
-/// Whether the figure's picture is that of two runs, or is going to be.
+/// Returns whether the figure's picture shows two runs, or will once the twin has been derived.
 #[must_use]
 pub fn takes_stage(state: &State) -> bool {
     state.has_twin() || is_requested(state) && state.track.features.twin.first.is_none()
 }
 
-/// Whether the twin has yet to reach the instant of the first run.
+/// Returns whether the twin has yet to reach the instant of the first run.
 #[must_use]
 pub fn lags(state: &State) -> bool {
     state.has_twin() && !state.playback.is_playing() && comparison_lags(state)
@@ -77,7 +80,8 @@ fn requested(state: &State) -> Option<&String> {
     state.options.figure.as_ref()?.twin.as_ref()
 }
 
-/// The twin of the run on the stage, once it is known whether that has one.
+/// Returns the twin of the run on the stage. The result is pending until it is known whether that
+/// run has a twin.
 pub(super) fn current(state: &State) -> Poll<Option<Rc<TwinRun>>> {
     let own = &state.track.features.twin;
     let is_current = (own.first.as_ref()).is_some_and(|run| Rc::ptr_eq(run, &state.track.scenario));
@@ -88,7 +92,7 @@ pub(super) fn current(state: &State) -> Poll<Option<Rc<TwinRun>>> {
     }
 }
 
-/// Keeps a figure's twin in step with its first run.
+/// The controller that keeps a figure's twin in step with its first run.
 pub struct Twinning;
 
 impl Controller for Twinning {
@@ -113,7 +117,7 @@ impl Controller for Twinning {
     }
 }
 
-/// Derives the twin of the run on the stage; false while its system is being loaded.
+/// Derives the twin of the run on the stage. Returns false while the twin's system is being loaded.
 fn derive(state: &mut State) -> bool {
     let Some(value) = requested(state).cloned() else {
         return false;
@@ -139,7 +143,8 @@ fn derive(state: &mut State) -> bool {
     true
 }
 
-/// Adds a problem to the notice. The figure then shows its first run alone.
+/// Returns the value of `result`, or adds its error to the notice. After an error, the figure shows
+/// its first run alone.
 fn reported<T>(state: &mut State, result: Result<T, String>) -> Option<T> {
     let report = |problem: String| {
         let earlier = state.notice.as_ref().map_or("", |notice| &notice.text);
@@ -151,7 +156,8 @@ fn reported<T>(state: &mut State, result: Result<T, String>) -> Option<T> {
     result.map_err(report).ok()
 }
 
-/// Lets the twin mark only the violation that the figure tells; true if that has changed.
+/// Makes the twin mark only the violation that the figure tells. Returns whether this changed
+/// anything.
 fn follow_callouts(state: &mut State) -> bool {
     let figure = state.track.features.figure.shown();
     let sides = (figure.as_ref()).and_then(|figure| figure.current()?.sides.as_ref());

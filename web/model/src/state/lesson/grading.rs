@@ -1,5 +1,12 @@
-//! Grades answers, selected events and goals against a step's runs, which execute in the
-//! background.
+//! Grades answers, selected events and goals against the runs of a lesson's step.
+//!
+//! The step's runs are evaluated to their end in the background, apart from the run on the stage.
+//! Playback only decides when the result is revealed.
+//!
+//! `advance_step` moves the step through its `Phase`s, once per frame. A question goes from `Open`
+//! to `Evaluating` when it is answered, to `Running` while the run plays up to the result, and then
+//! to `Explained`. A goal is evaluated again after each edit of the scenario, and ends as `Reached`
+//! or `Missed`.
 
 use super::lab::{self, TestRequest};
 use super::screen;
@@ -25,12 +32,12 @@ use quorumscope_session::target::Target;
 use serde_json::json;
 use std::rc::Rc;
 
-/// Whether the step's unmodified runs have finished, with an outcome or an error.
+/// Returns whether the step's unmodified runs have finished, with an outcome or an error.
 const fn is_evaluated(study: &Study) -> bool {
     study.runs.outcome.is_some() || study.runs.problem.is_some()
 }
 
-/// The sentence that names the faults of a failed test run.
+/// Returns the sentence that names the faults of a failed test run.
 fn describe_failed_test(scenario: &Scenario) -> String {
     let narrator = Narrator {
         scenario,
@@ -50,13 +57,13 @@ fn describe_failed_test(scenario: &Scenario) -> String {
     )
 }
 
-/// The solution of a step that the learner's progress holds.
+/// Returns the solution of a step that is recorded in the learner's progress.
 pub(super) fn recorded_run(study: &Study, step: &Step) -> Option<Scenario> {
     let run = study.progress.steps.get(&step.name)?.run.as_ref()?;
     Some(decode(run).ok()?.0)
 }
 
-/// The star rating of a step's recorded solution, if it still reproduces.
+/// Returns the star rating of a step's recorded solution, if that solution still reaches the goal.
 fn recorded_stars(study: &Study, step: &Rc<Step>) -> Option<u8> {
     if step.is_lab() {
         return study.runs.recorded_stars;
@@ -73,7 +80,7 @@ fn recorded_stars(study: &Study, step: &Rc<Step>) -> Option<u8> {
     }
 }
 
-/// The open step, with a copy of the course's state.
+/// Returns the open step, with a copy of the course's state.
 pub(super) fn current_step(state: &State) -> Option<(Rc<Step>, Study)> {
     let study = state.ui.place.study.as_ref()?;
     Some((Rc::clone(study.step()?), study.clone()))
@@ -83,9 +90,9 @@ pub(super) fn set_phase(state: &mut State, phase: Phase) {
     state.update_study(|study| study.phase = phase);
 }
 
-/// Does one frame's work for the open step.
+/// Does one frame's work for the open step, and moves the step to its next phase when that is due.
 pub fn advance_step(state: &mut State) {
-    let Some((step, _)) = current_step(state).filter(|(_, it)| !it.is_tour()) else {
+    let Some((step, _)) = current_step(state).filter(|(_, study)| !study.is_tour()) else {
         return;
     };
     if state.ui.screen().is_some() {
@@ -94,7 +101,7 @@ pub fn advance_step(state: &mut State) {
     on_scenario_change(state, &step);
     let stop = state.background_deadline();
     evaluate(state, &step, &mut || !stop.passed());
-    let Some((_, study)) = current_step(state).filter(|(_, it)| is_evaluated(it)) else {
+    let Some((_, study)) = current_step(state).filter(|(_, study)| is_evaluated(study)) else {
         return;
     };
     let outcome = study.runs.outcome.as_deref();
@@ -120,7 +127,11 @@ pub fn advance_step(state: &mut State) {
         (Phase::Open | Phase::Missed, Task::Goal(goal)) if !goal.is_tested() => {
             await_goal(state, &step, &study);
         }
-        (Phase::Reached(_), _) if study.stop_at().is_some_and(|it| state.has_reached(it)) => {
+        (Phase::Reached(_), _)
+            if study
+                .stop_at()
+                .is_some_and(|stop_at| state.has_reached(stop_at)) =>
+        {
             staging::show_result(state, study.phase, None);
         }
         (Phase::Testing, _) if state.lesson.evaluation.is_none() => {
@@ -206,11 +217,13 @@ fn on_scenario_change(state: &mut State, step: &Rc<Step>) {
 fn evaluate_attempt(state: &mut State, step: &Rc<Step>) {
     match Evaluation::of_changed_run(step, &state.track.scenario) {
         Ok(evaluation) => state.lesson.evaluation = Some(Box::new(evaluation)),
-        Err(error) => state.update_study(|it| it.runs.problem = Some(error.to_string().into())),
+        Err(error) => {
+            state.update_study(|study| study.runs.problem = Some(error.to_string().into()))
+        }
     }
 }
 
-/// Takes the learner's answer; it is graded once the runs have finished.
+/// Accepts the learner's answer, which is graded once the step's runs have finished.
 pub fn answer(state: &mut State, answer: Answer) {
     state.update_study(|study| {
         if study.phase == Phase::Open {
@@ -243,7 +256,8 @@ pub fn write(state: &mut State, words: &str) {
     }
 }
 
-/// Shows the answer that counts in a withheld step: the first.
+/// Shows the answer that counts in a step whose result is withheld, which is the learner's first
+/// answer.
 fn show_saved_answer(state: &mut State, step: &Step, answer: Answer) {
     state.update_study(|study| {
         let first = study
@@ -322,7 +336,7 @@ fn grade(state: &mut State, step: &Step, study: &Study, answer: Answer) {
             staging::open_run(state, step, given);
             state.navigate(&Navigation::Seek(outcome.start));
         }
-        // Leave the single-node viewpoint, which hides the charts.
+        // Leave the viewpoint of a single node, because it hides the charts.
         if study.predicts {
             staging::reveal_step(state);
         }
@@ -364,10 +378,10 @@ fn await_goal(state: &mut State, step: &Rc<Step>, study: &Study) {
 fn record_solution(state: &mut State, step: &Rc<Step>, attempt: &Outcome, stars: Option<u8>) {
     let extras = LinkExtras {
         engine: Some(ENGINE.into()),
-        view: edited::fingerprint(state, step).map(|it| json!({ fingerprint::KEY: it })),
+        view: edited::fingerprint(state, step).map(|asked| json!({ fingerprint::KEY: asked })),
         ..LinkExtras::default()
     };
-    // Nothing is better than three stars, which saves the replay of the recorded solution.
+    // No solution beats three stars, so the recorded solution need not be replayed in that case.
     let best = match (&state.ui.place.study, stars) {
         (Some(study), Some(..3)) => recorded_stars(study, step),
         _ => None,
@@ -396,7 +410,7 @@ fn record_solution(state: &mut State, step: &Rc<Step>, attempt: &Outcome, stars:
 
 /// Starts the test runs for the learner's settings.
 pub(crate) fn test_setup(state: &mut State) {
-    let Some((step, _)) = current_step(state).filter(|(_, it)| is_evaluated(it)) else {
+    let Some((step, _)) = current_step(state).filter(|(_, study)| is_evaluated(study)) else {
         return;
     };
     on_scenario_change(state, &step);
@@ -411,6 +425,7 @@ pub(crate) fn test_setup(state: &mut State) {
     }
 }
 
+/// Acts on the verdict of the finished tests: records a solution, or shows the run that failed.
 fn report_test_result(state: &mut State, step: &Rc<Step>, study: &Study) {
     let attempt = study.runs.attempt.as_deref();
     let (phase, rejection) = match attempt
@@ -446,7 +461,7 @@ fn report_test_result(state: &mut State, step: &Rc<Step>, study: &Study) {
 
 /// Grades the selected event as the learner's answer.
 pub(crate) fn submit_event(state: &mut State) {
-    let Some((step, study)) = current_step(state).filter(|(_, it)| !it.runs.changed) else {
+    let Some((step, study)) = current_step(state).filter(|(_, study)| !study.runs.changed) else {
         return;
     };
     let Some(outcome) = &study.runs.outcome else {
@@ -456,7 +471,7 @@ pub(crate) fn submit_event(state: &mut State) {
     let event = state.track.selection(selected).event.map(|(id, _)| id);
     // A message in the diagram stands for its sending as well as its arrival.
     let is_selected = |run: &EventLog, id: EventId| {
-        let sends = matches!((selected, run.event(id).map(|it| &it.kind)),
+        let sends = matches!((selected, run.event(id).map(|event| &event.kind)),
             (Some(Target::Message(chosen, _)), Some(EventKind::Sent { message, .. })) if chosen == *message);
         sends || event == Some(id)
     };

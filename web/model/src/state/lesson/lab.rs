@@ -1,8 +1,11 @@
-//! The tests of a lab, and what follows them: the failed run on stage, or the program in the result
-//! code.
+//! Handles the tests of a lab, in which the learner writes a program.
 //!
-//! The lesson only requests the tests. The lab's editor carries them out, so that only its download
-//! has their code.
+//! If a test fails, its run is put on the stage. If all tests pass, the program is stored in the
+//! learner's result code.
+//!
+//! The lesson only requests the tests. The lab's editor carries them out, so that only the editor's
+//! download contains their code. The editor receives a `TestOrder`, and delivers its reports to a
+//! `TestInbox`.
 
 use super::grading::{self, recorded_run};
 use crate::action::Navigation;
@@ -19,30 +22,31 @@ use quorumscope_engine::t;
 use std::cell::Cell;
 use std::rc::{Rc, Weak};
 
-/// Stands for tests that the learner has asked for, until [`advance_lab_tests`] starts them.
+/// A placeholder for tests that the learner has requested, until [`advance_lab_tests`] starts them.
 pub(super) struct TestRequest;
 
-/// What the tests have found so far. They end when the state drops it.
+/// The results of the tests so far. The tests end when the state drops the inbox.
 #[derive(Default)]
 pub struct TestInbox {
-    /// The reports that the state has not read.
+    /// The reports that the state has not read yet.
     pub reports: Vec<Report>,
-    /// The stars of [`TestOrder::recorded`], before the last report.
+    /// The stars of [`TestOrder::recorded`], which are set before the last report.
     pub recorded_stars: Option<u8>,
 }
 
-/// Tests to carry out.
+/// An order to test a program.
 pub struct TestOrder {
     /// The program on stage.
     pub program: Program,
-    /// In a lab with a score, the program that the progress holds. It stays there if it is better.
+    /// The program that is recorded in the learner's progress, in a lab with a score. That program
+    /// stays recorded if it is the better one.
     pub recorded: Option<Program>,
     /// Where the results go.
     inbox: Weak<Cell<TestInbox>>,
 }
 
 impl TestOrder {
-    /// Changes the inbox; `None` if the tests have been stopped.
+    /// Changes the inbox. Returns `None` if the tests have been stopped.
     pub fn deliver(&self, change: impl FnOnce(&mut TestInbox)) -> Option<()> {
         let shared = self.inbox.upgrade()?;
         let mut inbox = shared.take();
@@ -52,7 +56,7 @@ impl TestOrder {
     }
 }
 
-/// Takes the reports of a lab's tests. Returns an order if they are still to be started.
+/// Reads the new reports of a lab's tests. Returns an order if the tests have yet to be started.
 pub fn advance_lab_tests(state: &mut State) -> Option<TestOrder> {
     let running = state.lesson.evaluation.as_mut()?;
     let study = state.ui.place.study.as_mut()?;
@@ -78,7 +82,8 @@ pub fn advance_lab_tests(state: &mut State) -> Option<TestOrder> {
         (runs.tested, runs.recorded_stars) = (report.finished_runs, inbox.recorded_stars);
         match report.result {
             Some(Ok(outcome)) => {
-                // The first failure is announced once, and stands until shrinking has ended.
+                // The first failure is announced once, and its message stays until shrinking has
+                // ended.
                 let failure = outcome.failure.as_deref().map(Rc::from);
                 runs.rejection = runs.rejection.take().or(failure);
                 runs.attempt = Some(Shared::new(outcome));
@@ -96,7 +101,7 @@ pub fn advance_lab_tests(state: &mut State) -> Option<TestOrder> {
     None
 }
 
-/// Ends a lab's tests. If one has failed, the smallest failing run so far is their result.
+/// Stops a lab's tests. If a test has failed, the smallest failing run so far becomes the result.
 pub(crate) fn stop_lab_tests(state: &mut State) {
     let study = state.ui.place.study.as_mut();
     if let Some(study) = study.filter(|study| study.phase == Phase::Testing) {
@@ -108,7 +113,8 @@ pub(crate) fn stop_lab_tests(state: &mut State) {
     }
 }
 
-/// In a lab, the step's first run with the program that is on stage.
+/// Returns the step's first run with the program that is on the stage, or `None` if the step is not
+/// a lab.
 pub(crate) fn submitted_program(state: &State, step: &Step) -> Option<Scenario> {
     if !step.is_lab() {
         return None;
@@ -117,7 +123,8 @@ pub(crate) fn submitted_program(state: &State, step: &Step) -> Option<Scenario> 
     given.with_code(&state.track.scenario.code()?).ok()
 }
 
-/// Tells the learner, and returns true, if their result code would be unreadable with this run.
+/// Checks whether recording `run` would make the learner's result code unreadable. If so, tells the
+/// learner and returns true.
 pub(crate) fn refuse_if_too_large(state: &mut State, step: &Step, run: Option<String>) -> bool {
     let Some(study) = &mut state.ui.place.study else {
         return false;
@@ -134,7 +141,7 @@ pub(crate) fn refuse_if_too_large(state: &mut State, step: &Step, run: Option<St
     is_too_large
 }
 
-/// Opens the run that a program has failed, paused at the cause.
+/// Opens the run in which a program failed, paused at the cause.
 pub(crate) fn show_failed_run(state: &mut State, scenario: &Scenario, at: Time) {
     editing::apply_revision(state, scenario);
     state.navigate(&Navigation::PauseAt(Time(at.0 + 1)));

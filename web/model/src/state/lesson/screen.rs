@@ -1,4 +1,8 @@
-//! A step in the plain layout: plays the learner's choice up to the event that decides it.
+//! Handles a *screen*, which is a lesson's step in the plain layout.
+//!
+//! A screen offers a few choices instead of the full controls. When the learner tries a choice, its
+//! runs are evaluated first, and the run then plays up to the event that decides it. The course and
+//! the tour share this code, each with its own `Runner`.
 
 use super::Runner;
 use super::grading;
@@ -16,13 +20,13 @@ use quorumscope_session::playback::PlaybackCommand;
 use quorumscope_session::playback::default_speed;
 use std::rc::Rc;
 
-/// The longest playback of a choice, in seconds.
+/// The maximum time that the playback of a choice takes, in seconds.
 const MAX_SECONDS: f64 = 9.0;
 
 const EVALUATING: Phase = Phase::Evaluating(Answer::Ungraded);
 const RUNNING: Phase = Phase::Running(Answer::Ungraded);
 
-/// Applies a press on a screen's choice, or on a way out.
+/// Applies a press on one of a screen's choices, or on a button that leaves the screen.
 pub(crate) fn apply_in_screen(state: &mut State, action: &CourseAction, runner: &dyn Runner) {
     match action {
         CourseAction::Prepare(choice) => prepare_choice(state, *choice, runner),
@@ -33,7 +37,7 @@ pub(crate) fn apply_in_screen(state: &mut State, action: &CourseAction, runner: 
     }
 }
 
-/// Notes a choice, and puts the stage back to the step's start.
+/// Records a choice, and puts the stage back to the step's start.
 fn prepare_choice(state: &mut State, choice: usize, runner: &dyn Runner) {
     let Some((step, study)) = grading::current_step(state) else {
         return;
@@ -42,13 +46,14 @@ fn prepare_choice(state: &mut State, choice: usize, runner: &dyn Runner) {
         return;
     };
     let choice = choice % screen.choice_count(given);
-    state.update_study(|it| (it.phase, it.runs.choice) = (Phase::Open, choice));
-    // Until the step's own runs have finished, they are the ones in the background.
+    state.update_study(|study| (study.phase, study.runs.choice) = (Phase::Open, choice));
+    // Until the step's own runs have finished, they are the background work, which must not be
+    // cancelled.
     if let Some(outcome) = study.runs.outcome
         && study.phase != Phase::Open
     {
         state.lesson.evaluation = None;
-        state.update_study(|it| it.runs.attempt = None);
+        state.update_study(|study| study.runs.attempt = None);
         match step
             .beside()
             .and_then(|_| runner.scenarios(&step, choice).ok())
@@ -85,7 +90,7 @@ pub(crate) fn advance_screen(state: &mut State, runner: &dyn Runner) {
     match (study.phase, runs.attempt) {
         (EVALUATING, attempt) => match (runner.scenarios(step, runs.choice), attempt) {
             (Err(error), _) => {
-                state.update_study(|it| it.runs.problem = Some(error.to_string().into()));
+                state.update_study(|study| study.runs.problem = Some(error.to_string().into()));
             }
             (Ok(scenarios), None) => {
                 state.lesson.evaluation = Some(Box::new(Evaluation::new(step, &scenarios)));
@@ -94,30 +99,34 @@ pub(crate) fn advance_screen(state: &mut State, runner: &dyn Runner) {
         },
         (RUNNING, Some(outcome)) if state.has_reached(outcome.stop) => {
             let is_solved = outcome.result.is_none_or(|index| index == 0);
-            state.update_study(|it| it.runs.screen.is_solved |= is_solved);
+            state.update_study(|study| study.runs.screen.is_solved |= is_solved);
             if is_solved || step.screen().is_some_and(|screen| !screen.is_required) {
                 record_screen(state, step);
             }
             staging::show_result(state, Phase::Explained(Answer::Ungraded), None);
         }
-        // The screen has no play button, so nothing else may pause the run.
+        // The screen has no play button, so resume if anything else has paused the run.
         (RUNNING, _) if !state.track.session.busy() => state.playback.apply(PlaybackCommand::Play),
         _ => {}
     }
 }
 
-/// Opens both runs of a step that shows two, and otherwise the one with the `deciding` event.
+/// Opens both runs of a step that shows two. Otherwise opens the run at the index `deciding`, which
+/// has the deciding event.
 fn open_choice(state: &mut State, step: &Step, scenarios: &[Scenario], deciding: usize) {
-    let second = step.beside().map(|it| Shared::new(scenarios[it].clone()));
+    let second = step
+        .beside()
+        .map(|index| Shared::new(scenarios[index].clone()));
     staging::open_run(
         state,
         step,
         &scenarios[if second.is_some() { 0 } else { deciding }],
     );
-    state.update_study(|it| it.runs.screen.second = second);
+    state.update_study(|study| study.runs.screen.second = second);
 }
 
-/// All choices of a step play at the same speed, so that they can be compared.
+/// Plays a choice up to its result. All choices of a step play at the same speed, so that they can
+/// be compared.
 fn play_choice(state: &mut State, step: &Step, scenarios: &[Scenario], outcome: &Outcome) {
     let usual = default_speed(&state.track.scenario);
     open_choice(
@@ -132,9 +141,10 @@ fn play_choice(state: &mut State, step: &Step, scenarios: &[Scenario], outcome: 
         usual.max(length / MAX_SECONDS),
     ));
     follow(state, Cue::Passage(outcome.start, outcome.stop));
-    state.update_study(|it| (it.phase, it.runs.stop_at) = (RUNNING, Some(outcome.stop)));
+    state.update_study(|study| (study.phase, study.runs.stop_at) = (RUNNING, Some(outcome.stop)));
 }
 
+/// Marks the step as done in the learner's progress. The tour keeps no progress.
 fn record_screen(state: &mut State, step: &Step) {
     let study = state
         .ui
@@ -148,7 +158,7 @@ fn record_screen(state: &mut State, step: &Step) {
     }
 }
 
-/// Leaves the lesson for the last run of the open step.
+/// Leaves the lesson, and opens the last run of the open step in the full page.
 fn leave_screen(state: &mut State, runner: &dyn Runner) {
     if let Some((step, study)) = grading::current_step(state)
         && let Ok([.., run]) = runner.scenarios(&step, study.runs.choice).as_deref()
@@ -157,8 +167,8 @@ fn leave_screen(state: &mut State, runner: &dyn Runner) {
     }
 }
 
-/// Leaves the lesson for a step's run. It gets the step's title, and the step's text unless it
-/// has a description.
+/// Leaves the lesson, and opens a step's run in the full page. The run gets the step's title, and
+/// also the step's text unless the run has its own description.
 pub(crate) fn open_in_full_page(state: &mut State, step: &Step, run: &Scenario) {
     let clipped = |text: &str, most| text.chars().take(most).collect::<String>();
     let title = clipped(&step.title, Commentary::MAX_TITLE_CHARACTERS);

@@ -1,4 +1,9 @@
-//! Opens a step's runs and views, and plays to the instant that shows the answer.
+//! Puts a lesson's step on the stage: opens its runs and views, and plays to the instant that shows
+//! the answer.
+//!
+//! Until the learner has answered, the step must not give the answer away. It may therefore hide
+//! the faults, show only one node's viewpoint, or avoid the charts. `show_result` reveals what was
+//! hidden, and highlights the event that proves the answer.
 
 use super::grading;
 use crate::action::Navigation;
@@ -24,17 +29,17 @@ use quorumscope_session::visibility::Fact;
 use quorumscope_systems::comparison::short_title;
 use std::rc::Rc;
 
-/// The milliseconds that a step's runs may take before it is first shown.
+/// The time for which a step's runs are evaluated before the step is first shown, in milliseconds.
 const OPENING_MS: f64 = 60.0;
 /// The maximum playback time between an answer and its result, in seconds.
 const MAX_LEAD_IN_SECONDS: f64 = 6.0;
 
-/// The bottom panel for a lesson's view, if the scenario's system has it.
+/// Returns the bottom panel for a lesson's view, if the scenario's system has that panel.
 fn bottom_panel_of(view: &View, scenario: &Scenario) -> Option<BottomPanel> {
     BottomPanel::named(&view.name, scenario.spec.name)
 }
 
-/// The captions of the first run and of the run at `second`.
+/// Returns the labels of the first run and of the run at the index `second`.
 fn labels(step: &Step, scenarios: &[Scenario], second: usize) -> [Rc<str>; 2] {
     let same_system = scenarios[0].spec == scenarios[second].spec;
     [(0, t!("First run")), (second, t!("Second run"))].map(|(index, unnamed)| {
@@ -46,7 +51,7 @@ fn labels(step: &Step, scenarios: &[Scenario], second: usize) -> [Rc<str>; 2] {
     })
 }
 
-/// Shows the learner's runs of the step that was just opened, and starts to evaluate them.
+/// Shows the learner's runs of the step that was just opened, and starts evaluating them.
 pub(crate) fn stage_step(state: &mut State, step: &Rc<Step>, scenarios: &[Scenario]) {
     stage_runs(state, step, scenarios, step.has_cards());
     let evaluation = Evaluation::new(step, scenarios).without_unread_runs();
@@ -55,7 +60,7 @@ pub(crate) fn stage_step(state: &mut State, step: &Rc<Step>, scenarios: &[Scenar
     grading::evaluate(state, step, &mut || !stop.passed());
 }
 
-/// Shows those runs.
+/// Shows the runs of a step, and opens the view with which the step begins.
 pub(crate) fn stage_runs(state: &mut State, step: &Step, scenarios: &[Scenario], has_cards: bool) {
     let Some(study) = &mut state.ui.place.study else {
         return;
@@ -80,10 +85,12 @@ pub(crate) fn stage_runs(state: &mut State, step: &Step, scenarios: &[Scenario],
         let predicts = study.predicts;
         study.runs.start_view = panel;
         study.runs.given = Some(Shared::new(first.clone()));
-        // The summary level merges events of several nodes, so a single one could not be selected.
+        // The summary level merges the events of several nodes, so the learner could not select a
+        // single event there.
         study.runs.min_level = matches!(step.task, Task::Point(_)).then_some(Level::Steps);
         open_run(state, step, first);
-        // A chart could give the answer away, and events are selected in the diagram.
+        // Avoid a chart if it could give the answer away, or if the learner must select an event in
+        // the diagram.
         let no_chart =
             predicts || !state.ui.allows(Fact::Faults) || matches!(step.task, Task::Point(_));
         let fallback = BottomPanel::default_visible(first, &state.ui.mode.hidden, no_chart);
@@ -91,12 +98,12 @@ pub(crate) fn stage_runs(state: &mut State, step: &Step, scenarios: &[Scenario],
     }
 }
 
-/// Takes the outcome of the step's own runs, and goes to its start.
+/// Stores the outcome of the step's own runs, and seeks to the instant at which the step starts.
 pub(crate) fn begin_step(state: &mut State, step: &Step, outcome: Outcome) {
     let Some(study) = &mut state.ui.place.study else {
         return;
     };
-    // A second run is shown after its events at time zero, so the first must be too.
+    // A second run is shown after its events at time zero, so the first run must be too.
     let earliest = Time(step.beside().is_some().into());
     let start = outcome.start.max(earliest);
     let stop = outcome.stop;
@@ -113,10 +120,10 @@ pub(crate) fn begin_step(state: &mut State, step: &Step, outcome: Outcome) {
     }
 }
 
-/// Opens a run without an undo history.
+/// Opens a run without an undo history, and hides whatever the step keeps secret.
 pub(crate) fn open_run(state: &mut State, step: &Step, scenario: &Scenario) {
     let secret = inherited_secret(state, step);
-    let viewpoint = step.through.or(secret.and_then(|it| it.through));
+    let viewpoint = step.through.or(secret.and_then(|secret| secret.through));
     let viewpoint = viewpoint.filter(|node| node.0 < scenario.total_nodes());
     let is_secret = viewpoint.is_some() || secret.is_some() || step.accusation().is_some();
     workspace::start_session(state, scenario, Concealment::secret_if(is_secret));
@@ -148,8 +155,8 @@ pub(crate) fn show_answer_view(state: &mut State, step: &Step) {
     }
 }
 
-/// Plays to the step's stop time. For a question, it speeds up or skips so as to arrive within
-/// a few seconds.
+/// Plays to the step's stop time. For a question, playback speeds up or skips ahead so that it
+/// arrives within a few seconds.
 pub(crate) fn play_to_stop(state: &mut State, step: &Step, outcome: &Outcome) {
     let stop = outcome.stop;
     let now = state.track.session.now();
@@ -171,19 +178,20 @@ pub(crate) fn play_to_stop(state: &mut State, step: &Step, outcome: &Outcome) {
         _ => follow(state, Cue::Passage(from, stop)),
     }
     if matches!(step.task, Task::Read) {
-        // No reply follows, so the captions tell the run.
+        // No reply follows a reading step, so let the screen reader hear the captions.
         state.narration.announcer.unpin();
     }
     state.update_study(|study| study.runs.stop_at = Some(stop));
 }
 
-/// Plays the run of a set-up that has passed its tests, which the explanation is about.
+/// Plays the run of a setup that has passed its tests. The step's explanation is about this run.
 pub(super) fn play_tested_run(state: &mut State, step: &Step, attempt: &Outcome) {
     show_answer_view(state, step);
     play_to_stop(state, step, attempt);
 }
 
-/// Plays the test run that a set-up has failed. The verdict stands, since only the faults change.
+/// Plays the test run that a setup has failed. The verdict stays valid, because only the faults
+/// change.
 pub(super) fn play_failed_test(state: &mut State, scenario: &Scenario) {
     editing::apply_revision(state, scenario);
     state.lesson.last_checked = Some(Rc::clone(&state.track.scenario));
@@ -204,7 +212,7 @@ pub(crate) fn skip_to_result(state: &mut State) {
     }
 }
 
-/// Stops, reveals what the step had hidden, and highlights the evidence.
+/// Pauses, enters `phase`, reveals what the step had hidden, and highlights the evidence.
 pub(crate) fn show_result(state: &mut State, phase: Phase, evidence: Option<Moment>) {
     state.update_study(|study| (study.phase, study.runs.stop_at) = (phase, None));
     state.playback.apply(PlaybackCommand::Pause(Pause::Moment));
@@ -217,7 +225,7 @@ pub(crate) fn show_result(state: &mut State, phase: Phase, evidence: Option<Mome
         .exhibits()
         .concat()
         .iter()
-        .any(|it| !it.events.is_empty());
+        .any(|exhibit| !exhibit.events.is_empty());
     if marks_events && step.is_some_and(|step| step.view.is_none()) {
         panels::show_bottom_panel(state, BottomPanel::SpaceTime);
     }
@@ -242,6 +250,7 @@ pub(crate) fn go_to_evidence(state: &mut State) {
     state.emit(Effect::ScrollTo(PageRegion::Stage));
 }
 
+/// Selects the evidence in the main run, or highlights it in the second run if that run is shown.
 fn highlight(state: &mut State, evidence: Moment) {
     match evidence.run {
         0 => state.ui.selection.current = Some(Target::Event(evidence.event)),

@@ -1,4 +1,10 @@
-//! Rate-limited announcements for screen readers.
+//! Decides what a screen reader hears about the run.
+//!
+//! The page has one live region, and a screen reader speaks whenever its text changes. Captions can
+//! change much faster than speech, so they are rate-limited. User actions, violations and an
+//! author's notes are announced at once.
+//!
+//! After a change of the run, the captions are silent, and only the result is announced.
 
 use crate::state::State;
 use crate::state::features::outcome;
@@ -18,28 +24,30 @@ const PAUSED_INTERVAL_MS: f64 = 100.0;
 #[derive(Default)]
 pub(crate) struct Announcer {
     text: Rc<str>,
-    /// Wall time of the last announcement, in milliseconds; none so far if absent.
+    /// The wall time of the last announcement, in milliseconds. `None` before the first
+    /// announcement.
     at: Option<f64>,
     is_pending: bool,
-    /// The description of a user action that is not announced yet.
+    /// The description of a user action that has not been announced yet.
     user_action: Option<String>,
-    /// The last announcement was of a user action, and the time has not moved since.
+    /// Whether the last announcement was of a user action, and the run has not moved since.
     is_pinned: bool,
-    /// Whether captions and violations are spoken: after Play or a step, until a change or a result.
+    /// Whether captions and violations are spoken. This is true after Play or a step, until the
+    /// next change or result.
     narrates: bool,
-    /// The result that was announced, while the page shows it.
+    /// The result that was announced, for as long as the page shows it.
     result: String,
-    /// The author's note that is shown; empty if there is none.
+    /// The author's note that is shown. Empty if there is none.
     authors_note: String,
 }
 
 impl Announcer {
-    /// The live region's text.
+    /// Returns the live region's text.
     pub(crate) fn text(&self) -> &Rc<str> {
         &self.text
     }
 
-    /// Whether something is still to be announced, when enough time has passed.
+    /// Returns whether an announcement is waiting until enough time has passed.
     pub(crate) fn is_pending(&self) -> bool {
         self.is_pending || self.user_action.is_some()
     }
@@ -49,15 +57,16 @@ impl Announcer {
         self.user_action = Some(action);
     }
 
-    /// Lets captions replace the announcement again, after the time has moved.
+    /// Lets captions replace the announcement again, after the run has moved.
     pub(crate) fn unpin(&mut self) {
         (self.is_pinned, self.narrates) = (false, true);
     }
 
-    /// Says nothing of the run until it has a result.
+    /// Silences the announcements until the run has a result.
     pub(crate) fn await_result(&mut self) {
         (self.narrates, self.is_pending, self.user_action) = (false, false, None);
-        // A live region speaks only if its text changes, and the result may be the same again.
+        // Clear the text, because a live region speaks only if its text changes, and the result may
+        // be the same again.
         self.text = "".into();
         self.forget_result();
     }
@@ -67,7 +76,7 @@ impl Announcer {
         self.result.clear();
     }
 
-    /// Queues a result, unless it was announced. No caption follows it.
+    /// Queues a result, unless it has already been announced. No caption is announced after it.
     pub(crate) fn queue_result(&mut self, result: String) {
         if result != self.result {
             let action = self.user_action.take().unwrap_or_default();
@@ -76,7 +85,7 @@ impl Announcer {
         }
     }
 
-    /// Announces a user action and new violations at once; returns whether there were any.
+    /// Announces a queued user action and new violations at once. Returns whether there were any.
     pub(crate) fn announce_urgent(&mut self, wall: f64, violations: &str) -> bool {
         let action = self.user_action.take();
         let violations = if self.narrates { violations } else { "" };
@@ -89,7 +98,7 @@ impl Announcer {
         true
     }
 
-    /// Announces an author's note once, as it appears; true while one is shown.
+    /// Announces an author's note once, when it appears. Returns whether a note is shown.
     pub(crate) fn announce_note(&mut self, wall: f64, text: String) -> bool {
         let shown = !text.is_empty();
         if shown && text != self.authors_note {
@@ -100,14 +109,14 @@ impl Announcer {
         shown
     }
 
-    /// Announces something at once.
+    /// Announces `text` at once.
     pub(crate) fn interrupt(&mut self, wall: f64, text: String) {
         (self.is_pending, self.is_pinned) = (false, false);
         self.text = text.into();
         self.at = Some(wall);
     }
 
-    /// Announces a caption, throttled, unless the last announcement contained it.
+    /// Announces a caption once enough time has passed, unless the last announcement contained it.
     pub(crate) fn announce_caption(&mut self, wall: f64, playing: bool, text: String) {
         self.is_pending = !self.text.contains(&text) || text.is_empty() != self.text.is_empty();
         let interval = if playing || self.is_pinned {
@@ -122,7 +131,8 @@ impl Announcer {
     }
 }
 
-/// Announces the caption to screen readers, throttled; user actions and violations at once.
+/// Makes this frame's announcement. User actions and violations come first, then an author's notes,
+/// and then a Byzantine node's question or the caption.
 pub(crate) fn announce(state: &mut State, wall: f64) {
     let violations = new_violations(state);
     if state.narration.announcer.announce_urgent(wall, &violations) {
@@ -154,7 +164,8 @@ pub(crate) fn announce(state: &mut State, wall: f64) {
         .announce_caption(wall, state.playback.is_playing(), text);
 }
 
-/// Whether the run has stopped at an end that no reason or lesson will explain.
+/// Returns whether the caption must serve as the result, because the run has stopped at an end that
+/// no reason or lesson will explain.
 fn is_caption_result(state: &State) -> bool {
     let view = &state.view;
     let is_coming = follow::may_jump(state)
@@ -166,7 +177,8 @@ fn is_caption_result(state: &State) -> bool {
     view.is_over() && !view.clock.playing && !is_told
 }
 
-/// Whether the bound on the main settings holds, as a sentence; empty if there is none to tell.
+/// Returns a sentence that says whether the bound on the main settings holds. The sentence is empty
+/// if there is no bound to tell.
 pub(crate) fn spoken_bound(state: &State) -> String {
     if !state.ui.allows(Fact::Faults) || !state.ui.allows(Fact::Future) {
         return String::new();
@@ -180,11 +192,15 @@ pub(crate) fn spoken_bound(state: &State) -> String {
 /// Describes the violations since the last announcement.
 fn new_violations(state: &mut State) -> String {
     let new = state.track.features.captions.take_new_violations();
-    let texts: Vec<String> = new.iter().map(|it| spoken_text(&it.line)).collect();
+    let texts: Vec<String> = new
+        .iter()
+        .map(|violation| spoken_text(&violation.line))
+        .collect();
     state.track.present.names().sentence(&texts.join(" "))
 }
 
-/// The screen-reader text of a narration line. For a violation, it includes the reason.
+/// Returns the screen-reader text of a narration line. For a violation, the text includes the
+/// reason.
 fn spoken_text(line: &Line) -> String {
     match (&line.why, line.tone) {
         (Some(why), Tone::Violation) => format!("{} {why}", line.titled()),

@@ -1,4 +1,8 @@
-//! Shows the author's notes as playback reaches them, and pauses where they ask for it.
+//! Shows the author's notes as playback reaches them, and pauses where a note asks for it.
+//!
+//! A note is written for one particular run, and may be false after an edit. `Track::annotated`
+//! holds the scenario for which the notes were written. Only the notes that still fit the current
+//! scenario are shown, and the others are called *outdated*.
 
 use crate::address::RequestedRun;
 use crate::state::State;
@@ -24,13 +28,13 @@ pub(crate) struct Notes {
 }
 
 impl Notes {
-    /// Whether they tell the run and set its pace, in place of its account.
+    /// Returns whether the notes tell the run and set its pace, instead of the run's account.
     pub(crate) fn narrate(&self) -> bool {
         notes::narrate(&self.all)
     }
 }
 
-/// Loads the notes of a new or changed scenario; none if the caption is hidden.
+/// Loads the notes of a new or changed scenario. No notes are loaded if the caption is hidden.
 pub(crate) fn load_notes(state: &mut State) {
     let track = &mut state.track;
     if track.annotated.commentary.notes != track.scenario.commentary.notes {
@@ -50,11 +54,12 @@ pub(crate) fn load_notes(state: &mut State) {
     update_min_end(state);
 }
 
+/// Returns how many of the first notes still fit the run.
 fn fitting(track: &Track) -> usize {
     notes::fitting(&track.scenario, &track.annotated)
 }
 
-/// Hides the outdated notes of a link, whose run is on the stage.
+/// Hides the outdated notes of a link. The link's run must already be on the stage.
 pub(crate) fn follow_link(state: &mut State, requested: &RequestedRun) {
     if let Some(annotated) = &requested.annotated {
         state.track.annotated = Rc::clone(annotated);
@@ -62,7 +67,7 @@ pub(crate) fn follow_link(state: &mut State, requested: &RequestedRun) {
     }
 }
 
-/// Adds to the notice that the last change has hidden notes, if it has, and how to get them back.
+/// If the last change has hidden notes, extends the notice to say so, and how to get them back.
 pub(crate) fn report_outdated(state: &mut State) {
     let track = &state.track;
     if state.ui.mode.appearance != Appearance::Page
@@ -84,20 +89,20 @@ pub(crate) fn report_outdated(state: &mut State) {
     }
 }
 
-/// Whether some notes of a run were written for it before a change.
+/// Returns whether some of a run's notes were written before a change, and no longer fit.
 pub(crate) fn are_outdated(track: &Track) -> bool {
     fitting(track) < track.scenario.commentary.notes.len()
 }
 
-/// Lets the clock run until the last note, the last beat of a story and the clicker's last stop, and
-/// until the other runs have ended.
+/// Lets the clock run until the last note, the last beat of a story, the clicker's last stop and
+/// the end of the other runs.
 pub(crate) fn update_min_end(state: &mut State) {
     let last = state
         .narration
         .notes
         .all
         .last()
-        .map_or(Time::ZERO, |it| it.at);
+        .map_or(Time::ZERO, |note| note.at);
     let end = last
         .max(other_runs_end(state))
         .max(stories::last_beat(state))
@@ -121,7 +126,7 @@ pub(crate) fn sync_notes(state: &mut State) {
     }
 }
 
-/// The time of the next note, or else the end of the other runs. Playback continues
+/// Returns the time of the next note, or otherwise the end of the other runs. Playback continues
 /// until then, even without events.
 pub(crate) fn next_note(state: &State) -> Option<Time> {
     let now = state.track.session.now();
@@ -129,9 +134,9 @@ pub(crate) fn next_note(state: &State) -> Option<Time> {
     notes::next(&state.narration.notes.all, now).or(end)
 }
 
-/// The end of a lesson's second run, or of the later of two comparison runs.
+/// Returns the end of a lesson's second run, or of the later of two comparison runs.
 fn other_runs_end(state: &State) -> Time {
     state
         .lesson_limits()
-        .map_or(state.compared.clock().end, |it| it.end)
+        .map_or(state.compared.clock().end, |limits| limits.end)
 }

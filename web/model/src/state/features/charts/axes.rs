@@ -1,4 +1,8 @@
-//! The axes of a figure's chart. If they grew with the run, every frame would look the same.
+//! Computes fixed axes for the chart of a figure.
+//!
+//! If the axes grew with the run, every frame would look the same. The run is therefore replayed in
+//! the background up to the instant at which the figure rests, and the chart keeps the axes of that
+//! final plot.
 
 use crate::edit::setup::Field;
 use crate::state::State;
@@ -10,16 +14,17 @@ use quorumscope_session::session::Session;
 use std::rc::Rc;
 use std::task::Poll;
 
-/// The plot whose axes a figure's chart keeps.
+/// The plot whose axes a figure's chart keeps, and the work of computing it.
 #[derive(Default)]
 pub(super) struct FixedAxes {
     pub(super) plot: Option<Rc<Plot>>,
-    /// The runs and the resting instant that it is for.
+    /// The runs and the resting instant for which the axes are computed.
     source: Option<(Vec<Rc<Scenario>>, Time)>,
     pub(super) work: Option<Sliced<'static, Option<Plot>>>,
 }
 
-/// Finds the axes anew when a figure has another run. The former ones stay until then.
+/// Recomputes the axes when a figure has another run. The old axes stay until the new ones are
+/// ready.
 pub(super) fn follow(state: &mut State, chart: Option<&'static Chart>) {
     let figure = state.track.features.figure.shown();
     let instant = figure.as_ref().and_then(|figure| figure.current());
@@ -53,7 +58,7 @@ pub(super) fn follow(state: &mut State, chart: Option<&'static Chart>) {
     }
 }
 
-/// Finds the axes for a still, whose page has no figure of its own.
+/// Computes the axes for a still image, whose page has no figure of its own.
 pub(crate) async fn fix(state: &mut State, rest: Time, ranges: &[(Field, [u32; 2])]) {
     if let Some(chart) = super::shown_chart(state) {
         let plot = widest(chart, &runs(state), rest, ranges).await;
@@ -61,16 +66,17 @@ pub(crate) async fn fix(state: &mut State, rest: Time, ranges: &[(Field, [u32; 2
     }
 }
 
-/// A figure's run, and its twin.
+/// Returns a figure's run, followed by its twin (the second run) if it has one.
 fn runs(state: &State) -> Vec<Rc<Scenario>> {
     let twin = state.compared.second().map(|twin| &twin.scenario);
     let all = std::iter::once(&state.track.scenario).chain(twin);
     all.cloned().collect()
 }
 
-/// A plot that needs the axes of these runs at their rest. If the figure's only range is that of a
-/// number in the script, they hold the first run at the top of that range too, so that the slider
-/// changes the curves and not the axes.
+/// Returns a plot whose axes fit all of `runs` at the instant `rest`.
+///
+/// If the figure's only range belongs to a number in the script, the axes also fit the first run at
+/// the top of that range. The slider then changes the curves and not the axes.
 async fn widest(
     chart: &Chart,
     runs: &[Rc<Scenario>],
@@ -82,7 +88,7 @@ async fn widest(
         [(Field::Script(number), [_, top])] => Some(Rc::new(number.with(first, top.into()))),
         _ => None,
     };
-    // A chart reads the runs of its own system only.
+    // A chart can read only the runs of its own system.
     if twins.iter().any(|twin| twin.spec.name != first.spec.name) {
         return None;
     }
@@ -97,7 +103,7 @@ async fn widest(
     Some(plot)
 }
 
-/// The chart of a run at an instant; `None` for a chart of many runs.
+/// Replays a run up to `at` and plots the chart there. Returns `None` for a chart of many runs.
 async fn plot_at(chart: &Chart, run: &Scenario, at: Time) -> Option<Plot> {
     if let ChartSource::Sweep(_) = chart.plot {
         return None;

@@ -1,5 +1,7 @@
-//! Aligns the diagrams of compared runs: at the same request if all have clients, and otherwise at
-//! the same instant.
+//! Draws the space-time diagrams of compared runs on a common time axis.
+//!
+//! Each run gets one horizontal *strip*. If all runs have clients, the strips show the same
+//! request, each from the moment it was sent. Otherwise they show the same interval of time.
 
 use crate::state::State;
 use crate::view::View;
@@ -16,10 +18,10 @@ use quorumscope_scene::spacetime::aligned::{Sheet, Strip};
 use quorumscope_session::present::RunReader;
 use std::iter::once;
 
-/// The message delays across the picture, unless responses decide that.
+/// The width of the picture in mean message delays, unless the responses determine the width.
 const DELAYS: u64 = 12;
 
-/// One of the compared runs.
+/// The data of one compared run that the alignment needs.
 struct AlignedRun<'a> {
     title: &'a str,
     scenario: &'a Scenario,
@@ -29,6 +31,7 @@ struct AlignedRun<'a> {
 }
 
 impl<'a> AlignedRun<'a> {
+    /// Returns the main run, followed by the comparison runs.
     fn all(view: &'a View) -> Vec<Self> {
         let first = Self {
             title: view.compared_system().unwrap_or_else(|| t!("This run")),
@@ -57,14 +60,16 @@ impl<'a> AlignedRun<'a> {
             .event_log(|log| read(log.requests.get(node).map_or(&[], Vec::as_slice)))
     }
 
-    /// Its strip for a request. One without a response is shown for at least `least`.
+    /// Returns this run's strip for a request. A request without a response is shown for at least
+    /// the span `least`.
     fn strip(&self, request: &RequestRecord, least: Span) -> Strip {
         let (end, result) = match (request.response, request.failed) {
             (Some((end, _)), _) => (end, ms(Time(end.since(request.at).0))),
             (_, Some((end, _))) => (end, t!("failed").into()),
             _ => (self.now.max(request.at + least), t!("no response").into()),
         };
-        // A fault may add phases.
+        // A fault may add phases, so the number of message delays is stated only for a run without
+        // a script.
         let delays = self
             .message_delays
             .filter(|_| self.scenario.script.is_empty());
@@ -76,7 +81,8 @@ impl<'a> AlignedRun<'a> {
         strip
     }
 
-    /// Its strip for an interval, with the number of messages if the log still has them all.
+    /// Returns this run's strip for an interval. The strip states the number of messages if the log
+    /// still has all of them.
     fn between(&self, from: Time, to: Time) -> Strip {
         let count = |log: &EventLog| {
             log.events
@@ -102,7 +108,7 @@ impl<'a> AlignedRun<'a> {
         }
     }
 
-    /// When its latest message was sent.
+    /// Returns when this run's latest message up to `now` was sent.
     fn last_send(&self, now: Time) -> Option<Time> {
         self.reader.event_log(|log| {
             let mut past = log.events[..log.events.partition_point(|event| event.at <= now)].iter();
@@ -115,13 +121,14 @@ impl<'a> AlignedRun<'a> {
 /// What the aligned diagrams show.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Alignment {
-    /// The name of the request, if they show one.
+    /// The name of the request, if the diagrams show one.
     request: Option<String>,
     pub(crate) strips: Vec<Strip>,
 }
 
 impl Alignment {
-    /// The latest request that all runs have issued, or else the interval with the latest message.
+    /// Aligns the runs at the latest request that all of them have issued, or otherwise at the
+    /// interval that has the latest message.
     #[must_use]
     pub fn of(view: &View) -> Self {
         let runs = AlignedRun::all(view);
@@ -149,9 +156,13 @@ impl Alignment {
             })
     }
 
+    /// Aligns the runs at the latest request of `client` that all of them have issued. Returns
+    /// `None` if a run has no such request.
     fn of_request(runs: &[AlignedRun<'_>], client: u16, least: Span) -> Option<Self> {
         let issued = |run: &AlignedRun<'_>| {
-            run.requests(client, |all| all.partition_point(|it| it.at <= run.now))
+            run.requests(client, |all| {
+                all.partition_point(|request| request.at <= run.now)
+            })
         };
         let index = runs.iter().map(issued).min()?.saturating_sub(1);
         let request = |run: &AlignedRun<'_>| run.requests(client, |all| all.get(index).copied());
@@ -170,7 +181,7 @@ impl Alignment {
         })
     }
 
-    /// What is shown, in a few words.
+    /// Says in a few words what the diagrams show.
     #[must_use]
     pub fn subject(&self) -> String {
         match &self.request {
@@ -179,7 +190,7 @@ impl Alignment {
         }
     }
 
-    /// The picture in words.
+    /// Describes the picture in words.
     #[must_use]
     pub fn description(&self) -> String {
         let runs = self
@@ -219,7 +230,7 @@ pub fn scene(state: &mut State, size: (f32, f32)) -> Scene {
     let others = state
         .compared
         .iter()
-        .map(|it| (&it.session, &it.scenario, &it.present, &it.marks));
+        .map(|run| (&run.session, &run.scenario, &run.present, &run.marks));
     for ((index, strip), (session, scenario, present, marks)) in
         strips.iter().enumerate().zip(once(first).chain(others))
     {

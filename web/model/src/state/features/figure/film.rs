@@ -1,16 +1,21 @@
-//! The pace of a figure: which stretch of the run each step gets, and how much wall time.
+//! Sets the pace of a figure: which stretch of the run each step covers, and how much wall time it
+//! gets.
+//!
+//! A `Film` is a queue of *legs*, each of which plays at an even speed. A step has one leg for its
+//! own events, which lasts as long as the step's sentence needs, and a second leg for the gap up to
+//! the next step.
 
 use crate::view::figure::KeyInstant;
 use quorumscope_engine::base::time::{Span, Time};
 use std::collections::VecDeque;
 
-/// The most wall time between the end of a step and the next, in milliseconds.
+/// The maximum wall time between the end of a step and the next step, in milliseconds.
 const GAP_MS: f64 = 1_400.0;
-/// How many times faster that time passes while no message moves.
+/// The factor by which a gap is sped up while no message moves.
 const IDLE_HASTE: f64 = 4.0;
-/// The wall time of the way to a step that the reader has chosen, in milliseconds.
+/// The wall time of the move to a step that the reader has chosen, in milliseconds.
 const GLIDE_MS: f64 = 700.0;
-/// For how long a figure that loops shows its point, in milliseconds.
+/// How long a looping figure shows its point, in milliseconds.
 const POINT_MS: f64 = 5_000.0;
 
 /// A stretch of the run that passes at an even speed, under the sentence of one step.
@@ -19,31 +24,33 @@ struct Leg {
     from: Time,
     to: Time,
     ms: f64,
-    /// Whether it only leads to the next step.
+    /// Whether the leg only leads to the next step.
     is_gap: bool,
 }
 
 /// How a figure plays.
 #[derive(Clone, Copy)]
 pub(super) struct Manner {
-    /// The usual speed of its run, in simulated milliseconds per second.
+    /// The usual speed of the figure's run, in simulated milliseconds per second.
     pub(super) speed: f64,
-    /// Whether it jumps from step to step.
+    /// Whether the figure jumps from step to step, without playing the time between them.
     pub(super) jumps: bool,
     pub(super) loops: bool,
 }
 
-/// What is left to play.
+/// The legs that a figure has yet to play.
 pub(super) struct Film {
     legs: VecDeque<Leg>,
-    /// The wall time that the first leg has had, in milliseconds.
+    /// The wall time that has been spent on the first leg, in milliseconds.
     elapsed: f64,
-    /// Where it has left the run. At any other instant, somebody else has moved that.
+    /// The instant at which the film left the run. If the run is at any other instant, something
+    /// else has moved it.
     pub(super) reached: Time,
 }
 
 impl Film {
-    /// The steps from the `first` on, which has come as far as `now`.
+    /// Creates a film of the steps from the index `first` on. That step has already been played up
+    /// to `now`.
     pub(super) fn of_steps(instant: &KeyInstant, first: usize, now: Time, manner: Manner) -> Self {
         let mut legs = VecDeque::new();
         let mut add = |step, (from, to): (Time, Time), ms: f64, is_gap| {
@@ -71,7 +78,7 @@ impl Film {
                 .get(index + 1)
                 .map_or(instant.at, |next| next.from);
             let gap_ms = (next.since(step.end.max(now)).0 as f64 / manner.speed).min(GAP_MS);
-            // The next step's events wait for its sentence.
+            // Stop just before the next step, so that its events appear together with its sentence.
             add(
                 index,
                 (step.end, Time(next.0.saturating_sub(1))),
@@ -97,7 +104,8 @@ impl Film {
         }
     }
 
-    /// The way from `now` to the instant of a step. It shows only what the last `span` holds.
+    /// Creates a film that moves from `now` to a step's instant `to`. At most the last `span` of
+    /// the way is shown.
     pub(super) fn of_glide(step: usize, now: Time, to: Time, span: Span) -> Self {
         let leg = Leg {
             step,
@@ -113,14 +121,18 @@ impl Film {
         }
     }
 
-    /// The present step, and its speed in simulated milliseconds per second; `None` at the end.
+    /// Returns the current step and its speed in simulated milliseconds per second, or `None` at
+    /// the end of the film.
     pub(super) fn step(&self) -> Option<(usize, f64)> {
         let leg = self.legs.front()?;
         Some((leg.step, leg.to.since(leg.from).0 as f64 / leg.ms.max(1.0)))
     }
 
-    /// Lets wall time pass, and returns the instant that is due. A leg ends only once the run has
-    /// followed it, so a slow device skips no step.
+    /// Lets `ms` milliseconds of wall time pass, and returns the instant that the run should reach,
+    /// or `None` at the end of the film.
+    ///
+    /// A leg ends only once the run has caught up with it (`has_followed`), so a slow device skips
+    /// no step.
     pub(super) fn advance(&mut self, ms: f64, has_followed: bool, is_idle: bool) -> Option<Time> {
         if has_followed && self.elapsed >= self.legs.front()?.ms {
             self.legs.pop_front();
@@ -141,7 +153,7 @@ impl Film {
         Some(leg.from + Span((leg.to.since(leg.from).0 as f64 * done) as u64))
     }
 
-    /// Where the present leg ends.
+    /// Returns the instant at which the current leg ends.
     pub(super) fn goal(&self) -> Time {
         self.legs.front().map_or(Time::ZERO, |leg| leg.to)
     }

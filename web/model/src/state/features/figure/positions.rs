@@ -1,10 +1,11 @@
-//! Moves a figure's own controls through the positions that the parameter `then` lists.
+//! Moves a figure's controls through the positions that the parameter `then` lists.
 //!
-//! A position is one more step after the author's, and shows the point of its run. That run is the
-//! run of the position before, with one control moved as a reader would move it. A button acts at
-//! the point of the earlier run, so the figure reaches a new position by way of all earlier ones,
-//! and shows none of those. The runs are then kept. A position therefore has the same run after
-//! Page Down, after Page Up and after a reload.
+//! A *position* is an extra step after the author's steps, and shows the point of its own run. That
+//! run is the run of the previous position with one control moved, as a reader would move it.
+//!
+//! A button acts at the point of the previous run, so the figure reaches a new position by passing
+//! through all earlier ones, without showing them. The runs are then kept. A position therefore has
+//! the same run after Page Down, after Page Up and after a reload.
 
 mod reading;
 
@@ -26,7 +27,7 @@ pub(super) struct Visited {
 }
 
 impl Visited {
-    /// The run of a position; 0 is the author's.
+    /// Returns the run of a position, if it has been visited. Position 0 is the author's run.
     pub(super) fn run(&self, position: usize) -> Option<&Rc<Scenario>> {
         self.runs.get(position)
     }
@@ -36,13 +37,14 @@ impl Visited {
     }
 }
 
-/// Whether a figure waits for the code that presses a button.
+/// Returns whether a figure is waiting for the code that presses a button.
 #[must_use]
 pub fn needs_editing(state: &State) -> bool {
     matches!(state.track.features.figure.work, StepSearch::Pressing)
 }
 
-/// Finds out whether a new run is that of a position. Any other change ends the way to one.
+/// Checks whether a new run belongs to the expected position. Any other change cancels the move to
+/// a position.
 pub(super) fn follow_run(state: &mut State, run: &Rc<Scenario>, is_authors: bool) {
     let figure = &mut state.track.features.figure;
     let Some(shown) = figure.shown().filter(|shown| !shown.further.all.is_empty()) else {
@@ -66,7 +68,7 @@ pub(super) fn follow_run(state: &mut State, run: &Rc<Scenario>, is_authors: bool
     });
 }
 
-/// Sets out for a dot, in the numbering that has the author's steps and then all positions.
+/// Starts moving to a dot. The dots number the author's steps first, and then all positions.
 pub(super) fn travel(state: &mut State, dot: usize) -> Option<()> {
     let figure = &mut state.track.features.figure;
     let shown = figure.shown()?;
@@ -82,8 +84,8 @@ pub(super) fn travel(state: &mut State, dot: usize) -> Option<()> {
     Some(())
 }
 
-/// Moves the next control, or shows the goal if it belongs to the run on the stage. The steps of that
-/// run must be known.
+/// Takes the next step towards the goal: shows the goal if it belongs to the run on the stage, and
+/// otherwise moves the next control. The steps of the run on the stage must be known.
 pub(super) fn proceed(state: &mut State) -> Option<()> {
     let figure = &mut state.track.features.figure;
     let shown = figure.shown()?;
@@ -103,7 +105,8 @@ pub(super) fn proceed(state: &mut State) -> Option<()> {
         restore(state, further.reached + 1);
         return Some(());
     }
-    // While a button waits for its code, each frame comes here again.
+    // While a button waits for its code, every frame repeats this call, so go to the point only
+    // once.
     if shown.is_current {
         stepping::go_to(state, usize::MAX, false);
         state.track.session.continue_move(&mut || true);
@@ -113,7 +116,8 @@ pub(super) fn proceed(state: &mut State) -> Option<()> {
     let is_moved = match further.all.get(further.reached)? {
         Position::Setting(field, value) => {
             let authors = state.track.features.figure.visited.run(0)?;
-            // `read` has tried this edit. Should it fail all the same, the position repeats the run.
+            // `read` has already tried this edit. If it fails all the same, the position repeats
+            // the previous run.
             if let Ok(edit) = edit(*field, value, &state.track.scenario, authors) {
                 state.edits.field = None;
                 state.dispatch(Action::Edit(edit));
@@ -148,12 +152,13 @@ fn restore(state: &mut State, position: usize) {
     settings::finish_search(state);
     state.track.session.replace(&run);
     state.on_run_changed();
-    // The same instant is the nearest picture to the one that is coming.
+    // Stay at the same instant, which gives the picture closest to the coming one.
     state.navigate(&Navigation::PauseAt(now));
     await_steps(state, position);
 }
 
-/// Lets the figure ask for the steps of the run on the stage, which is that of this position.
+/// Records that the run on the stage belongs to `position`, and makes the figure request that run's
+/// steps.
 fn await_steps(state: &mut State, position: usize) {
     state.playback.apply(PlaybackCommand::Pause(Pause::Moment));
     let figure = &mut state.track.features.figure;

@@ -1,6 +1,8 @@
-//! The steps that the build has found for unchanged runs: one JSON file for each system and language.
+//! Stores and looks up the steps of figures, as computed at build time.
 //!
-//! A file belongs to its build, so its format is no promise.
+//! The build finds the steps of unchanged runs, so that a figure can appear without downloading the
+//! code for replays. There is one JSON file for each system and language, with one entry for each
+//! run. A file is read only by the build that wrote it, so its format may change freely.
 
 use crate::state::State;
 use crate::view::figure::{KeyInstant, LeadStep, TwinSide};
@@ -15,15 +17,16 @@ use serde_json::{Value, json};
 use std::rc::Rc;
 use std::task::Poll;
 
-/// Gives the file of a system, once it has arrived or has failed to.
+/// Returns the file of the named system, once its download has succeeded or failed.
 pub type StepsSource = fn(&'static str) -> Poll<Option<Rc<Value>>>;
 
-/// Lets a figure look for its steps in these files.
+/// Sets the source in which the figure looks for stored steps.
 pub fn set_source(state: &mut State, source: StepsSource) {
     state.track.features.figure.source = Some(source);
 }
 
-/// The name of an entry. The author's sentence replaces only the last one, so it is no part of it.
+/// Returns the key of a run's entry. The key ignores the author's caption, which only replaces the
+/// last sentence.
 fn key(request: &Request) -> String {
     let twin = request.twin.as_deref();
     let twin = twin.map(|twin| json!([twin.scenario.canonical(), twin.titles]));
@@ -34,7 +37,7 @@ fn key(request: &Request) -> String {
     format!("{digest:x}")
 }
 
-/// The stored steps of an author's run.
+/// Looks up the stored steps of an author's run. A run that the reader has changed has none.
 pub(super) fn find(source: Option<StepsSource>, request: &Request) -> Poll<Option<KeyInstant>> {
     let Some(source) = source.filter(|_| request.original.is_none()) else {
         return Poll::Ready(None);
@@ -42,7 +45,7 @@ pub(super) fn find(source: Option<StepsSource>, request: &Request) -> Poll<Optio
     source(request.run.spec.name).map(|file| look_up(&*file?, request))
 }
 
-/// The steps that a file has for a run.
+/// Returns the steps that `file` has for a run.
 pub(crate) fn look_up(file: &Value, request: &Request) -> Option<KeyInstant> {
     let mut instant = read(file.get(key(request))?)?;
     if let Some(caption) = &request.caption {
@@ -51,12 +54,13 @@ pub(crate) fn look_up(file: &Value, request: &Request) -> Option<KeyInstant> {
     Some(instant)
 }
 
-/// The entry of a run, with its name.
+/// Finds the steps of a run, and returns the key and the value of its entry.
 pub async fn entry(mut request: Request) -> (String, Value) {
     request.caption = None;
     (key(&request), write(&request.find_steps().await))
 }
 
+/// Encodes a key instant and its steps as compact JSON.
 fn write(instant: &KeyInstant) -> Value {
     let spotlight = |own: &Spotlight| {
         let nodes = Vec::from_iter(own.nodes.iter().map(|node| node.0));
@@ -91,6 +95,7 @@ fn write(instant: &KeyInstant) -> Value {
     })
 }
 
+/// Decodes an entry that `write` has made. Returns `None` if the entry is malformed.
 fn read(entry: &Value) -> Option<KeyInstant> {
     let numbers =
         |list: &Value| -> Option<Vec<u64>> { list.as_array()?.iter().map(Value::as_u64).collect() };

@@ -1,5 +1,8 @@
-//! A figure that is presented: one key goes through its steps, and back through the changes that
-//! the class has asked for.
+//! Presents a figure as slides, with one key for forward and one for back.
+//!
+//! During a presentation, the class may ask "what if?", and the presenter then moves a control or
+//! adds a fault. Each such change is pushed on a stack. Going back past the step at which a change
+//! was made undoes that change.
 
 use super::stepping::{current, go_to, go_to_dot, with_dots};
 use crate::address::options::FirstStep;
@@ -9,12 +12,13 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_session::step::StepDirection;
 use std::rc::Rc;
 
-/// A change of the run, with what going back restores.
+/// A change that was made during the presentation, with the run and the step that going back
+/// restores.
 struct WhatIf {
     run: Rc<Scenario>,
     step: usize,
     was_at_point: bool,
-    /// The step of the changed run at which it went on, once that is known.
+    /// The step at which the changed run continued, once it is known.
     landing: Option<usize>,
 }
 
@@ -24,19 +28,20 @@ pub(super) struct Presentation {
     what_ifs: Vec<WhatIf>,
     /// The step to return to, once the steps of a restored run are known.
     restoring: Option<usize>,
-    /// The presses that came while the steps were unknown.
+    /// The key presses that arrived while the steps were unknown.
     waiting: Vec<StepDirection>,
 }
 
 impl Presentation {
-    /// A position replaces what the class has changed, so going back no longer undoes that.
+    /// Forgets the changes that the class has asked for. A position replaces those changes, so
+    /// going back no longer undoes them.
     pub(super) fn forget_changes(&mut self) {
         self.what_ifs.clear();
         self.restoring = None;
     }
 }
 
-/// Remembers the run and the step that a change has just left.
+/// Records the run and the step that a change has just left.
 pub(super) fn note_change(state: &mut State) -> Option<()> {
     let shown = current(state)?;
     let figure = &mut state.track.features.figure;
@@ -46,7 +51,7 @@ pub(super) fn note_change(state: &mut State) -> Option<()> {
         restoring,
         ..
     } = &mut figure.presentation;
-    // A slider that is dragged is one change.
+    // Dragging a slider counts as a single change.
     let is_setting = state.track.scenario.script.len() <= run.script.len();
     let continued = what_ifs.last_mut().filter(|last| {
         is_setting && last.landing == Some(shown.step) && last.run.script.len() >= run.script.len()
@@ -64,7 +69,8 @@ pub(super) fn note_change(state: &mut State) -> Option<()> {
     Some(())
 }
 
-/// Goes to the step at which a new run goes on, and makes up for the presses that have waited.
+/// Goes to the step at which a new run continues, and then applies the key presses that have
+/// waited.
 pub(super) fn begin(state: &mut State, first: FirstStep) -> Option<()> {
     let shown = current(state)?;
     let instant = shown.current()?;
@@ -92,7 +98,8 @@ pub(super) fn begin(state: &mut State, first: FirstStep) -> Option<()> {
         }
         (None, None) => (first_step(first, instant), false),
     };
-    // *Reset* has undone all of them, or the host page has sent the author's run only now.
+    // The run is the author's again: *Reset* has undone all changes, or the host page has only now
+    // sent that run.
     if !shown.is_changed_by_reader() {
         presentation.what_ifs.clear();
     }
@@ -110,14 +117,16 @@ pub(super) fn begin(state: &mut State, first: FirstStep) -> Option<()> {
 fn first_step(first: FirstStep, instant: &KeyInstant) -> usize {
     match first {
         FirstStep::Index(index) => index,
-        // The steps of a table are no instants of its run.
+        // The steps of a table do not correspond to instants of its run.
         FirstStep::At(_) if instant.table.is_some() => 0,
         FirstStep::At(moment) => instant.step_at(moment, 0),
     }
 }
 
-/// Goes one step on or back. Going back from where a change went on undoes it, and at either end
-/// the figure asks its host for the neighbour.
+/// Goes one step forward or back.
+///
+/// Going back from the step at which a changed run continued undoes the change. At either end, the
+/// figure asks its host page to show the neighbouring slide.
 pub(super) fn turn(state: &mut State, direction: StepDirection) {
     pointer::set_menu(state, None);
     state.ui.selection.select(None);

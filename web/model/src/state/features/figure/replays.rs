@@ -1,7 +1,8 @@
-//! The replays that find the steps of a run, and what a setting has changed.
+//! Runs the replays that find the steps of a run, and that find what a setting has changed.
 //!
-//! They link all that explains a run, so the figure reaches them only through a trait object, and
-//! the clicker only through their controller.
+//! The replays pull in all the code that explains a run. To keep that code in a separate download,
+//! the figure reaches them only through a trait object, and the clicker only through their
+//! controller.
 
 use super::{FigureState, ReplayResult, StepSearch};
 use crate::action::{Action, UiAction};
@@ -14,13 +15,14 @@ use quorumscope_session::hooks::IS_SPLIT;
 use std::rc::Rc;
 
 pub(super) trait Replays {
-    /// Finds the steps.
+    /// Starts the replays that find the steps of the requested run.
     fn find_steps(&self, request: Request) -> Sliced<'static, ReplayResult>;
-    /// Compares a changed run with an earlier one, unless its sentence needs no comparison.
+    /// Starts comparing a changed run with an earlier one. Returns `None` if the run's sentence
+    /// needs no comparison.
     fn compare(&self, figure: &FigureState) -> Option<Sliced<'static, ReplayResult>>;
 }
 
-/// Lets a figure and the clicker replay their run.
+/// The controller that lets a figure and the clicker replay their run.
 pub struct Replaying;
 
 impl Controller for Replaying {
@@ -43,7 +45,7 @@ impl Controller for Replaying {
     }
 }
 
-/// The replays, if their code is here.
+/// Returns the replays, if their code has been loaded. A build that is not split always has them.
 pub(super) const fn available_replays(
     loaded: Option<&'static dyn Replays>,
 ) -> Option<&'static dyn Replays> {
@@ -54,7 +56,7 @@ pub(super) const fn available_replays(
     }
 }
 
-/// Whether a figure waits for them.
+/// Returns whether a figure is waiting for the code of the replays.
 #[must_use]
 pub const fn needs_replays(state: &State) -> bool {
     matches!(state.track.features.figure.work, StepSearch::Unstarted)
@@ -72,9 +74,9 @@ impl Replays for Replaying {
         let sentence = Rc::clone(&instant.sentence);
         let run = Rc::clone(&figure.request.as_ref()?.run);
         let earlier = match shown.further.shown() {
-            // The class has just seen the position before.
+            // Compare a position with the previous position, which the class has just seen.
             Some(_) => [figure.visited.run(shown.further.reached - 1).cloned(), None],
-            // A drag passes through many values, so the author's comes before the last.
+            // A drag passes through many values, so try the author's run before the previous run.
             None => [Some(shown.original.clone()?), figure.former.clone()],
         };
         Some(Box::pin(async move {

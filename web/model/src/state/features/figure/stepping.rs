@@ -1,4 +1,8 @@
-//! Moves a figure through its steps: by *Play*, or to the one that the reader has chosen.
+//! Moves a figure through its steps, either by *Play* or to a step that the reader has chosen.
+//!
+//! The steps lead up to the run's *point*, whose index is one past the last leading step. The
+//! reader chooses among *dots*, which stand for these steps and for the further positions of the
+//! controls. While the figure plays, a `Film` normally sets the pace instead of playback's clock.
 
 use super::film::{Film, Manner};
 use super::positions;
@@ -11,13 +15,13 @@ use quorumscope_session::playback::{Pace, Pause, PlaybackCommand};
 use quorumscope_session::step::StepDirection;
 use std::rc::Rc;
 
-/// The figure, if the steps of the run on the stage are known.
+/// Returns the figure, if the steps of the run on the stage are known.
 pub(super) fn current(state: &State) -> Option<Rc<FigureView>> {
     let shown = state.track.features.figure.shown();
     shown.filter(|shown| shown.is_current)
 }
 
-/// Puts a step on show, in the same frame as its picture.
+/// Shows the sentence of a step, in the same frame as its picture.
 fn show(state: &mut State, step: usize) {
     let is_playing = state.playback.is_playing();
     let figure = &mut state.track.features.figure;
@@ -32,7 +36,7 @@ fn show(state: &mut State, step: usize) {
     }
 }
 
-/// Stops at a step.
+/// Pauses at the instant `at`, and shows `step`.
 fn rest(state: &mut State, step: usize, at: Time) {
     state.navigate(&Navigation::PauseAt(at));
     state.playback.apply(PlaybackCommand::Pause(Pause::Moment));
@@ -41,8 +45,8 @@ fn rest(state: &mut State, step: usize, at: Time) {
     show(state, step);
 }
 
-/// Rests at the point of a new run. After an action of the reader's, and with `autoplay`, it plays
-/// the steps there.
+/// Starts a new run by resting at its point. After an action by the reader, and with `autoplay`,
+/// plays the steps up to the point instead.
 pub(super) fn begin(state: &mut State) -> Option<()> {
     let shown = current(state)?;
     let instant = shown.current()?;
@@ -57,7 +61,7 @@ pub(super) fn begin(state: &mut State) -> Option<()> {
     play_from(state, first.unwrap_or(instant.lead.len()))
 }
 
-/// Plays a step from its beginning, and all after it.
+/// Plays a step from its beginning, and then all later steps.
 fn play_from(state: &mut State, step: usize) -> Option<()> {
     let shown = current(state)?;
     let instant = shown.current()?;
@@ -70,7 +74,7 @@ fn play_from(state: &mut State, step: usize) -> Option<()> {
     play_on(state, step)
 }
 
-/// Plays on from the present instant, which belongs to this step.
+/// Continues playing from the current instant, which belongs to `step`.
 fn play_on(state: &mut State, step: usize) -> Option<()> {
     let shown = current(state)?;
     let manner = Manner {
@@ -91,7 +95,7 @@ fn play_on(state: &mut State, step: usize) -> Option<()> {
 pub(super) fn follow_playback(state: &mut State) -> Option<()> {
     let playback = &state.playback;
     let is_playing = playback.is_playing();
-    // A link that sets the speed or a range gets it.
+    // If a link sets the speed, the pace or a loop, playback's own clock is used instead of a film.
     let is_free = playback.is_speed_chosen()
         || playback.pace() == Pace::Events
         || state.ui.timeline.loop_range != (None, None);
@@ -140,17 +144,20 @@ pub(super) fn play_frame(state: &mut State) -> Option<()> {
     let session = &mut state.track.session;
     let film = figure.film.as_mut().filter(|_| !session.busy())?;
     let is_stuck = session.due().is_none() || session.is_out_of_memory();
-    // A diagram or a chart shows time passing even then.
+    // A diagram or a chart shows time passing even while no message moves, so only the stage counts
+    // as idle.
     let is_idle = !session.has_moving_messages() && !state.ui.mode.hidden.contains(&Part::Stage);
     let has_followed = session.now() >= film.goal() || is_stuck;
     if let Some(due) = film.advance(figure.frame_ms, has_followed, is_idle) {
-        // It stops early where a puppet's messages could be chosen.
+        // `advance` stops early where a puppet's messages could be chosen, so call it again until
+        // the run is there.
         while session.advance(due, &mut || !deadline.passed()) && !deadline.passed() {}
     }
     film.reached = session.destination();
     match film.step() {
         Some((step, speed)) => {
-            // Highlights fade in wall time, also while the run stands still.
+            // Keep a minimum speed, because highlights fade in wall time even while the run stands
+            // still.
             let speed = speed.max(state.track.baseline.speed / 4.0);
             state.playback.apply(PlaybackCommand::FitSpeed(speed));
             show(state, step);
@@ -164,7 +171,8 @@ pub(super) fn play_frame(state: &mut State) -> Option<()> {
     Some(())
 }
 
-/// The figure, if its dots are known. On the way to a position they are known before the steps.
+/// Returns the figure, if its dots are known. On the way to a position, the dots are known before
+/// the steps.
 pub(super) fn with_dots(state: &State) -> Option<Rc<FigureView>> {
     let shown = state.track.features.figure.shown();
     shown.filter(|shown| shown.is_current || shown.further.goal.is_some())
@@ -188,7 +196,7 @@ pub(super) fn choose(state: &mut State, choice: StepChoice) {
     go_to_dot(state, dot);
 }
 
-/// Goes to the step or the position of a dot, or else to the last dot.
+/// Goes to the step or the position of a dot. An index that is too large selects the last dot.
 pub(super) fn go_to_dot(state: &mut State, dot: usize) {
     let Some(shown) = with_dots(state) else {
         return;
@@ -206,7 +214,8 @@ pub(super) fn go_to_dot(state: &mut State, dot: usize) {
     }
 }
 
-/// Goes to a step, or else the last. If it `glides`, it plays the way there, unless motion is reduced.
+/// Goes to a step, or to the last step if the index is too large. If `glides` is true, plays the
+/// way there, unless motion is reduced.
 pub(super) fn go_to(state: &mut State, step: usize, glides: bool) {
     let Some(shown) = current(state) else {
         return;

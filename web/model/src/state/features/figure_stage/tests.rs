@@ -1,4 +1,4 @@
-//! A figure keeps its kind of drawing while its size moves.
+//! Tests that a figure keeps its kind of drawing while the cluster's size changes.
 
 use super::*;
 use crate::address::options::options;

@@ -1,4 +1,7 @@
-//! The one picture of a figure's two runs, for its canvas and for its still.
+//! Draws a figure's two runs in one picture, for both its canvas and its still image.
+//!
+//! Each run gets one half, with a title and a verdict. Both halves show the same kind of picture:
+//! the stage, a chart or the space-time diagram.
 
 use crate::state::State;
 use crate::ui::{BottomPanel, Part};
@@ -12,7 +15,7 @@ use quorumscope_scene::stage_view::StageView;
 use quorumscope_scene::twins::{Halves, Heading, TwinContent, absent};
 use quorumscope_scene::{Scene, chart};
 
-/// The panel that takes the place of the stages; `Hidden` if none does.
+/// Returns the panel that replaces the two stages, or `Hidden` if the stages are shown.
 fn panel(ui: &Ui) -> BottomPanel {
     if ui.mode.hidden.contains(&Part::Stage) {
         ui.bottom.panel
@@ -21,7 +24,7 @@ fn panel(ui: &Ui) -> BottomPanel {
     }
 }
 
-/// The words of one run. Its verdict belongs to the last step.
+/// Returns the title and the verdict of one run. The verdict appears only at the last step.
 fn heading<'a>(side: &'a TwinSide, figure: &FigureView) -> Heading<'a> {
     let is_at_point = figure.is_current && figure.lead_step().is_none();
     let verdict = side.verdict.as_ref().filter(|_| is_at_point);
@@ -31,7 +34,7 @@ fn heading<'a>(side: &'a TwinSide, figure: &FigureView) -> Heading<'a> {
     }
 }
 
-/// Draws both runs, once their steps are known.
+/// Draws both runs. Returns `None` until their steps are known.
 pub fn draw(state: &mut State, figure: &FigureView, size: (f32, f32)) -> Option<Scene> {
     let instant = figure.instant.as_ref()?;
     let sides = instant.sides.as_deref()?;
@@ -72,6 +75,7 @@ fn plots(view: &View) -> [Option<&Plot>; 2] {
     [view.plot.as_deref(), second]
 }
 
+/// Draws the stage of each run, with the spotlight of the current step.
 fn stages(
     state: &State,
     figure: &FigureView,
@@ -95,7 +99,7 @@ fn stages(
     }))
 }
 
-/// Both have the same time axis.
+/// Draws the space-time diagram of each run, on the same time axis.
 fn diagrams(state: &mut State, figure: &FigureView, size: (f32, f32)) -> Option<[Scene; 2]> {
     let instant = figure.instant.as_ref()?;
     let sides = instant.sides.as_deref()?;
@@ -135,7 +139,7 @@ fn diagrams(state: &mut State, figure: &FigureView, size: (f32, f32)) -> Option<
     }))
 }
 
-/// What the picture shows, for a reader who cannot see it.
+/// Describes the picture for a reader who cannot see it.
 #[must_use]
 pub fn describe(view: &View, figure: &FigureView) -> String {
     let sides = (figure.instant.as_ref()).and_then(|instant| instant.sides.as_deref());

@@ -1,4 +1,8 @@
-//! Reads the parameter `then`, and turns each of its positions into the edit that the control makes.
+//! Parses the parameter `then`, which lists further positions of a figure's controls.
+//!
+//! Each entry names a button, or gives a setting a value, as in `n:3`. The entries are validated by
+//! applying them in turn to the author's run. This module also builds the edit that moves a setting
+//! to its value.
 
 use crate::action::Edit;
 use crate::address::figure::{Figure, MAX_POSITIONS, button_name, choices, named_setting};
@@ -12,10 +16,11 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_export::link::read_over;
 
-/// The further positions of a figure of the author's run.
+/// Parses the further positions of a figure, given the author's run.
 ///
 /// # Errors
-/// Says what is wrong with the first bad position. Later positions build on it, so none is kept.
+/// Says what is wrong with the first invalid position. Later positions build on it, so no position
+/// is kept.
 pub fn read(figure: &Figure, authors: &Scenario) -> Result<Vec<Position>, String> {
     if figure.positions.len() > MAX_POSITIONS {
         return Err(t!(
@@ -34,7 +39,8 @@ pub fn read(figure: &Figure, authors: &Scenario) -> Result<Vec<Position>, String
     let mut positions = Vec::new();
     for entry in &figure.positions {
         if let Some(button) = buttons.iter().find(|own| button_name(own) == *entry) {
-            // A button that adds a fault leaves the limits of the settings as they are.
+            // A button that only adds a fault does not change the limits of the settings, so it
+            // need not be applied here.
             if let Some(Plan::Rerun(changed)) = button.plan(&run) {
                 run = *changed;
             }
@@ -55,6 +61,7 @@ pub fn read(figure: &Figure, authors: &Scenario) -> Result<Vec<Position>, String
     Ok(positions)
 }
 
+/// Returns the error for an entry that names none of the figure's controls.
 fn unknown_control(entry: &str, names: &[String]) -> String {
     if names.is_empty() {
         return t!("then={entry} needs a figure that has a control.", entry);
@@ -66,7 +73,7 @@ fn unknown_control(entry: &str, names: &[String]) -> String {
     )
 }
 
-/// The run after a move of a setting, with a provisional time limit.
+/// Tries moving a setting, and returns the resulting run with a provisional time limit.
 fn tried(
     field: Field,
     value: &str,
@@ -76,13 +83,15 @@ fn tried(
     let edit = edit(field, value, run, authors)?;
     let edited = (edit.change)(run, &Sliders::default()).map_err(|problem| problem.to_string())?;
     match check(&edited.scenario) {
-        // The page loads a missing part of the system when it makes the edit.
+        // A missing part of the system is not an error, because the page loads it when it makes the
+        // edit.
         Err(problem) if problem.absent.is_none() => Err(problem.to_string()),
         _ => Ok(edited.scenario),
     }
 }
 
-/// The edit that moves a setting of `run` to a value. A number has the unit that its control shows.
+/// Returns the edit that moves a setting of `run` to `value`. A number is in the unit that the
+/// setting's control shows.
 pub(crate) fn edit(
     field: Field,
     value: &str,
@@ -141,7 +150,7 @@ fn whole_number(value: &str, limits: [f64; 2]) -> Result<u32, String> {
     })
 }
 
-/// The run with a parameter of a link applied to it.
+/// Returns `run` with the link parameter `name=value` applied to it.
 fn with_parameter(run: &Scenario, name: &str, value: &str) -> Result<Scenario, String> {
     let (changed, problems) = read_over(run, &[(name.into(), value.into())]);
     match problems.first() {
@@ -150,7 +159,7 @@ fn with_parameter(run: &Scenario, name: &str, value: &str) -> Result<Scenario, S
     }
 }
 
-/// The edit of the field with this name whose result is known.
+/// Returns an edit of the field `name` that results in the scenario `changed`.
 fn replacing(name: &str, changed: Scenario) -> Edit {
     Edit::of_field(name.into(), Box::new(move |_| changed.clone()))
 }
