@@ -112,7 +112,8 @@ const TOUR: usize = 10;
 #[derive(Default)]
 struct Browser {
     wall: Cell<f64>,
-    /// The history entries, each with its address and its state, and the index of the current one.
+    /// The history entries, each with its address and its state. `current` is the index of the
+    /// current entry.
     entries: RefCell<Vec<(String, Option<String>)>>,
     current: Cell<usize>,
     title: RefCell<String>,
@@ -129,7 +130,8 @@ impl Browser {
         entries.push((address, state));
     }
 
-    /// Each reading of its clock takes time, so long work is spread over frames.
+    /// Returns a browser in which each reading of the clock takes time, so that long work is spread
+    /// over frames.
     fn slow() -> Rc<Self> {
         Rc::new(Self {
             ms_per_reading: 2.0,
@@ -171,7 +173,7 @@ struct Page {
 }
 
 impl Page {
-    /// A page on which no feature has loaded.
+    /// Opens a page on which no feature has loaded.
     fn bare(browser: &Rc<Browser>, path: &str) -> Self {
         browser.push(format!("{SITE}{path}"), None);
         Self::start(browser)
@@ -212,7 +214,7 @@ impl Page {
         Self::start(&self.browser).loaded()
     }
 
-    /// Presses Back or Forward; false if there is no such entry.
+    /// Presses Back or Forward. Returns false if there is no such entry.
     fn go(&mut self, entries: isize) -> bool {
         let index = self.browser.current.get().wrapping_add_signed(entries);
         let exists = index < self.browser.entries.borrow().len();
@@ -238,13 +240,13 @@ impl Page {
                         .borrow_mut()
                         .insert(key.clone(), (*value).into());
                 }
-                Effect::ReplaceEntry(it) => {
+                Effect::ReplaceEntry(entry) => {
                     self.browser.entries.borrow_mut()[self.browser.current.get()] =
-                        (it.address.clone(), Some(it.state.clone()));
+                        (entry.address.clone(), Some(entry.state.clone()));
                 }
-                Effect::PushEntry(it) => self
+                Effect::PushEntry(entry) => self
                     .browser
-                    .push(it.address.clone(), Some(it.state.clone())),
+                    .push(entry.address.clone(), Some(entry.state.clone())),
                 Effect::SetTitle(title) => title.clone_into(&mut self.browser.title.borrow_mut()),
                 _ => {}
             }
@@ -291,7 +293,7 @@ impl Page {
     }
 }
 
-/// The fragment that opens a scenario document.
+/// Returns the fragment that opens a scenario document.
 fn link_to(document: &Value, extras: &LinkExtras) -> String {
     format!(
         "#s={}",

@@ -1,4 +1,5 @@
-//! A written account fits the runs that name it, and the run must prove each of its claims.
+//! Tests that a written account fits the runs that name it, and that a run must prove each of the
+//! account's claims.
 
 use super::experiments::{ending, finished, opening, paused, stills};
 use crate::action::{Change, Navigation};
@@ -41,7 +42,7 @@ fn strip(run: &Scenario, hides_faults: bool) -> Vec<String> {
     )
 }
 
-/// The preset `read-after-restart`, after an edit of its document.
+/// Returns the preset `read-after-restart`, after an edit of its document.
 fn restart(edit: impl FnOnce(&mut Value)) -> Scenario {
     let document = presets::find("read-after-restart").unwrap().document;
     let mut document = serde_json::from_str(document).unwrap();

@@ -1,4 +1,4 @@
-//! The aligned diagrams of compared runs, and their figures.
+//! Tests the aligned diagrams of compared runs, and the numbers that they state.
 
 use super::*;
 use crate::action::UiAction;
@@ -14,7 +14,7 @@ fn settled(query: &str) -> Page {
     page
 }
 
-/// The left and the right end of the arrows in each of the strips.
+/// Returns the left and the right end of the arrows in each strip.
 fn extents(page: &mut Page, strips: usize) -> Vec<(f32, f32)> {
     let mut all = vec![(f32::MAX, 0.0f32); strips];
     for mark in scene(&mut page.state, (900.0, 100.0 * strips as f32 + 18.0)).marks {
@@ -77,15 +77,20 @@ fn message_delays_follow_the_settings_and_not_the_random_latencies() {
 fn every_system_has_a_legible_diagram_beside_another() {
     for name in ALL
         .iter()
-        .filter(|it| !it.spec.is_programmable())
-        .map(|it| it.spec.name)
+        .filter(|system| !system.spec.is_programmable())
+        .map(|system| system.spec.name)
     {
         let mut page = settled(&format!("protocol={name}&beside=pbft&t=0.1"));
         page.finish(UiAction::ShowBottomPanel(crate::ui::BottomPanel::SpaceTime));
         assert!(!page.state.view.is_aligned(), "{name}");
         page.finish(UiAction::Align(true));
         assert!(page.state.view.is_aligned(), "{name}");
-        assert!(extents(&mut page, 2).iter().any(|it| it.0 < it.1), "{name}");
+        assert!(
+            extents(&mut page, 2)
+                .iter()
+                .any(|extent| extent.0 < extent.1),
+            "{name}"
+        );
         for size in [(940.0, 210.0), (640.0, 120.0), (390.0, 270.0)] {
             assert_eq!(
                 text_problems(&scene(&mut page.state, size), size),

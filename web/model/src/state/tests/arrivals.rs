@@ -1,4 +1,4 @@
-//! What the page shows does not depend on the way there.
+//! Tests that what the page shows does not depend on how the visitor got there.
 
 use super::*;
 use crate::action::{Navigation, UiAction};
@@ -20,7 +20,7 @@ fn with_charts(mut page: Page) -> Page {
     page
 }
 
-/// What is on the screen, one part in each line.
+/// Describes what is on the screen, with one line for each part.
 fn screen(page: &Page) -> Vec<String> {
     let view = &page.state.view;
     let ui = &view.ui;
@@ -31,11 +31,13 @@ fn screen(page: &Page) -> Vec<String> {
     }
     lines![
         page.browser.address(),
-        study.map(|it| (it.page, it.phase)),
+        study.map(|study| (study.page, study.phase)),
         (view.present.now, view.present.hash),
-        second.map(|it| (it.present.now, it.present.hash, &it.plot)),
-        view.caption.as_ref().map(|it| &it.text),
-        view.explanation.as_ref().map(|it| it.outcome.text()),
+        second.map(|run| (run.present.now, run.present.hash, &run.plot)),
+        view.caption.as_ref().map(|line| &line.text),
+        view.explanation
+            .as_ref()
+            .map(|explanation| explanation.outcome.text()),
         (&view.plot, view.path.is_some()),
         (&view.ticks, &view.phases, view.clock),
         (view.can_undo, &view.notice, view.note),
@@ -112,7 +114,7 @@ fn a_step_that_asks_for_an_event_has_a_finer_log_until_the_learner_chooses() {
         let view = &page.state.view;
         view.story(
             |_| true,
-            |it| it.newest(view.present.events as usize, 1_000).len(),
+            |story| story.newest(view.present.events as usize, 1_000).len(),
         )
     };
     let fine = lines(&page);

@@ -1,4 +1,4 @@
-//! Opening and closing the audit, and the address of a case.
+//! Tests opening and closing the audit, and the address of a case of the game.
 
 use super::Page;
 use crate::action::{Change, History, Navigation, Pointer, UiAction};

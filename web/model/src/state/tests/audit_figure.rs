@@ -1,4 +1,4 @@
-//! The audit as a figure: the proof of who lied, or why there is none.
+//! Tests the audit as a figure, which shows the proof of who lied, or says why there is none.
 
 use super::Page;
 use super::figure::{instant, open};

@@ -1,4 +1,4 @@
-//! The view "Which n and f work?": below the stage, as a figure, and as files.
+//! Tests the view *Which n and f work?* below the stage, as a figure, and as exported files.
 
 use super::Page;
 use super::figure::{instant, open};
@@ -31,7 +31,7 @@ fn picture(page: &Page, size: (f32, f32)) -> Scene {
     BoundFigure.draw(page.state.view.figure.as_ref().unwrap(), Time::ZERO, size)
 }
 
-/// A map with few runs: n up to 4, and one traitor at most.
+/// Returns a map with few runs: n up to 4, and at most one traitor.
 fn small_map(scenario: &Scenario) -> Survey {
     Survey::of(BoundMap::up_to(scenario, Cell { n: 4, f: 1 }))
 }
@@ -133,7 +133,7 @@ fn stored_results_serve_every_n_and_f_but_no_other_settings() {
     let scenario = Scenario::default();
     let (name, results) = finish(small_map(&scenario).completed()).stored();
     let file = json!({ name: results });
-    // Another thread has kept no results, as a reader's page has not.
+    // A new thread has no cached results, just like a reader's page.
     let restoring = std::thread::spawn(move || {
         let moved = with_traitors(&with_servers(&Scenario::default(), 7), 2, "silent");
         let slower = address::read("?latency=80").unwrap().scenario;

@@ -1,4 +1,4 @@
-//! Every button of a node, in the run that the list of systems opens.
+//! Tests every button of a node, in the run that the list of systems opens.
 
 use super::captions::file;
 use super::experiments::opening;
@@ -10,7 +10,7 @@ use quorumscope_systems as systems;
 const MAX_SECONDS: f64 = 30.0;
 
 impl Page {
-    /// A system that was chosen from the list, and has played a part of its run.
+    /// Opens a system from the list, and plays `percent` of its run.
     pub(super) fn chosen(system: &str, percent: u64) -> Self {
         let mut page = Self::open("?latency=40&autoplay=0");
         page.act(Change::System(system.into()));
@@ -22,7 +22,8 @@ impl Page {
     }
 }
 
-/// The captions, the verdict and the reason after each button of a node. Adds what is wrong to `faults`.
+/// Returns the captions, the verdict and the reason after each button of a node. Adds any problem
+/// to `faults`.
 fn stories(system: &str, percent: u64, node: u16, faults: &mut Vec<String>) -> Vec<String> {
     let mut lines = Vec::new();
     for offer in Page::chosen(system, percent).offers(node) {
@@ -30,13 +31,13 @@ fn stories(system: &str, percent: u64, node: u16, faults: &mut Vec<String>) -> V
         let case = format!("{system} at {percent} %, node {node}: {}", offer.title);
         page.act(Change::ByHand(offer.intervention));
         let story = page.story();
-        let seconds: f64 = story.iter().map(|it| it.seconds).sum();
+        let seconds: f64 = story.iter().map(|caption| caption.seconds).sum();
         let view = &page.state.view;
         if seconds > MAX_SECONDS || !view.is_resting {
             faults.push(format!("{case}: no rest after {seconds:.0} s"));
         }
         lines.push(format!("# {case}"));
-        lines.extend(story.into_iter().map(|it| it.text));
+        lines.extend(story.into_iter().map(|caption| caption.text));
         lines.extend(view.caption.iter().map(|line| line.titled()));
         lines.dedup();
         let reason = view

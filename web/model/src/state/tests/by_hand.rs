@@ -1,4 +1,4 @@
-//! Faults and repairs that the visitor makes on the stage.
+//! Tests the faults and repairs that the visitor makes on the stage.
 
 use super::experiments::{finished, opening, paused};
 use super::*;
@@ -17,7 +17,7 @@ impl Page {
     pub(super) fn offers(&self, node: u16) -> Vec<Offer> {
         let view = &self.state.view;
         view.reader
-            .with_world(|it| offers(NodeId(node), &view.scenario, Some(it)))
+            .with_world(|world| offers(NodeId(node), &view.scenario, Some(world)))
     }
 
     /// Presses a button beside a node, and returns the caption on which playback rests.
@@ -39,7 +39,7 @@ impl Page {
             .0
     }
 
-    /// A page whose run has played to its end.
+    /// Opens a page, and plays its run to the end.
     pub(super) fn played(path: &str) -> Self {
         let mut page = Self::open(path);
         page.act(Pacing::Speed(5_000.0));
@@ -139,7 +139,11 @@ fn a_traitor_made_by_hand_is_that_of_the_slider() {
     by_hand.break_node(0, "Make correct");
     let actors = by_hand.state.view.present.actors.iter();
     assert_eq!(
-        Vec::from_iter(actors.filter(|it| !it.status.honest).map(|it| it.id.0)),
+        Vec::from_iter(
+            actors
+                .filter(|actor| !actor.status.honest)
+                .map(|actor| actor.id.0)
+        ),
         [2]
     );
 }
@@ -160,7 +164,8 @@ fn a_system_that_runs_once_is_replayed_with_the_fault_in_time() {
     );
 }
 
-/// Whether the crash of a server after the end of a system's opening run changes its messages.
+/// Returns whether crashing a server after the end of a system's opening run changes the run's
+/// messages.
 fn crash_matters(system: &str, node: u16) -> bool {
     let messages = |scenario: &Scenario| {
         let world = finished(scenario);
@@ -178,7 +183,7 @@ fn crash_matters(system: &str, node: u16) -> bool {
     with != messages(&scenario)
 }
 
-/// The work need not reach every server: a lookup passes few nodes of a ring.
+/// The crash need not matter for every server, because a lookup passes only a few nodes of a ring.
 #[test]
 #[ignore = "slow tier"]
 fn in_every_system_a_crash_after_the_end_can_change_what_the_others_get() {
@@ -253,7 +258,8 @@ fn forty_faults_and_repairs_stay_within_the_memory_budget() {
 #[test]
 fn a_lesson_offers_one_heal_in_place_of_the_repairs_of_single_faults() {
     let mut page = Page::played("?latency=40");
-    let titles = |page: &Page| Vec::from_iter(in_lesson(page.offers(1)).iter().map(|it| it.title));
+    let titles =
+        |page: &Page| Vec::from_iter(in_lesson(page.offers(1)).iter().map(|offer| offer.title));
     assert_eq!(
         titles(&page),
         [

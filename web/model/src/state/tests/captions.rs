@@ -1,4 +1,4 @@
-//! The captions during playback, and their goldens.
+//! Tests the captions during playback, and compares them with their golden files.
 
 #[path = "../../../../../tests/tests/it/goldens/file.rs"]
 pub(super) mod file;
@@ -22,15 +22,15 @@ use quorumscope_session::visibility::Fact;
 use quorumscope_systems as systems;
 
 const FRAME_MS: f64 = 50.0;
-/// A story ends after this many frames, or where playback stops.
+/// The maximum number of frames that a story is played. It also ends where playback stops.
 const FRAMES: usize = 800;
 const MAX_WORDS: usize = 12;
-/// A beat has a title, and may have two sentences. So may a step of an account, and a phase with its
-/// reason.
+/// The word limit for a beat, which has a title and may have two sentences. The same limit applies
+/// to a step of an account, and to a phase with its reason.
 const MAX_BEAT_WORDS: usize = 22;
-/// The point of an account is read at rest.
+/// The word limit for the point of an account. It is higher because the point is read at rest.
 const MAX_POINT_WORDS: usize = 30;
-/// A shorter caption flickers.
+/// The minimum time that a caption must stay, in seconds. A shorter caption flickers.
 const MIN_SECONDS: f64 = 0.3;
 
 /// A caption, the instant at which it appears, and for how many seconds it plays.
@@ -42,7 +42,8 @@ pub(super) struct TimedCaption {
 }
 
 impl Page {
-    /// Plays, and checks each frame's caption against the phase bar and the messages on the stage.
+    /// Plays the run and returns its captions. Checks each frame's caption against the phase bar
+    /// and the messages on the stage.
     pub(super) fn story(&mut self) -> Vec<TimedCaption> {
         let mut story: Vec<TimedCaption> = Vec::new();
         for _ in 0..FRAMES {
@@ -55,9 +56,9 @@ impl Page {
                     .view
                     .caption
                     .as_ref()
-                    .filter(|it| it.beat.is_some());
-                story.extend(last.map(|it| TimedCaption {
-                    text: it.titled(),
+                    .filter(|line| line.beat.is_some());
+                story.extend(last.map(|line| TimedCaption {
+                    text: line.titled(),
                     at: self.now(),
                     seconds: 0.0,
                     max_words: match accounts::shown_account(&self.state) {
@@ -81,13 +82,15 @@ impl Page {
                 && !is_written
                 && text != "Skipping ahead.";
             let current = self.state.track.marks.phases.current(stage.position());
-            if let Some(stretch) = current.filter(|it| {
-                tells_phase && at < it.to && !matches!(line.tone, Tone::Action | Tone::Violation)
+            if let Some(stretch) = current.filter(|stretch| {
+                tells_phase
+                    && at < stretch.to
+                    && !matches!(line.tone, Tone::Action | Tone::Violation)
             }) {
                 let lit = view
                     .phases
                     .iter()
-                    .find(|it| it.progress == PhaseProgress::Current);
+                    .find(|phase| phase.progress == PhaseProgress::Current);
                 let title = t(lit.expect("a lit phase").phase.title);
                 assert!(
                     text.starts_with(&format!("{title}: ")),
@@ -101,7 +104,7 @@ impl Page {
                 );
             }
             let seconds = FRAME_MS / 1000.0;
-            match story.last_mut().filter(|it| it.text == text) {
+            match story.last_mut().filter(|last| last.text == text) {
                 Some(last) => last.seconds += seconds,
                 None => story.push(TimedCaption {
                     text,
@@ -115,7 +118,8 @@ impl Page {
     }
 }
 
-/// The most words of a caption during playback, in the stretch of a phase if there is one.
+/// Returns the word limit for a caption during playback. `stretch` is the current stretch of a
+/// phase, if there is one.
 fn max_words(line: &Line, is_written: bool, stretch: Option<&Stretch>) -> usize {
     let reason = stretch.map_or("", |stretch| stretch.brief.reason);
     let has_reason = !reason.is_empty() && line.text.ends_with(reason);
@@ -128,7 +132,7 @@ fn max_words(line: &Line, is_written: bool, stretch: Option<&Stretch>) -> usize 
 
 fn assert_is_a_sentence(text: &str, at: Time) {
     let gaps = ["{", "}", "  ", " .", " ,", " :"];
-    // A value may be a set.
+    // A value in the text may be a set, written in braces.
     let words = text
         .split_once(" {")
         .filter(|_| !text.contains('|'))
@@ -141,23 +145,24 @@ fn assert_is_a_sentence(text: &str, at: Time) {
     );
 }
 
-/// The captions that vanish at once. The last one is cut short by the end of its story.
+/// Reports the captions that vanish at once. The last caption is exempt, because the end of the
+/// story cuts it short.
 fn flicker(story: &[TimedCaption]) -> impl Iterator<Item = String> {
     let short = story
         .iter()
         .rev()
-        .skip_while(|it| it.seconds == 0.0)
+        .skip_while(|caption| caption.seconds == 0.0)
         .skip(1)
-        .filter(|it| it.seconds < MIN_SECONDS - 1e-6);
-    short.map(|it| format!("flickers at {}: {}", it.at, it.text))
+        .filter(|caption| caption.seconds < MIN_SECONDS - 1e-6);
+    short.map(|caption| format!("flickers at {}: {}", caption.at, caption.text))
 }
 
-/// Each Byzantine behaviour of each system, with two traitors among seven.
+/// Returns a run for each Byzantine behaviour of each system, with two traitors among seven nodes.
 fn attacks() -> impl Iterator<Item = (String, Scenario)> {
     systems::LISTED.iter().flat_map(|system| {
         let parse =
             |more| Scenario::parse(&format!(r#"{{ "protocol": "{}"{more} }}"#, system.name));
-        let behaviours = parse("").map_or(&[][..], |it| it.spec.behaviours);
+        let behaviours = parse("").map_or(&[][..], |scenario| scenario.spec.behaviours);
         behaviours.iter().map(move |behaviour| {
             let scenario = parse(r#", "nodes": 7"#).unwrap();
             (
@@ -213,14 +218,15 @@ fn a_local_view_and_an_exercise_name_no_traitor() {
         for TimedCaption { text, .. } in page.story() {
             let secrets = ["traitor", "Byzantine", "violated"];
             assert!(
-                !secrets.iter().any(|it| text.contains(it)),
+                !secrets.iter().any(|secret| text.contains(secret)),
                 "{name}: {text}"
             );
         }
     }
 }
 
-/// Whether a text has a form of the word that is its title: "accepts" has one of "Accepted".
+/// Returns whether a text contains a form of the word in its title. For example, "accepts" is a
+/// form of "Accepted".
 fn repeats_title(title: &str, text: &str) -> bool {
     const ENDINGS: [&str; 9] = ["ies", "ing", "ion", "al", "ed", "es", "e", "s", "y"];
     let stem = |word: &str| {
@@ -241,7 +247,8 @@ fn each_phase_says_what_happens_and_why_without_repeating_its_title() {
         for phase in system.phases {
             for kind in phase.kinds {
                 let case = format!("{}, {}: {kind}", system.spec.name, t(phase.title));
-                // A kind that several phases list has a caption for each, in their order.
+                // A message kind that several phases list has one caption for each phase, in the
+                // order of the phases.
                 let before = system.phases.iter().take_while(|other| *other != phase);
                 let place = before.filter(|other| other.kinds.contains(kind)).count();
                 let mut own = briefs.iter().filter(|brief| brief.is_for(kind));
@@ -275,16 +282,16 @@ fn the_opening_run_gives_the_reason_for_each_phase_once() {
     }
 }
 
-/// The stories of a crash, a slow node and a partition, and that of a restart after the crash. They
-/// hit the node of the system's first experiment that injects a fault, at its instant.
+/// Returns the stories of a crash, a slow node, a partition, and a restart after the crash. Each
+/// fault uses the node and the instant of the system's first experiment that injects a fault.
 fn failures(system: &str) -> Vec<(&'static str, Vec<TimedCaption>)> {
     let opening = super::experiments::opening(system);
     let crash = registry::system(system)
         .experiments()
         .iter()
-        .find_map(|it| {
-            let mut page = paused(&it.start(&opening.baseline()));
-            page.act(Change::Experiment(it));
+        .find_map(|experiment| {
+            let mut page = paused(&experiment.start(&opening.baseline()));
+            page.act(Change::Experiment(experiment));
             let mut scenario = (*page.state.view.scenario).clone();
             let action = scenario
                 .script
@@ -341,7 +348,8 @@ fn the_stories_of_the_opening_runs_and_experiments_are_unchanged_and_brief() {
         let mut lines = Vec::new();
         for (title, story) in stories {
             lines.push(format!("# {title}"));
-            faults.extend(flicker(&story).map(|it| format!("{}, {title}: {it}", system.name)));
+            faults
+                .extend(flicker(&story).map(|fault| format!("{}, {title}: {fault}", system.name)));
             for TimedCaption {
                 text,
                 at,
@@ -370,7 +378,7 @@ fn playback_waits_for_a_caption_only_the_first_time() {
     let commit = |story: Vec<TimedCaption>| {
         story
             .iter()
-            .find(|it| it.text.starts_with("Commit"))
+            .find(|caption| caption.text.starts_with("Commit"))
             .unwrap()
             .seconds
     };
@@ -384,8 +392,10 @@ fn playback_waits_for_a_caption_only_the_first_time() {
 fn a_preset_skips_repeated_steps_to_reach_its_fault() {
     for preset in ["not-my-machine", "door-falls", "one-cache-less"] {
         let story = Page::open(&format!("?preset={preset}&autoplay=1")).story();
-        let before = story.iter().take_while(|it| !it.text.starts_with("Fault"));
-        let seconds: f64 = before.map(|it| it.seconds).sum();
+        let before = story
+            .iter()
+            .take_while(|caption| !caption.text.starts_with("Fault"));
+        let seconds: f64 = before.map(|caption| caption.seconds).sum();
         assert!((4.0..=10.0).contains(&seconds), "{preset}: {seconds}");
     }
 }

@@ -1,4 +1,5 @@
-//! An ending is about what the visitor did: it names the faults that matter, and hides no violation.
+//! Tests that an ending is about what the visitor did: it names the faults that matter, and hides
+//! no violation.
 
 use super::rests::{ending, playing};
 use super::*;
@@ -11,8 +12,8 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::trace::Transit;
 use quorumscope_session::playback::PlaybackCommand;
 
-/// Three faults and a repair in pBFT with four replicas, as buttons beside nodes, and the faults that
-/// the ending must name.
+/// Sequences of three faults and a repair in pBFT with four replicas, given as the buttons beside
+/// the nodes. Each comes with the faults that the ending must name.
 const COMBINATIONS: [(&str, &str); 10] = [
     (
         "Crash 0, Restart 0, Pause process 2, Cut off 3",
@@ -91,7 +92,7 @@ fn three_faults_and_a_repair_end_on_exactly_the_faults_that_matter() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-/// The first message of a kind between two nodes.
+/// Returns the first message of a kind between two nodes.
 fn first_message(page: &Page, kind: &str, from: u16, to: u16) -> Transit {
     let world = super::experiments::finished(&page.state.view.scenario);
     let arrows = world.event_log().events.iter().filter_map(MessageArrow::of);
@@ -145,7 +146,7 @@ fn playback_rests_on_the_request_of_a_struck_reply_or_proposal() {
     );
 }
 
-/// The ending of a preset's figure after a crash of node 0.
+/// Returns the ending of a preset's figure after a crash of node 0.
 fn after_crash(preset: &str) -> String {
     let mut page = figure::open(&format!("?figure&preset={preset}"));
     page.finish(Change::ByHand(Intervention::Toggle(Some(NodeId(0)))));

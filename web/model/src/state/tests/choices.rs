@@ -1,4 +1,4 @@
-//! No control offers a choice that cannot run.
+//! Tests that no control offers a choice that cannot run.
 
 use super::*;
 use crate::action::Edit;
@@ -8,7 +8,7 @@ use quorumscope_engine::model::parameter::{self, ParameterType};
 use quorumscope_engine::registry;
 use quorumscope_systems::{self as systems, presets};
 
-/// The edits that the lists of a run offer, each with a description.
+/// Returns the edits that the flags and choices of a run offer, each with a description.
 fn offered(run: &Scenario) -> Vec<(String, Edit)> {
     let mut all = Vec::new();
     for field in Field::all(run.spec) {

@@ -1,4 +1,5 @@
-//! In projector mode, the clicker stops where the run's figure does, and says the same.
+//! Tests that in projector mode the clicker stops at the same steps as the run's figure, with the
+//! same sentences.
 
 use super::experiments::{opening, selected_systems};
 use super::*;
@@ -11,7 +12,7 @@ use quorumscope_explain::account::Focus;
 use quorumscope_session::step::StepDirection::{self, Back, Forward};
 use quorumscope_session::step::StepUnit;
 
-/// An instant, and what stands below the stage there.
+/// An instant, and the text below the stage at that instant.
 type ObservedStop = (Time, String);
 
 fn projected(browser: &Rc<Browser>, query: &str) -> Page {
@@ -32,7 +33,7 @@ fn shown(page: &Page) -> ObservedStop {
     (page.now(), note.unwrap_or(caption::choose(view).text))
 }
 
-/// The steps of a run's figure.
+/// Returns the steps of a run's figure.
 fn steps(run: &Scenario) -> Vec<ObservedStop> {
     let account = finish(on_stage(run, Focus::default()));
     let lead = paced(&account.lead, account.point.at, run.latency.sampled_mean());

@@ -1,4 +1,5 @@
-//! A fault by hand together with the script's faults, with other faults, and with the sliders.
+//! Tests a fault made by hand in combination with the script's faults, with other faults, and with
+//! the sliders.
 
 use super::experiments::{finished, paused};
 use super::*;
@@ -19,7 +20,7 @@ impl Page {
             .find(|offer| offer.title == title);
         self.state.playback.apply(PlaybackCommand::Play);
         self.act(Change::ByHand(offer.expect(title).intervention));
-        Vec::from_iter(self.story().into_iter().map(|it| it.text)).join("\n")
+        Vec::from_iter(self.story().into_iter().map(|caption| caption.text)).join("\n")
     }
 
     fn at(path: &str, ms: u64) -> Self {
@@ -60,7 +61,7 @@ fn every_traitor_made_by_hand_lies_and_stays_when_f_rises() {
             }
             let told = page.tell(node, "Make traitor");
             assert!(
-                told.lines().skip(1).any(|it| it.contains("traitor")),
+                told.lines().skip(1).any(|line| line.contains("traitor")),
                 "{system}: {told}"
             );
             for begun in finished(&page.state.view.scenario).begun_actions() {
@@ -74,7 +75,7 @@ fn every_traitor_made_by_hand_lies_and_stays_when_f_rises() {
             let after = page.traitors();
             assert_eq!(after.len(), before.len() + 1, "{system} {node}");
             assert!(
-                before.iter().all(|it| after.contains(it)),
+                before.iter().all(|traitor| after.contains(traitor)),
                 "{system}: {before:?} {after:?}"
             );
             assert_eq!(page.reload().traitors(), after);
@@ -116,7 +117,7 @@ fn a_button_drops_the_later_faults_of_every_opening_run_and_undo_restores_them()
             .script
             .iter()
             .filter(|action| action.is_failure());
-        assert!(faults.all(|it| it.at.0 <= now.0 + 1), "{system}");
+        assert!(faults.all(|fault| fault.at.0 <= now.0 + 1), "{system}");
         page.finish(History::Undo);
         assert_eq!(page.state.view.scenario, before, "{system}");
         count += 1;
@@ -134,7 +135,7 @@ fn dropping_the_future_leaves_random_losses_as_they_were() {
         page.state
             .view
             .reader
-            .with_world(|it| it.stats().delivered.clone())
+            .with_world(|world| world.stats().delivered.clone())
     };
     let before = counts(&page);
     page.break_node(3, "Crash");

@@ -1,4 +1,5 @@
-//! The closing caption is the point of the run's account, and a bare result has the report's figures.
+//! Tests that the closing caption is the point of the run's account, and that a bare result has the
+//! same numbers as the report.
 
 use super::experiments::{finished, opening, paused};
 use super::*;
@@ -28,7 +29,7 @@ const OF_REQUESTS: (&str, &str) = (
     "{{count(response)}} of {{ALL}} request",
 );
 
-/// What a figure adds to the ending of a service that it shows under load.
+/// The sentence that a figure adds to the ending of a service that it shows under load.
 const MIDDLE: &str = " The picture shows the middle of the run.";
 
 fn caption(page: &Page) -> &str {
@@ -39,7 +40,7 @@ fn caption(page: &Page) -> &str {
         .map_or("", |caption| &caption.text)
 }
 
-/// The phrases that the caption must have, with their figures from a run of its own.
+/// Returns the phrases that the caption must contain, with their numbers taken from a separate run.
 fn phrases(world: &dyn World) -> Vec<String> {
     let mut all = expected(world.scenario().spec.name).conclusions;
     if all.is_empty() {
@@ -57,11 +58,13 @@ fn phrases(world: &dyn World) -> Vec<String> {
         Some((query, rest)) => Query::shown(query, world).expect(query).replace('"', "") + rest,
         None => part.to_owned(),
     };
-    let filled = all.iter().map(|(_, it)| it.split("{{").map(fill).collect());
+    let filled = all
+        .iter()
+        .map(|(_, phrase)| phrase.split("{{").map(fill).collect());
     filled.collect()
 }
 
-/// The figure with which a demo concludes, if it has words of its own.
+/// Returns the number with which a demo concludes, if the demo has words of its own.
 fn demo_phrase(world: &dyn World) -> Option<String> {
     let value = |query| Query::shown(query, world).unwrap();
     let time = |query| duration(Span((value(query).parse::<f64>().unwrap() * 1000.0) as u64));
@@ -75,7 +78,7 @@ fn demo_phrase(world: &dyn World) -> Option<String> {
     })
 }
 
-/// Whether a phrase occurs in a text, and not as part of a longer number.
+/// Returns whether a phrase occurs in a text, other than as part of a longer number.
 fn has_phrase(text: &str, phrase: &str) -> bool {
     let is_digit = |sign: char| sign.is_ascii_digit();
     let mut found = text.match_indices(phrase);
@@ -84,7 +87,8 @@ fn has_phrase(text: &str, phrase: &str) -> bool {
     })
 }
 
-/// A result with its count of responses as "3 of 5 requests", also where it says "all" or "none".
+/// Rewrites a result so that it counts responses as "3 of 5 requests", even where it says "all" or
+/// "none".
 fn in_figures(result: &str) -> String {
     let asked = result.split(' ').find(|word| word.parse::<u64>().is_ok());
     match (result, asked) {
@@ -101,7 +105,7 @@ fn in_figures(result: &str) -> String {
     }
 }
 
-/// What is wrong with the caption at the end of a run, and with its bare result.
+/// Returns what is wrong with the caption at the end of a run, and with the run's bare result.
 fn faults(name: &str, scenario: &Scenario) -> Vec<String> {
     let mut page = paused(scenario);
     let world = finished(scenario);
@@ -115,9 +119,9 @@ fn faults(name: &str, scenario: &Scenario) -> Vec<String> {
     let told = finish(on_stage(&scenario.without_commentary(), Focus::default()));
     let is_bare = scenario.spec.is_programmable() && told.source == PointSource::Inferred;
     let has_notes = !scenario.notes().is_empty();
-    // The point of a pair's preset is about both runs, and the caption about the first.
+    // For a preset with two runs, the point is about both runs, but the caption is about the first.
     let is_of_pair = page.state.has_comparison() && told.source == PointSource::Preset;
-    // A violation that is over has its details after the caption.
+    // The details of a violation that is over come after the caption.
     let details = view.caption.as_ref().and_then(|line| line.why.as_deref());
     // A figure may rest before the end of the first cause, and then leaves that cause out.
     let point = &told.point.sentence;
@@ -200,7 +204,10 @@ fn a_violation_names_what_the_stage_shows() {
             .iter()
             .flat_map(|violation| &violation.line.why);
         let reasons: Vec<_> = reasons.collect();
-        assert!(reasons.iter().any(|it| it.contains(phrase)), "{reasons:?}");
+        assert!(
+            reasons.iter().any(|reason| reason.contains(phrase)),
+            "{reasons:?}"
+        );
     }
 }
 
@@ -222,7 +229,7 @@ fn the_reply_to_a_heartbeat_is_no_log_entry() {
                 .collect()
         });
         assert!(
-            !lines.iter().any(|it| it.text.contains("no-op")),
+            !lines.iter().any(|line| line.text.contains("no-op")),
             "{lines:?}"
         );
         replies += lines
@@ -239,7 +246,12 @@ fn a_trade_off_is_not_green_while_requests_fail() {
     let end = finished(&page.state.view.scenario).now();
     page.finish(Navigation::Seek(Time(end.0 / 2)));
     let view = &page.state.view;
-    assert!(view.present.properties.iter().any(|it| !it.holds()));
+    assert!(
+        view.present
+            .properties
+            .iter()
+            .any(|property| !property.holds())
+    );
     assert_eq!(view.verdict().grade, Grade::Failed);
 }
 

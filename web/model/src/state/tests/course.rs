@@ -1,4 +1,5 @@
-//! The course without a browser: the built-in library, and progress that outlasts a page.
+//! Supports testing the course without a browser, with the built-in library and progress that
+//! outlasts a page.
 
 use super::*;
 use crate::state::Signal;
@@ -13,7 +14,7 @@ use quorumscope_course::{library, prebuilt};
 use std::sync::LazyLock;
 
 thread_local! {
-    /// The saved progress by curriculum; the built-in ones share the empty name.
+    /// The saved progress by curriculum. The built-in curricula share the empty name.
     pub(super) static SAVED: RefCell<BTreeMap<String, Progress>> = RefCell::default();
     static BUILT_IN: Vec<Curriculum> = Vec::from_iter(prebuilt::OUTLINES.map(library::course_with));
 }
@@ -30,7 +31,7 @@ pub(super) struct Lessons;
 
 impl Library for Lessons {
     fn outline(&self, id: &'static str) -> Option<Curriculum> {
-        BUILT_IN.with(|all| all.iter().find(|it| it.id == id).cloned())
+        BUILT_IN.with(|all| all.iter().find(|curriculum| curriculum.id == id).cloned())
     }
     fn complete(&self, _: &Shared<Curriculum>, _: usize) -> Option<Curriculum> {
         unreachable!("the library's lessons are whole")
@@ -86,7 +87,7 @@ impl Controller for Tour {
     fn apply(&self, state: &mut State, action: &Action) -> bool {
         static FILE: LazyLock<Vec<u8>> = LazyLock::new(|| prebuilt::write(library::TOUR).unwrap());
         let source = || prebuilt::read_outline(&FILE);
-        matches!(action, Action::Change(Change::Study(it)) if apply_in_tour(state, it, source))
+        matches!(action, Action::Change(Change::Study(course_action)) if apply_in_tour(state, course_action, source))
     }
 
     fn on(&self, state: &mut State, signal: Signal<'_>) {
@@ -96,10 +97,10 @@ impl Controller for Tour {
     }
 }
 
-/// An accusation, a choice, a number and a goal.
+/// A lesson with an accusation, a choice, a number and a goal.
 pub(super) const HOMEWORK: &str = include_str!("../../../../../tests/browser/homework.md");
 
-/// The link to a step of the students' copy of a lesson.
+/// Returns the link to a step of the students' copy of a lesson.
 pub(super) fn assignment(lesson: &str, step: usize) -> String {
     let copy = Bundle::new("homework.md", lesson).without_key().unwrap();
     format!(
@@ -108,7 +109,7 @@ pub(super) fn assignment(lesson: &str, step: usize) -> String {
     )
 }
 
-/// Starts afresh, as the student of [`assignment`].
+/// Resets the saved progress, and signs in as the student of [`assignment`].
 pub(super) fn enrol() {
     let progress = Progress {
         who: "[s2]".into(),

@@ -1,4 +1,4 @@
-//! The panel "Where the time goes": which response it shows, what it hides, and its trials.
+//! Tests the panel *Where the time goes*: which response it shows, what it hides, and its trials.
 
 use super::{Page, link_to};
 use crate::action::{Navigation, UiAction};
@@ -97,7 +97,8 @@ fn an_exercise_and_a_local_view_have_no_path() {
     assert!(page.state.view.path.is_none() && page.state.stage_view().overlay.is_none());
 }
 
-/// The trials of a system whose nodes, the client last, are in these of four regions.
+/// Returns the trials for a system whose nodes are in the regions `of`, out of four. The client
+/// comes last.
 fn trials(protocol: &str, of: &[u8]) -> Rc<Placement> {
     let places = ["virginia", "oregon", "ireland", "sydney"];
     let latency = json!({ "model": "regions", "jitter_ms": 0, "places": places, "of": of });

@@ -1,4 +1,5 @@
-//! The chart of a demo: the curve of the last slider, and the run on the stage as a mark.
+//! Tests the chart of a demo, which shows the curve of the last slider and marks the run on the
+//! stage.
 
 use super::demos::demos;
 use super::experiments::finished;
@@ -32,7 +33,7 @@ impl Page {
         }
     }
 
-    /// The gains of the system without added faults, and that of the run on the stage.
+    /// Returns the gains of the system without added faults, and the gain of the run on the stage.
     fn gains(&self) -> (Vec<f64>, Option<f64>) {
         if let ChartShape::Bars(bars) = self.shape() {
             let lengths = bars.rows[..2].iter().map(|(_, parts)| parts[0]);
@@ -119,7 +120,7 @@ fn a_curve_that_depends_on_chance_has_the_shape_of_the_theory() {
     let mut page = Page::of_demo(find("availability"));
     page.settle();
     let (available, _) = page.gains();
-    // Its labels have one decimal of a percent.
+    // The chart's labels are rounded to a tenth of a percent, so allow for that much.
     assert!(available.is_sorted_by(|fewer, more| *fewer < more + 0.001));
     for (servers, measured) in (1..).zip(&available) {
         let predicted = 1.0 - (1.0_f64 / 3.0).powi(servers);
@@ -132,7 +133,8 @@ fn a_curve_that_depends_on_chance_has_the_shape_of_the_theory() {
     page.set(caching, 1, 90);
     page.settle();
     let (stale, _) = page.gains();
-    // Writes make copies stale, but each also renews the copy of its own cache. So there is one peak.
+    // Writes make copies stale, but each write also renews the copy in its own cache. The curve
+    // therefore has a single peak.
     let peak = stale
         .windows(2)
         .take_while(|pair| pair[0] < pair[1])

@@ -1,4 +1,4 @@
-//! The demos: one problem, which the first slider cures.
+//! Tests the demos, each of which shows one problem that its first slider cures.
 
 use super::captions::file;
 use super::experiments::finished;
@@ -35,7 +35,7 @@ impl Page {
     }
 }
 
-/// The gain and the price at some values of a demo's first slider.
+/// Returns the gain and the price at some values of a demo's first slider.
 fn figures<const N: usize>(name: &str, seed: u64, values: [u16; N]) -> [[f64; N]; 2] {
     let run = Scenario {
         seed,
@@ -100,14 +100,14 @@ fn a_demo_makes_its_point_within_twenty_seconds() {
     let mut faults = Vec::new();
     let mut watch = |page: &mut Page, title: String, most: f64| {
         let story = page.story();
-        let seconds: f64 = story.iter().map(|it| it.seconds).sum();
+        let seconds: f64 = story.iter().map(|caption| caption.seconds).sum();
         faults.extend((seconds > most).then(|| format!("{title}: {seconds:.0} s")));
         lines.push(format!("# {title}"));
         lines.extend(
             story
                 .iter()
-                .filter(|it| it.seconds > 0.0)
-                .map(|it| format!("{:4.1} s  {}", it.seconds, it.text)),
+                .filter(|caption| caption.seconds > 0.0)
+                .map(|caption| format!("{:4.1} s  {}", caption.seconds, caption.text)),
         );
         let view = &page.state.view;
         lines.push(format!(

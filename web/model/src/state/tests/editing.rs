@@ -1,4 +1,4 @@
-//! Edits, injected faults, undo and the comparison run.
+//! Tests edits, injected faults, undo and the comparison run.
 
 use super::*;
 use crate::action::{Edit, History, Navigation, UiAction};
@@ -86,7 +86,8 @@ fn an_experiment_that_violates_a_property_pauses_there() {
     let mut page = Page::open("?autoplay=0&speed=400");
     let mut all = fitting(&page.state.view.scenario).into_iter();
     page.finish(Change::Experiment(
-        all.find(|it| it.title == "Add too many traitors").unwrap(),
+        all.find(|experiment| experiment.title == "Add too many traitors")
+            .unwrap(),
     ));
     let view = &page.state.view;
     let worst = &view

@@ -1,4 +1,4 @@
-//! What the results of a search open: the example of a term, and the answer to a question.
+//! Tests what the results of a search open: the example of a term, and the answer to a question.
 
 use super::*;
 use crate::action::UiAction;

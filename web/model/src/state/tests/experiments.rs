@@ -1,4 +1,4 @@
-//! Every experiment keeps its promise, whenever it is pressed.
+//! Tests that every experiment keeps its promise, whenever its button is pressed.
 
 use super::*;
 use crate::action::Navigation;
@@ -18,22 +18,22 @@ use quorumscope_testkit::expected::expected;
 use quorumscope_testkit::sample;
 use std::collections::BTreeSet;
 
-/// The account that an author has written for a run.
+/// Returns the account that an author has written for a run.
 pub(super) fn written(run: &Scenario) -> Option<Account> {
     finish(account::written(run))
 }
 
-/// The last sentence of a run's account.
+/// Returns the last sentence of a run's account.
 pub(super) fn ending(run: &Scenario) -> String {
     finish(account::build(run, Focus::default())).point.sentence
 }
 
-/// The stills of its strip.
+/// Returns the stills of a run's strip.
 pub(super) fn stills(run: &Scenario, hides_faults: bool) -> Vec<StripPanel> {
     finish(Strip::of(run, &Default::default(), hides_faults)).stills(usize::MAX)
 }
 
-/// When a button is pressed, in percent of the run's length.
+/// The moments at which a button is pressed, in percent of the run's length.
 const MOMENTS: [u64; 4] = [0, 50, 90, 100];
 
 /// The experiments that were played, and the promises that they broke.
@@ -43,7 +43,7 @@ struct Findings {
     broken: Vec<String>,
 }
 
-/// A paused page that has simulated this scenario to its end.
+/// Returns a paused page that has simulated this scenario to its end.
 pub(super) fn paused(scenario: &Scenario) -> Page {
     let mut page = Page::open("?autoplay=0");
     page.act(Change::OpenAt(Rc::new(scenario.clone()), Time::ZERO));
@@ -51,7 +51,7 @@ pub(super) fn paused(scenario: &Scenario) -> Page {
     page
 }
 
-/// The whole run of a scenario, with its events.
+/// Executes a scenario to its end, recording its events.
 pub(super) fn finished(scenario: &Scenario) -> Box<dyn World> {
     let mut world = open(scenario);
     world.record(true);
@@ -68,10 +68,10 @@ fn press(page: &mut Page, experiment: &'static Experiment, percent: u64) {
     page.finish(Navigation::PauseAt(page.state.view.scenario.until));
 }
 
-/// Why the run on the page does not show what an experiment promises, if it does not.
+/// Returns why the run on the page does not show what an experiment promises, or `None` if it does.
 fn breach(page: &Page, experiment: &Experiment, origin: &Scenario) -> Option<String> {
     let is_injected = matches!(experiment.plan(origin), Some(Plan::Inject(_)));
-    // The requests and the time that came with an action are in both runs.
+    // The requests and the time that were added with an action stay in both runs.
     let mut without = (*page.state.view.scenario).clone();
     without.script.pop();
     let before = &*finished(if is_injected { &without } else { origin });
@@ -96,7 +96,7 @@ fn breach(page: &Page, experiment: &Experiment, origin: &Scenario) -> Option<Str
     })
 }
 
-/// Plays each experiment that the page offers, and `depth` - 1 more after it.
+/// Plays each experiment that the page offers, followed by `depth` - 1 more experiments.
 fn play_all(page: &mut Page, percent: u64, depth: u32, path: &str, findings: &mut Findings) {
     let scenario = Rc::clone(&page.state.view.scenario);
     for experiment in fitting(&scenario) {
@@ -104,7 +104,7 @@ fn play_all(page: &mut Page, percent: u64, depth: u32, path: &str, findings: &mu
         press(page, experiment, percent);
         findings.played.insert(experiment.title);
         let breach = breach(page, experiment, &scenario);
-        (findings.broken).extend(breach.map(|it| format!("{path}: {it}")));
+        (findings.broken).extend(breach.map(|breach| format!("{path}: {breach}")));
         if depth > 1 {
             play_all(page, percent, depth - 1, &path, findings);
         }
@@ -113,12 +113,13 @@ fn play_all(page: &mut Page, percent: u64, depth: u32, path: &str, findings: &mu
     }
 }
 
-/// The scenario with which the page opens a system.
+/// Returns the scenario with which the page opens a system.
 pub(super) fn opening(system: &str) -> Scenario {
     crate::edit::setup::opening_run(systems::find(system).unwrap())
 }
 
-/// The listed systems, or those that the variable `SYSTEMS` names, as in `raft,paxos`.
+/// Returns the listed systems, or only those that the environment variable `SYSTEMS` names, as in
+/// `raft,paxos`.
 pub(super) fn selected_systems() -> impl Iterator<Item = &'static systems::Listed> {
     let selection = std::env::var("SYSTEMS").ok();
     systems::LISTED.iter().filter(move |system| {
@@ -131,7 +132,8 @@ pub(super) fn selected_systems() -> impl Iterator<Item = &'static systems::Liste
 fn play_openings(depth: u32) -> Vec<(&'static str, Findings)> {
     let play = |name: &'static str| {
         let mut findings = Findings::default();
-        // A demo has experiments of its own, so the system's are played on another preset.
+        // A demo has experiments of its own, so the system's experiments are played on another
+        // preset.
         let others = registry::system(name)
             .demos()
             .iter()
@@ -139,7 +141,7 @@ fn play_openings(depth: u32) -> Vec<(&'static str, Findings)> {
             .map(|demo| demo.name)
             .chain(registry::system(name).names_meaning(Meaning::OpeningSpeed));
         for run in others
-            .map(|it| presets::find(it).unwrap().scenario())
+            .map(|preset| presets::find(preset).unwrap().scenario())
             .chain([opening(name)])
         {
             let mut page = paused(&run);
@@ -186,24 +188,33 @@ fn every_experiment_keeps_its_promise_at_any_time_and_after_another() {
             };
             let scenario = presets::find(preset).expect(preset).scenario();
             let mut offered = fitting(&scenario).into_iter();
-            assert!(offered.any(|it| it.title == experiment.title), "{path}");
+            assert!(
+                offered.any(|other| other.title == experiment.title),
+                "{path}"
+            );
             for percent in MOMENTS {
                 let mut page = paused(&scenario);
                 press(&mut page, experiment, percent);
                 let breach = breach(&page, experiment, &scenario);
-                broken.extend(breach.map(|it| format!("{path} at {percent} %: {it}")));
+                broken.extend(breach.map(|breach| format!("{path} at {percent} %: {breach}")));
             }
         }
         broken.append(&mut findings.broken);
         recoveries.append(&mut findings.played);
     }
     assert!(broken.is_empty(), "{}", broken.join("\n"));
-    assert!(RECOVERIES.iter().all(|it| recoveries.contains(it.title)));
+    assert!(
+        RECOVERIES
+            .iter()
+            .all(|recovery| recoveries.contains(recovery.title))
+    );
 }
 
 #[test]
 #[ignore = "slow tier"]
 fn the_first_experiments_keep_their_promises_at_any_time() {
-    let broken = play_openings(1).into_iter().flat_map(|(_, it)| it.broken);
+    let broken = play_openings(1)
+        .into_iter()
+        .flat_map(|(_, findings)| findings.broken);
     assert_eq!(broken.collect::<Vec<_>>(), [""; 0]);
 }

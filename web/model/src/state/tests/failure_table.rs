@@ -1,4 +1,4 @@
-//! The table of failure models: its rows in every system, and its place in the page.
+//! Tests the table of failure models: its rows in every system, and its place in the page.
 
 use super::Page;
 use crate::action::{Change, UiAction, commands};
@@ -28,7 +28,7 @@ fn question(page: &Page) -> Question {
     )
 }
 
-/// What must hold of any table.
+/// Checks the conditions that every table must meet.
 fn check(start: &Scenario) {
     let table = table(start);
     let system = start.spec.name;
@@ -47,14 +47,19 @@ fn check(start: &Scenario) {
         assert_eq!(table.left_out(scenario), None, "{place}");
         let fault = scenario.script.iter().find(|action| action.is_failure());
         let expected = (row.class != Class::None).then(|| (table.at, vec![table.node]));
-        assert_eq!(fault.map(|it| (it.at, it.subjects())), expected, "{place}");
+        assert_eq!(
+            fault.map(|action| (action.at, action.subjects())),
+            expected,
+            "{place}"
+        );
         if let Some(same) = table.same.as_ref().filter(|_| row.is_like_crash) {
-            let within = |it: &crate::failure_table::Row| {
+            let within = |compared: &crate::failure_table::Row| {
                 Vec::from_iter(
-                    it.heard
+                    compared
+                        .heard
                         .iter()
-                        .map(|it| (it.at, it.kind))
-                        .filter(|it| it.0 < same.end),
+                        .map(|message| (message.at, message.kind))
+                        .filter(|arrival| arrival.0 < same.end),
                 )
             };
             assert_eq!(within(row), within(crash), "{place}");
@@ -67,7 +72,7 @@ fn check(start: &Scenario) {
 fn in_every_system_the_same_node_fails_at_the_same_instant_and_the_table_stays() {
     for spec in systems::known()
         .into_iter()
-        .filter(|it| !it.is_programmable())
+        .filter(|spec| !spec.is_programmable())
     {
         check(&Scenario::of(spec));
         check(&opening_run(spec));
@@ -78,7 +83,7 @@ fn in_every_system_the_same_node_fails_at_the_same_instant_and_the_table_stays()
 fn in_every_system_the_fault_meets_work_and_five_models_look_like_a_crash() {
     for spec in systems::known()
         .into_iter()
-        .filter(|it| !it.is_programmable())
+        .filter(|spec| !spec.is_programmable())
     {
         let table = table(&Scenario::of(spec));
         for row in &table.rows[1..=5] {

@@ -1,4 +1,5 @@
-//! A figure explains untouched, answers a setting at once, and rests where its still does.
+//! Tests that a figure explains its run untouched, responds to a setting at once, and rests where
+//! its still does.
 
 use super::{Page, link_to};
 use crate::action::{Action, Change, Edit};
@@ -151,7 +152,7 @@ fn a_preset_rests_on_its_point_and_any_other_run_on_its_result() {
     assert!(stated.contains("only the first miss goes"), "{stated}");
     let changed = instant(&open("?figure&preset=one-line&seed=99")).sentence;
     assert_ne!(changed, stated);
-    // Its checkpoints are unusual too, but are not its subject.
+    // The checkpoints of this run are unusual too, but they are not its subject.
     let inferred = super::findings::open_alike("heavy-tail").1.sentence;
     assert!(
         inferred.ends_with("Each of the 12 requests was answered within 577 ms."),

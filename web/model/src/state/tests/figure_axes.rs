@@ -1,4 +1,4 @@
-//! A figure's chart keeps its axes while it plays, and while its slider moves.
+//! Tests that a figure's chart keeps its axes while the figure plays, and while its slider moves.
 
 use super::{CONTROLLERS, Page};
 use crate::action::{Action, Edit, Navigation, UiAction};
@@ -9,7 +9,7 @@ use quorumscope_engine::base::time::Time;
 use quorumscope_scene::Mark;
 use quorumscope_scene::chart::compared_chart;
 
-/// The numbers on the axes, and the other marks.
+/// Returns the chart's marks, split into the numbers on the axes and all other marks.
 fn chart(page: &Page) -> (Vec<Mark>, Vec<Mark>) {
     let plot = page.state.view.plot.as_ref();
     let axes = axes_partner(&page.state);

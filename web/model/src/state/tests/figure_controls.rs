@@ -1,4 +1,5 @@
-//! A figure's buttons add to its run, and a fault by hand is drawn and moves no slider.
+//! Tests that a figure's buttons add to its run, and that a fault made by hand is drawn and moves
+//! no slider.
 
 use super::Page;
 use super::captions::file;
@@ -17,7 +18,7 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_export::link::{LinkExtras, encode};
 use quorumscope_systems::{LISTED, presets};
 
-/// The runs of the demos, and those that these systems open with.
+/// Returns the runs of the demos, and the opening runs of these systems.
 fn runs<'a>(systems: impl Iterator<Item = &'a str>) -> Vec<(&'a str, Scenario)> {
     let of_demos = demos();
     let of_demos = of_demos.map(|demo| (demo.name, presets::find(demo.name).unwrap().scenario()));
@@ -30,7 +31,7 @@ fn press(page: &mut Page) {
     page.act(Change::Experiment(button.experiment));
 }
 
-/// Links hold these names, so a button whose title changes must keep answering to its old one.
+/// Links contain these names, so a button whose title changes must still answer to its old name.
 #[test]
 fn the_names_of_the_buttons_are_unchanged() {
     let mut text = String::new();

@@ -1,4 +1,4 @@
-//! The point and the earlier steps of every prepared figure, in `tests/goldens/figures/`.
+//! Compares the point and the earlier steps of every prepared figure with `tests/goldens/figures/`.
 
 use super::captions::file;
 use super::demos::demos;
@@ -24,7 +24,7 @@ fn of_changed(name: &str, run: &Scenario) -> String {
     line(name, &finish(KeyInstant::of_changed(run)))
 }
 
-/// The figure after each experiment of a run.
+/// Describes the figure after each experiment of a run.
 fn of_experiments(run: &Scenario) -> String {
     let mut text = String::new();
     for experiment in fitting(run) {

@@ -1,4 +1,4 @@
-//! The stage of a live figure draws what the step on show is about.
+//! Tests that the stage of a live figure draws what the current step is about.
 
 use super::{CONTROLLERS, Page};
 use crate::address;
@@ -36,7 +36,8 @@ fn a_figure_at_rest_quiets_what_its_sentence_leaves_out() {
 
 #[test]
 fn the_steps_of_an_opening_name_the_nodes_and_messages_of_their_sentences() {
-    // The preset, the step, and how many nodes and messages it names. No node means all.
+    // Each case has the preset, the step, and how many nodes and messages the step names. A step
+    // that names no node is about all nodes.
     let cases = [
         ("hotstuff-phases", 5, (4, 21)),
         ("vector-tells", 4, (3, 2)),

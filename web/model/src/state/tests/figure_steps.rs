@@ -1,4 +1,4 @@
-//! A figure tells its account one step at a time: by *Play*, or as the reader chooses.
+//! Tests that a figure tells its account one step at a time, by *Play* or as the reader chooses.
 
 use super::figure::{instant, open};
 use super::{CONTROLLERS, Page, link_to};
@@ -20,11 +20,11 @@ use std::task::Poll;
 const FRAME_MS: usize = 50;
 const NEXT: UiAction = UiAction::ShowStep(StepChoice::Beside(StepDirection::Forward));
 
-/// A sentence for as long as it was on show.
+/// A sentence, and how long it was shown.
 #[derive(Debug)]
 pub(super) struct TimedSentence {
     pub(super) sentence: String,
-    /// The instant of each of its frames.
+    /// The simulated instant of each frame that showed the sentence.
     pub(super) instants: Vec<Time>,
 }
 
@@ -170,7 +170,8 @@ fn notes_are_the_steps_of_the_figure_and_of_its_snippet() {
     assert_eq!(sentences(&earlier.play()), texts[..3]);
 }
 
-/// A file in which the figure of the opening demo has another sentence than a replay would give.
+/// Returns a file of stored steps in which the opening demo has another sentence than a replay
+/// would give.
 fn altered_file(_: &str) -> Poll<Option<Rc<Value>>> {
     let scenario = address::read("?preset=scaling").unwrap().scenario;
     let (name, mut entry) = finish(prebuilt::entry(Request::of(Rc::new(scenario))));

@@ -1,4 +1,4 @@
-//! A figure's sentence, callouts and instant are about the same thing.
+//! Tests that a figure's sentence, callouts and instant are all about the same thing.
 
 use super::Page;
 use crate::address;
@@ -17,12 +17,12 @@ use quorumscope_systems::comparison::paired_with;
 use quorumscope_systems::presets;
 use quorumscope_testkit::sample;
 
-/// The figure of a preset, at its rest.
+/// Opens the figure of a preset, and lets it come to rest.
 fn open(preset: &str) -> (Page, KeyInstant) {
     at_rest(&format!("?figure&preset={preset}"))
 }
 
-/// A run with a preset's title and events, but without its point.
+/// Returns a run with a preset's title and events, but without the preset's written point.
 pub(super) fn alike(preset: &str) -> Scenario {
     let preset = presets::find(preset).unwrap();
     let mut document = preset.scenario().canonical();
@@ -32,7 +32,7 @@ pub(super) fn alike(preset: &str) -> Scenario {
     run
 }
 
-/// The figure of such a run.
+/// Opens the figure of the run that [`alike`] returns.
 pub(super) fn open_alike(preset: &str) -> (Page, KeyInstant) {
     let link = address::link(&alike(preset), None).unwrap();
     at_rest(&format!("?figure{link}"))
@@ -47,7 +47,7 @@ fn at_rest(address: &str) -> (Page, KeyInstant) {
     (page, instant)
 }
 
-/// The texts of the facts on the stage.
+/// Returns the texts of the facts on the stage.
 fn callouts(page: &Page) -> Vec<&str> {
     let conflict = page.state.view.present.board.conflict.iter();
     let facts = conflict.flat_map(|conflict| &conflict.facts);
@@ -59,7 +59,8 @@ fn numbers(text: &str) -> Vec<u64> {
     words.flat_map(str::parse).collect()
 }
 
-/// The first number of "18 of 160 requests failed", or of the same with another verb.
+/// Returns the first number of "18 of 160 requests failed", or of the same phrase with another
+/// verb.
 fn count_of(sentence: &str, verb: &str) -> Option<u64> {
     let (before, _) = sentence.split_once(&format!(" requests {verb}"))?;
     let (before, all) = before.rsplit_once(" of ")?;
@@ -67,13 +68,14 @@ fn count_of(sentence: &str, verb: &str) -> Option<u64> {
     numbers(before).pop()
 }
 
-/// What the picture of a figure has that its sentence does not tell, or lacks although that does.
+/// Lists what a figure's picture shows that its sentence does not tell, and what the sentence tells
+/// that the picture lacks.
 fn contradictions(preset: &str) -> Vec<String> {
     let (page, instant) = open_alike(preset);
     let view = &page.state.view;
     let sentence = &*instant.sentence;
     let mut found = Vec::new();
-    // A system that writes the sentence also answers for the picture.
+    // A system that writes its own sentence is also responsible for the picture.
     if instant.callouts == Callouts::Any {
         return found;
     }
@@ -94,7 +96,8 @@ fn contradictions(preset: &str) -> Vec<String> {
         ("were answered", requests.answered),
     ] {
         let stated = count_of(sentence, verb).filter(|stated| *stated != shown as u64);
-        // Such a sentence says itself that it counts the responses beyond the picture.
+        // Such a sentence says explicitly that it also counts the responses after the picture's
+        // instant.
         let counts_ahead = verb != "failed" && sentence.contains("the middle of the run");
         if stated.is_some() && !counts_ahead {
             found.push(format!("only {shown} {verb}"));

@@ -1,4 +1,4 @@
-//! What follows a change: the replay, the rest, the announcement and the speed.
+//! Tests what follows a change: the replay, the rest, the announcement and the speed.
 
 use super::*;
 use crate::action::{Edit, History, Navigation, Pacing, UiAction};
@@ -15,7 +15,7 @@ fn slide(page: &mut Page, change: Move) {
     page.act(UiAction::LeaveField);
 }
 
-/// All that is announced until the page is at rest.
+/// Returns everything that is announced until the page is at rest.
 fn heard(page: &mut Page) -> Vec<Rc<str>> {
     let mut all = vec![Rc::clone(&page.state.view.announcement)];
     while all.len() == 1 || page.state.needs_frame() {
@@ -26,7 +26,7 @@ fn heard(page: &mut Page) -> Vec<Rc<str>> {
     all.dedup();
     all.into_iter()
         .skip(1)
-        .filter(|it| !it.is_empty())
+        .filter(|announcement| !announcement.is_empty())
         .collect()
 }
 
@@ -57,7 +57,9 @@ fn a_slider_replays_unless_the_user_has_paused() {
             (8, None, false),
             (9, Some(Navigation::End), true),
         ] {
-            before.into_iter().for_each(|it| page.finish(it));
+            before
+                .into_iter()
+                .for_each(|navigation| page.finish(navigation));
             slide(&mut page, Move::Size(size));
             assert_eq!(page.state.playback.is_playing(), replays, "{path} {size}");
             assert_eq!(heard(&mut page).len(), 1, "{path} {size}");

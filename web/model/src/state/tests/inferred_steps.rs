@@ -1,4 +1,4 @@
-//! The steps that no author has written are true, and in order.
+//! Tests that the inferred steps, which no author has written, are true and in order.
 
 use super::experiments::stills;
 use super::figure::{instant, open};
@@ -14,21 +14,22 @@ fn preset(name: &str) -> Scenario {
     address::read(&format!("?preset={name}")).unwrap().scenario
 }
 
-/// The beats of all stories of a run, a line each.
+/// Returns the beats of all stories of a run, one on each line.
 fn beats(scenario: &Scenario) -> String {
     let stories = finish(story::stories_of(scenario));
     let all = stories.iter().flat_map(|story| &story.beats);
     Vec::from_iter(all.map(Beat::caption)).join("\n")
 }
 
-/// The steps of a figure, a line each.
+/// Returns the steps of a figure, one on each line.
 fn steps(scenario: &Scenario) -> String {
     let found = finish(KeyInstant::of(scenario, None, None));
     let lead = found.lead.iter().map(|step| &*step.sentence);
     Vec::from_iter(lead.chain([&*found.sentence])).join("\n")
 }
 
-/// Asserts that there is one line with this opening for each fact, and that it states that fact.
+/// Asserts that for each fact there is one line with this opening, and that the line states the
+/// fact.
 #[track_caller]
 fn assert_states(told: &str, opening: &str, facts: &[&str]) {
     let lines = Vec::from_iter(told.lines().filter(|line| line.starts_with(opening)));
@@ -42,9 +43,9 @@ fn assert_states(told: &str, opening: &str, facts: &[&str]) {
 fn the_beats_tell_what_their_run_does() {
     let told = |name| beats(&preset(name));
     assert_states(&told("corrupted-line"), "Fault:", &["corrupted"]);
-    // All have forgotten as much, so no replica is stale.
+    // All replicas have forgotten the same amount, so none is stale.
     assert_states(&told("all-forget"), "Wait:", &["Client 4"]);
-    // Server 0 goes ahead as the leader, which is not to catch up.
+    // Server 0 gets ahead as the leader, which does not count as catching up.
     let figure_8 = told("figure-8-committed");
     assert_states(&figure_8, "Repair:", &["Server 0 restarts"]);
     assert_states(&figure_8, "Recovery:", &[]);

@@ -1,4 +1,5 @@
-//! Seeded random journeys across features. A failure prints its seed and its moves.
+//! Takes the page through seeded random journeys across its features. A failure prints its seed and
+//! its moves.
 
 mod moves;
 mod secrets;
@@ -58,7 +59,7 @@ struct Journey {
     /// What each history entry showed last.
     entries: BTreeMap<usize, Sight>,
     own_run: Option<(Value, Option<Variation>)>,
-    /// The last page of the course and of the labs.
+    /// The last page that was visited in the course and in the labs.
     sections: [Option<Rc<str>>; 3],
     /// The unfinished attempts at goals, by page.
     attempts: BTreeMap<Rc<str>, Value>,
@@ -127,11 +128,11 @@ impl Journey {
             assert_eq!(&page.run(), own, "the visitor's run is kept");
         }
         if (after.page != before.page || matches!(next, VisitorMove::Reload))
-            && let Some(attempt) = after.page.as_ref().and_then(|it| self.attempts.get(it))
+            && let Some(attempt) = after.page.as_ref().and_then(|link| self.attempts.get(link))
         {
             assert_eq!(&page.run().0, attempt, "an attempt is kept");
         }
-        let is_edit = matches!(next, VisitorMove::Open(it) | VisitorMove::Stay(it) if !matches!(it, Action::History(_)));
+        let is_edit = matches!(next, VisitorMove::Open(applied) | VisitorMove::Stay(applied) if !matches!(applied, Action::History(_)));
         if is_edit
             && after.page == before.page
             && page.state.track.session.last_change().depth == depth + 1
@@ -150,7 +151,7 @@ impl Journey {
         }
     }
 
-    /// Checks what must hold after any move, and takes note of the place.
+    /// Checks what must hold after any move, and records the current place.
     fn observe(&mut self) {
         let page = &self.page;
         let sight = self.page.sight();
@@ -185,11 +186,11 @@ impl Journey {
         assert!(
             self.answers
                 .iter()
-                .all(|(name, it)| answers.get(name) == Some(it)),
+                .all(|(name, answer)| answers.get(name) == Some(answer)),
             "an answer is kept"
         );
         self.answers = answers;
-        // The tour is no page of the course, so its tab does not return there.
+        // The tour is not a page of the course, so the course's tab does not return there.
         if !page
             .state
             .ui
@@ -236,7 +237,7 @@ fn travel(seed: u64) {
     }
 }
 
-/// Makes all journeys, so that one fault does not hide the others.
+/// Makes all journeys even if one fails, so that one failure does not hide the others.
 fn travel_all(seeds: std::ops::Range<u64>) {
     let failed =
         Vec::from_iter(seeds.filter(|seed| std::panic::catch_unwind(|| travel(*seed)).is_err()));

@@ -1,4 +1,4 @@
-//! A button keeps the run on the screen, or says what it has changed.
+//! Tests that a button either keeps the run on the screen, or says what it has changed.
 
 use super::demos::demos;
 use super::experiments::{opening, selected_systems};
@@ -28,7 +28,7 @@ impl Page {
         self.finish(Change::ByHand(Intervention::Toggle(Some(NodeId(node)))));
     }
 
-    /// The nodes that are down on the stage.
+    /// Returns the nodes that are down on the stage.
     fn down(&self) -> Vec<usize> {
         let actors = self.state.view.present.actors.iter().enumerate();
         let down = actors.filter(|(_, actor)| !actor.status.up);
@@ -36,14 +36,14 @@ impl Page {
     }
 }
 
-/// pBFT's first screen, which has played to its end.
+/// Returns pBFT's first screen, played to its end.
 fn first_screen() -> Page {
     let mut page = playing(&opening("pbft"), 0);
     page.finish(Navigation::End);
     page
 }
 
-/// A demo whose first slider has a value.
+/// Opens a demo with its first slider at `value`.
 fn demo_with(name: &str, value: u16) -> Page {
     let run = presets::find(name).unwrap().scenario();
     playing(&Presentation::of(&run).sliders[0].with(&run, value), 0)
@@ -118,7 +118,7 @@ fn a_fault_of_a_demo_keeps_the_sliders_and_the_premise() {
     for name in demos().map(|demo| demo.name) {
         let run = Rc::clone(&demo_with(name, 2).state.view.scenario);
         for experiment in fitting(&run) {
-            // Such a title names the setup.
+            // A title with this word already says that the setup changes.
             let names_setup = experiment.title.contains("four");
             if matches!(experiment.plan(&run), Some(Plan::Inject(_))) && !names_setup {
                 let mut page = demo_with(name, 2);
@@ -170,7 +170,8 @@ fn a_write_after_the_crash_of_a_cache_rests_on_the_stale_read() {
     assert_eq!(page.now(), read_at, "{}", ending(&page));
 }
 
-/// Whether a run differs from an earlier one only in further actions and a later time limit.
+/// Returns whether a run differs from an earlier run only in further actions and a later time
+/// limit.
 fn only_adds(before: &Scenario, after: &Scenario) -> bool {
     let mut shortened = after.clone();
     shortened.script.truncate(before.script.len());
@@ -178,12 +179,12 @@ fn only_adds(before: &Scenario, after: &Scenario) -> bool {
     shortened == *before && after.until >= before.until
 }
 
-/// What the line after a change of the setup must name, and does not.
+/// Returns what the notice after a change of the setup should name, but does not.
 fn unsaid(before: &Scenario, after: &Scenario, line: &str) -> Vec<&'static str> {
     let mut fields = Field::all(before.spec);
     fields.retain(|field| match field {
         Field::Byzantine => byzantine_nodes(before) != byzantine_nodes(after),
-        // A map has a place for each node.
+        // A map of regions has a place for each node, so the latency changes with the membership.
         Field::Latency if before.membership != after.membership => false,
         _ => field.differs(before, after),
     });
@@ -198,7 +199,7 @@ fn unsaid(before: &Scenario, after: &Scenario, line: &str) -> Vec<&'static str> 
     due
 }
 
-/// Presses a button, and returns how that breaks the law.
+/// Presses a button, and returns what is wrong with the result, if anything.
 fn objection(page: &mut Page, experiment: &'static Experiment) -> Option<String> {
     let before = Rc::clone(&page.state.view.scenario);
     let pressed_at = page.now();
@@ -211,7 +212,7 @@ fn objection(page: &mut Page, experiment: &'static Experiment) -> Option<String>
     if page.reload().state.view.scenario != after {
         return Some("the link has another run".into());
     } else if after == before {
-        // A button may miss only where no server is left.
+        // A button may have no effect only if no server is left.
         let is_any_up = page.down().len() < before.servers().into();
         return (line.is_empty() || is_any_up).then(|| format!("nothing happens: “{line}”"));
     }
@@ -258,7 +259,8 @@ fn objection(page: &mut Page, experiment: &'static Experiment) -> Option<String>
     (goes_back && !may_go_back).then(|| format!("it goes back from {pressed_at}: “{line}”"))
 }
 
-/// Presses each button that the page offers, and `depth` - 1 more after it. Counts the presses.
+/// Presses each button that the page offers, followed by `depth` - 1 more. Returns the number of
+/// presses.
 fn press_all(page: &mut Page, depth: u32, path: &str, objections: &mut Vec<String>) -> usize {
     let run = Rc::clone(&page.state.view.scenario);
     let now = page.now();

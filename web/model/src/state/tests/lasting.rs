@@ -1,4 +1,5 @@
-//! A fault that the visitor made stays made, after any slider, beside another system and in a link.
+//! Tests that a fault that the visitor made persists: after any slider moves, beside another
+//! system, and in a link.
 
 use super::demos::demos;
 use super::experiments::{finished, opening, paused};
@@ -35,7 +36,7 @@ impl Page {
     }
 }
 
-/// How many nodes the visitor's crashes strike in a run.
+/// Returns how many nodes the visitor's crashes strike in a run.
 fn crashed(run: &Scenario) -> usize {
     let world = finished(run);
     let begun = world.begun_actions().into_iter();
@@ -44,7 +45,7 @@ fn crashed(run: &Scenario) -> usize {
         .count()
 }
 
-/// The two ends of each main slider of a run.
+/// Returns the moves to both ends of each main slider of a run.
 fn slider_ends(run: &Scenario) -> Vec<Move> {
     let mut moves = Vec::new();
     for slider in Presentation::of(run).sliders {
@@ -74,8 +75,8 @@ fn slider_ends(run: &Scenario) -> Vec<Move> {
     moves
 }
 
-/// A page on which two servers were crashed by hand, a third of the way into the run and later:
-/// the leaders, or else the last ones.
+/// Returns a page on which two servers were crashed by hand, one a third of the way into the run
+/// and one later. The victims are the leaders, or otherwise the last servers.
 fn with_two_crashes(run: &Scenario, prefers_leader: bool) -> Page {
     let mut page = paused(run);
     for third in [1, 2] {
@@ -91,7 +92,7 @@ fn with_two_crashes(run: &Scenario, prefers_leader: bool) -> Page {
     page
 }
 
-/// What is wrong with the page after a slider has moved, if anything.
+/// Moves a slider, and returns what is wrong with the page, if anything.
 fn objection(page: &mut Page, change: Move) -> Option<String> {
     let made = crashed(&page.state.view.scenario);
     page.act(Action::Edit(Edit::moving("slider", change)));
@@ -106,7 +107,7 @@ fn objection(page: &mut Page, change: Move) -> Option<String> {
     let verdict = page.state.view.verdict();
     let world = finished(&run);
     let has_spare = (run.membership.peers()).any(|node| world.node_status(NodeId(node)).up);
-    // A cluster that is smaller than the number of crashes has lost all that it can.
+    // A cluster with fewer nodes than there were crashes has lost all the nodes that it can.
     let is_excused = is_removal_told && !has_spare;
     let is_told = page.state.view.action_warning.is_some();
     (struck < made && !is_excused && (!is_told || verdict.grade == Grade::Good)).then(|| {

@@ -1,5 +1,7 @@
-//! Laws of judgement. They hold in every system, for random faults in its default run and in the
-//! run that it opens on. `LAW_SEEDS=20` tries more.
+//! Tests the laws that judgements of runs must obey.
+//!
+//! The laws hold in every system, for random faults in its default run and in its opening run. Set
+//! `LAW_SEEDS=20` to try more faults.
 
 use super::Page;
 use crate::action::{Change, Navigation};
@@ -71,7 +73,7 @@ impl Case {
         Some(scenario)
     }
 
-    /// The run with this fault and no other.
+    /// Returns the run with this fault and no other.
     fn with_only(&self, action: Value) -> Option<Scenario> {
         self.with(&self.start.baseline(), action)
     }
@@ -100,7 +102,7 @@ fn grade(scenario: &Scenario) -> Grade {
     finish(outcome::judge(&*run(scenario), &Default::default())).grade
 }
 
-/// The laws that were broken, so that one run of a test shows them all.
+/// Collects the laws that were broken, so that one run of a test shows them all.
 #[derive(Default)]
 struct Breaches(Vec<String>);
 
@@ -221,7 +223,7 @@ fn silence_is_never_judged_worse_than_a_crash() {
         let [crash, silence] =
             ["crash", "silence"].map(|name| case.with_only(json!({ "do": name })).unwrap());
         // An unchecked run counts as doubtful, and an idle fault as tolerated.
-        let [of_crash, of_silence] = [&crash, &silence].map(|it| match grade(it) {
+        let [of_crash, of_silence] = [&crash, &silence].map(|scenario| match grade(scenario) {
             Grade::Unchecked => Grade::Doubtful,
             Grade::Untested => Grade::Good,
             other => other,
@@ -260,7 +262,7 @@ fn what_tolerates_a_traitor_tolerates_any_fault_of_one_node() {
     assert!(tried > 100, "{tried}");
 }
 
-/// The final stages that the nodes other than one reach, with their values.
+/// Returns the final stages that all nodes but `except` reach, with their values.
 fn decisions(scenario: &Scenario, except: u16) -> BTreeSet<(NodeId, u8, u64)> {
     let mut world = open(scenario);
     world.record(true);
@@ -347,7 +349,8 @@ fn a_named_fault_is_necessary_and_sufficient_and_its_figure_is_that_of_its_repla
             (outcome.kind(), outcome.property(), outcome.remedy())
         {
             named += 1;
-            // The other fault never begins, so this one keeps its random draws.
+            // Keep the other fault but never let it begin, so that this fault keeps its random
+            // draws.
             let mut alone = scenario.clone();
             for (place, action) in alone.script.iter_mut().enumerate() {
                 if place != cause && action.is_failure() {

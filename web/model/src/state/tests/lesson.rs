@@ -1,4 +1,4 @@
-//! Grading a step's answer against its run.
+//! Tests the grading of a step's answer against its run.
 
 mod at_rest;
 mod pictures;
@@ -120,7 +120,7 @@ fn a_worse_solution_does_not_replace_the_recorded_one() {
     let runs = [(2, 3), (3, 2)].map(|(crashes, stars)| {
         let mut page = open_step(GOAL);
         page.state
-            .update_study(|it| it.progress = Rc::clone(&progress));
+            .update_study(|study| study.progress = Rc::clone(&progress));
         for node in 0..crashes {
             page.finish(crash(node));
         }

@@ -1,4 +1,4 @@
-//! Lies and other faults of single messages, made by hand.
+//! Tests lies and other faults of single messages, made by hand.
 
 use super::{Page, figure, link_to};
 use crate::action::{Change, Contact, History, Navigation, Pointer};
@@ -40,7 +40,7 @@ fn choice(offer: &Offer) -> &str {
 }
 
 impl Page {
-    /// One request to four replicas of a system.
+    /// Opens a run of one request to four replicas of a system.
     fn of_one_request(protocol: &str) -> Self {
         let document = json!({ "protocol": protocol, "nodes": 4, "workload": { "requests": 1 },
             "latency": { "model": "constant", "ms": 10 }, "until_ms": 5000 });
@@ -53,7 +53,7 @@ impl Page {
         recorded(&self.state.track.scenario)
     }
 
-    /// The first message of a kind between two nodes.
+    /// Returns the first message of a kind between two nodes.
     fn message(&self, kind: &str, from: u16, to: u16) -> Transit {
         let world = self.whole_run();
         let found = delivered(&*world).into_iter().find(|transit| {
@@ -222,7 +222,7 @@ fn a_tap_on_any_delivered_message_of_a_figures_diagram_opens_its_menu() {
         page.state.pictures.diagram = scene.into();
         let mut arrived = delivered(&*page.whole_run());
         arrived.retain(|transit| transit.sent < page.now());
-        // Later ones may still wait in the router's queue.
+        // Later messages may still be waiting in the router's queue.
         arrived.truncate(if preset == "full-queue" {
             1
         } else {

@@ -1,4 +1,4 @@
-//! The address restores the run, the view and the open dialog.
+//! Tests that the address restores the run, the view and the open dialog.
 
 use super::*;
 use crate::action::{Navigation, UiAction};
@@ -265,7 +265,7 @@ fn notes_tell_only_of_the_run_that_they_were_written_for() {
     let document = json!({ "notes": [
         { "at_ms": 10, "text": "Four replicas" }, { "at_ms": 900, "text": "All four are up" }] });
     let link = link_to(&document, &LinkExtras::default());
-    // Those shown, those shared, and those kept.
+    // Count the notes that are shown, the notes that are shared, and the notes that are kept.
     let counts = |page: &Page| {
         let view = &page.state.view;
         let shared = address::read(&page.state.view.link);
@@ -285,7 +285,7 @@ fn notes_tell_only_of_the_run_that_they_were_written_for() {
     assert_eq!(counts(&page), (2, 2, 2));
 }
 
-/// A run with two notes, which a slider has made false.
+/// Opens a run with two notes, and moves a slider so that they become outdated.
 fn with_outdated_notes() -> Page {
     use crate::action::Edit;
     use crate::edit::sliders::Move;
@@ -340,7 +340,7 @@ fn outdated_notes_do_not_return_with_a_reload() {
     assert_eq!(page.state.view.notes.len(), 2);
 }
 
-/// The numbers of notes that a page shows, and that its scenario keeps.
+/// Returns how many notes a page shows, and how many its scenario keeps.
 fn shown_and_kept(page: &mut Page) -> (usize, usize) {
     page.settle();
     let view = &page.state.view;

@@ -1,4 +1,4 @@
-//! What happens to actions while their features load, or fail to.
+//! Tests what happens to actions while their features load, or fail to load.
 
 use super::*;
 use crate::action::{Navigation, UiAction};
@@ -96,7 +96,7 @@ fn the_tour_needs_only_the_links_and_its_own_controller() {
     for step in 0..page.study().curriculum.lessons[0].lesson.steps.len() {
         page.learn(CourseAction::Open(CoursePage::Step(0, step)));
         page.learn(CourseAction::Try(1));
-        // Ten seconds.
+        // Let ten seconds pass.
         for _ in 0..167 {
             page.frame();
         }

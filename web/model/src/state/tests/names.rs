@@ -1,4 +1,4 @@
-//! The texts around the stage name nodes as its boxes do.
+//! Tests that the texts around the stage give nodes the same names as the boxes on the stage do.
 
 use super::*;
 use crate::edit::experiments::fitting;
@@ -12,7 +12,7 @@ use quorumscope_session::names::Names;
 use quorumscope_session::present::Present;
 use quorumscope_systems as systems;
 
-/// Whether a text has these whole words, in either case.
+/// Returns whether a text contains these whole words, ignoring case.
 fn has_words(text: &str, words: &str) -> bool {
     let text = text.to_lowercase();
     let words = words.to_lowercase();
@@ -22,7 +22,7 @@ fn has_words(text: &str, words: &str) -> bool {
     })
 }
 
-/// The names that the core has for the nodes whose boxes say something else.
+/// Returns the core's names for the nodes whose boxes show another name.
 fn undrawn_names(present: &Present) -> Vec<String> {
     let board = &present.board;
     let membership = &present.membership;

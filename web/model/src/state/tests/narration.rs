@@ -1,11 +1,11 @@
-//! Captions and announcements.
+//! Tests captions and announcements.
 
 use super::*;
 use crate::action::Navigation;
 use quorumscope_session::step::{StepDirection, StepUnit};
 use std::collections::BTreeSet;
 
-/// What the caption says about a fault without an effect.
+/// Returns what the caption says about a fault without an effect.
 fn effect(page: &Page) -> Option<&str> {
     page.state.view.action_warning.as_deref()
 }
@@ -80,5 +80,8 @@ fn an_empty_block_of_another_branch_is_no_repeat() {
         .before(view.present.events as usize, 200)
     });
     assert!(lines.len() > 10 && !view.repeats.is_empty());
-    assert_eq!(lines.iter().find(|it| it.text.contains("repeats")), None);
+    assert_eq!(
+        lines.iter().find(|line| line.text.contains("repeats")),
+        None
+    );
 }

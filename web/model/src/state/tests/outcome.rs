@@ -1,4 +1,4 @@
-//! When the reason for an outcome appears, and where its next step leads.
+//! Tests when the reason for an outcome appears, and where its next step leads.
 
 use super::*;
 use crate::action::{Navigation, Pacing, UiAction};

@@ -1,4 +1,5 @@
-//! A fault that the visitor made is removed only by the visitor, and can be repaired while it lasts.
+//! Tests that a fault that the visitor made is removed only by the visitor, and can be repaired
+//! while it lasts.
 
 use super::experiments::{opening, paused, selected_systems};
 use super::*;
@@ -29,7 +30,7 @@ impl Page {
         self.finish(Change::Experiment(experiment.expect(title)));
     }
 
-    /// The faults and repairs of the script.
+    /// Returns the faults and repairs of the script.
     fn scripted(&self) -> Vec<FaultInjection> {
         let script = self.state.view.scenario.script.iter();
         script
@@ -38,7 +39,7 @@ impl Page {
             .collect()
     }
 
-    /// The servers that are down when the run ends.
+    /// Returns the servers that are down when the run ends.
     fn down_at_end(&self) -> Vec<u16> {
         let run = &self.state.view.scenario;
         let world = super::experiments::finished(run);
@@ -138,7 +139,7 @@ fn a_preset_loses_its_later_faults_beside_those_of_the_visitor() {
 
 #[test]
 fn a_restart_keeps_its_crash_and_its_node() {
-    // The crash is the preset's, and the restart the visitor's.
+    // The crash comes from the preset, and the restart from the visitor.
     let mut page = Page::open("?preset=crashed-primary&n=7&autoplay=0");
     page.pause_at_ms(3_000);
     page.click_button("Restart the crashed node");

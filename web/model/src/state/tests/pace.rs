@@ -1,4 +1,4 @@
-//! Playback rests on the deciding event.
+//! Tests that playback rests on the deciding event.
 
 use super::*;
 use crate::action::{Edit, Navigation};
@@ -50,12 +50,15 @@ impl Page {
 
     fn try_out(&mut self, title: &str) -> f64 {
         let offered = fitting(&self.state.view.scenario);
-        let experiment = offered.into_iter().find(|it| it.title == title);
+        let experiment = offered
+            .into_iter()
+            .find(|experiment| experiment.title == title);
         self.act(Change::Experiment(experiment.expect(title)));
         self.watch()
     }
 
-    /// The outcome that is in view once the page is at rest, in its panel or in the caption.
+    /// Returns the outcome that is visible once the page is at rest, in its panel or in the
+    /// caption.
     fn told(&mut self) -> Option<(OutcomeKind, String)> {
         self.settle();
         let view = &self.state.view;
@@ -84,7 +87,7 @@ fn playback_rests_where_the_deceived_replica_has_caught_up() {
         .actors
         .iter()
         .filter(|actor| actor.client);
-    assert_eq!(answered.map(|it| it.summary.done).sum::<u64>(), 2);
+    assert_eq!(answered.map(|client| client.summary.done).sum::<u64>(), 2);
     let correct = &page.state.view.present.actors[1..4];
     assert!(correct.iter().all(|replica| replica.summary.done == 2));
 }
@@ -106,7 +109,7 @@ fn playback_rests_where_the_new_leader_serves_and_then_goes_on() {
         );
         let mut actors = page.state.view.present.actors.iter();
         assert!(
-            actors.any(|it| it.status.up && it.summary.leads),
+            actors.any(|actor| actor.status.up && actor.summary.leads),
             "{system}"
         );
         let rest = page.now();
@@ -124,11 +127,11 @@ fn a_main_setting_plays_from_the_start_to_its_deciding_event() {
     page.act(edit("behaviour", Move::Behaviour("silent".into())));
     page.act(edit("traitors", Move::Traitors(2)));
     assert!(page.watch() < 15.0);
-    assert_eq!(page.told().map(|it| it.0), Some(NoQuorum));
+    assert_eq!(page.told().map(|outcome| outcome.0), Some(NoQuorum));
     page.act(edit("traitors", Move::Traitors(0)));
     page.act(edit("mean-latency", Move::Latency(Span::from_ms(400))));
     assert!(page.now() == Time::ZERO && page.watch() < 15.0);
-    assert_eq!(page.told().map(|it| it.0), Some(TimeoutTooShort));
+    assert_eq!(page.told().map(|outcome| outcome.0), Some(TimeoutTooShort));
     assert!(!page.state.view.is_over());
 }
 

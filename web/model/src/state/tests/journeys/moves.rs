@@ -1,4 +1,4 @@
-//! The moves of a journey, chosen among those that the page offers.
+//! Generates the moves of a journey, chosen among those that the page offers.
 
 use super::*;
 use crate::action::{Navigation, UiAction, commands};
@@ -14,13 +14,13 @@ use std::hash::{DefaultHasher, Hasher};
 #[derive(Debug)]
 pub(super) enum VisitorMove {
     Reload,
-    /// Back or Forward, by so many entries.
+    /// Goes Back or Forward by this many entries.
     Traverse(isize),
     /// Goes to another place, and changes no run.
     Go(CourseAction),
-    /// May change both the place and the run.
+    /// Applies an action that may change both the place and the run.
     Open(Action),
-    /// Stays in the place.
+    /// Applies an action that stays in the current place.
     Stay(Action),
 }
 
@@ -69,11 +69,14 @@ impl Dice {
                 VisitorMove::Open(UiAction::ShowDialog(Some(self.pick(&tools))).into())
             }
             11 | 12 => {
-                // Whatever Search and the menus offer, but for the lesson editor's files.
+                // Pick anything that Search and the menus offer, except the commands that open the
+                // lesson editor.
                 let all = commands::all(view)
                     .into_iter()
-                    .map(|it| it.actions[0].clone());
-                VisitorMove::Open(self.pick(&Vec::from_iter(all.filter(|it| !it.edits_lessons()))))
+                    .map(|command| command.actions[0].clone());
+                VisitorMove::Open(self.pick(&Vec::from_iter(
+                    all.filter(|action| !action.edits_lessons()),
+                )))
             }
             13 => {
                 let run = Rc::new(with_traitors(&Scenario::default(), 1, "silent"));
@@ -118,7 +121,7 @@ impl Dice {
             .study
             .as_ref()
             .and_then(|study| study.step())
-            .map(|it| &it.task);
+            .map(|step| &step.task);
         match (self.below(10), task) {
             (0..=3, _) if ui.screen().is_some() => {
                 Change::Study(CourseAction::Try(self.below(8))).into()

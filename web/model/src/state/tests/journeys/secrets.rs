@@ -1,16 +1,21 @@
-//! The homework's key is withheld, so nothing may ever tell its traitor. No other run of a journey
-//! votes twice.
+//! Checks that no journey reveals the traitor of the homework, whose answer key is withheld.
+//!
+//! No other run in a journey has a node that votes twice, so any mention of that behaviour is a
+//! leak.
 
 use super::*;
 use crate::state::host::{export_for_host, scenario_for_host};
 use crate::ui::Dialog;
 use quorumscope_export::{self as export, exercise};
 
-/// The traitor's behaviour, in a script and in a sentence.
+/// The traitor's behaviour, as a script names it and as a sentence describes it.
 const SECRET: [&str; 2] = ["double-vote", "votes twice"];
 
 fn script_in(link: &str) -> String {
-    address::read(link).map_or_else(|_| String::new(), |it| it.scenario.canonical().to_string())
+    address::read(link).map_or_else(
+        |_| String::new(),
+        |requested| requested.scenario.canonical().to_string(),
+    )
 }
 
 pub(super) fn check(page: &Page) {
@@ -45,7 +50,7 @@ pub(super) fn check(page: &Page) {
     ]);
     for text in told {
         assert!(
-            !SECRET.iter().any(|it| text.contains(it)),
+            !SECRET.iter().any(|secret| text.contains(secret)),
             "the secret is told: {text}"
         );
     }
@@ -58,7 +63,7 @@ pub(super) fn check(page: &Page) {
 fn check_staged_homework(state: &State) {
     let view = &state.view;
     assert!(
-        view.present.actors.iter().all(|it| it.status.honest),
+        view.present.actors.iter().all(|actor| actor.status.honest),
         "the traitor is marked"
     );
     assert!(
@@ -70,7 +75,7 @@ fn check_staged_homework(state: &State) {
     );
     assert!(view.world(|_| ()).is_none(), "the world can be read");
     assert!(
-        !view.events(|it| it.back_from(Time::NEVER).any(exercise::reveals_fault)),
+        !view.events(|events| events.back_from(Time::NEVER).any(exercise::reveals_fault)),
         "a fault's event can be read"
     );
     assert!(
@@ -82,7 +87,10 @@ fn check_staged_homework(state: &State) {
     );
     for &format in export::NAMES {
         for written in [view.export(format), export_for_host(state, format)] {
-            assert_eq!(written.map(|it| it.1), exercise::variant_of(format));
+            assert_eq!(
+                written.map(|exported| exported.1),
+                exercise::variant_of(format)
+            );
         }
     }
 }

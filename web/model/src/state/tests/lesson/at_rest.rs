@@ -1,4 +1,4 @@
-//! What the diagram and the caption show once the run of an answered step rests.
+//! Tests what the diagram and the caption show once the run of an answered step rests.
 
 use super::*;
 use crate::state::Signal;
@@ -68,7 +68,7 @@ fn every_event_that_a_step_names_is_in_its_diagram() {
             let marked = marked
                 .iter()
                 .flat_map(|exhibit| exhibit.events)
-                .map(|it| it.at);
+                .map(|event| event.at);
             let mut named = marked.chain(outcome.named_times.iter().copied());
             let missed = named.find(|at| !is_in_window(&page, *at));
             outside.extend(
@@ -97,8 +97,8 @@ fn a_prepared_replica_shows_its_three_votes() {
     assert!(caption.contains("is prepared"), "{caption}");
 }
 
-/// Whether the caption tells a measurement of the step, the event or the culprits that it asks for,
-/// or a violation.
+/// Returns whether the caption tells the step's answer: a measurement, the event or the culprits
+/// that the step asks for, or a violation.
 fn tells_answer(page: &Page) -> bool {
     let (Some(line), Some(outcome)) = (&page.state.view.caption, page.study().explained_outcome())
     else {

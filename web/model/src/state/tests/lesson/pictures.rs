@@ -1,4 +1,4 @@
-//! What a step says agrees with its stage.
+//! Tests that what a step says agrees with its stage.
 
 use super::*;
 use crate::state::lesson::grading::answer;
@@ -78,7 +78,7 @@ fn paired_runs_share_one_layout() {
         ] {
             let [a, b] = runs
                 .map(|run| Layout::of(size, run))
-                .map(|it| (it.flow, it.cards.is_empty()));
+                .map(|layout| (layout.flow, layout.cards.is_empty()));
             assert_eq!(a, b, "{chapter} at {size:?}");
         }
     }
