@@ -1,4 +1,4 @@
-//! When scenes are built, and how background work gives way to them.
+//! Tests when scenes are built, and how background work gives way to them.
 
 use super::*;
 use crate::action::Edit;

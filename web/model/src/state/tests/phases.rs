@@ -1,4 +1,4 @@
-//! The order of the phases.
+//! Tests the order of the phases.
 
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::base::time::Time;
@@ -9,7 +9,7 @@ use quorumscope_explain::phases::*;
 use quorumscope_session::session::Session;
 use quorumscope_systems as systems;
 
-/// The titles of the successive current phases, with `-` while there is none.
+/// Returns the titles of the phases that are current in turn, with `-` while there is none.
 fn active_phases(document: &str, until_ms: u64) -> String {
     let mut session = Session::open(&Scenario::parse(document).unwrap());
     session.precompute(&mut || true);
@@ -23,7 +23,7 @@ fn active_phases(document: &str, until_ms: u64) -> String {
         let current = states
             .iter()
             .find(|state| state.progress == PhaseProgress::Current);
-        titles.push(current.map_or("-", |it| quorumscope_engine::t(it.phase.title)));
+        titles.push(current.map_or("-", |state| quorumscope_engine::t(state.phase.title)));
     }
     titles.dedup();
     titles.join(", ")
@@ -140,11 +140,12 @@ fn the_phases_before_one_that_is_done_are_done() {
             session.precompute(&mut || true);
             let mut marks = quorumscope_session::marks::Marks::default();
             marks.update(&session.reader());
-            for ms in (0..200).map(|it| it * step) {
+            for ms in (0..200).map(|index| index * step) {
                 session.advance(Time(ms * 1000), &mut || true);
                 let mut states = marks.phases.states(session.present(Span::ZERO).position());
                 states.retain(|state| state.phase.occurs == Occurs::Always);
-                let is_ordered = states.is_sorted_by_key(|it| it.progress == PhaseProgress::Ahead);
+                let is_ordered =
+                    states.is_sorted_by_key(|state| state.progress == PhaseProgress::Ahead);
                 assert!(is_ordered, "{} at {ms} ms", spec.name);
                 has_filled |= states
                     .last()

@@ -1,4 +1,4 @@
-//! Single moves between places, and lessons that are edited between two visits.
+//! Tests single moves between places, and lessons that are edited between two visits.
 
 use super::course::{HOMEWORK, assignment, enrol};
 use super::*;
@@ -65,7 +65,7 @@ fn an_attempt_outlasts_a_reload_but_not_a_restart() {
     assert_eq!((page.faults(), page.reload().faults()), (0, 0));
 }
 
-/// Gives the right answer to each step of a version of the homework that is not done.
+/// Gives the right answer to each unfinished step of a version of the homework.
 fn solve(lesson: &str) -> Page {
     let mut page = Page::open(&assignment(lesson, 1));
     for (index, step) in page.study().curriculum.lessons[0]
@@ -124,13 +124,13 @@ fn an_edit_of_a_question_a_run_or_the_options_is_flagged_and_asked_again() {
         enrol();
         let edited = HOMEWORK.replace(before, after);
         assert_ne!(edited, HOMEWORK);
-        let names = Vec::from_iter(steps.iter().map(|it| format!("homework.{it}")));
+        let names = Vec::from_iter(steps.iter().map(|step| format!("homework.{step}")));
         solve(HOMEWORK);
         let page = Page::open(&assignment(&edited, 5));
         assert!(
-            names.iter().all(|it| page
+            names.iter().all(|name| page
                 .study()
-                .is_asked_again(page.study().curriculum.step(it).unwrap())),
+                .is_asked_again(page.study().curriculum.step(name).unwrap())),
             "{after}"
         );
         let lesson = &page.study().curriculum.lessons[0].lesson;
@@ -157,7 +157,7 @@ fn an_edit_of_a_question_a_run_or_the_options_is_flagged_and_asked_again() {
     }
 }
 
-/// Result codes hold fingerprints, so a change of these would flag every answer.
+/// Result codes contain fingerprints, so a change of these values would flag every answer.
 #[test]
 fn fingerprints_keep_their_values() {
     enrol();
@@ -167,7 +167,7 @@ fn fingerprints_keep_their_values() {
         .progress
         .steps
         .values()
-        .map(|it| it.run.as_deref().unwrap());
+        .map(|record| record.run.as_deref().unwrap());
     assert_eq!(
         Vec::from_iter(runs.take(3)),
         ["q2.35f49699", "q2.8f1153f5", "q2.1f65dec7"]

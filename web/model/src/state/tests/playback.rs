@@ -1,4 +1,4 @@
-//! Playing, pausing, the tour and the saved panels.
+//! Tests playing, pausing, the tour and the saved panels.
 
 use super::*;
 use crate::action::{Navigation, Pointer, UiAction};
@@ -69,7 +69,7 @@ fn saved_panels_open_on_a_plain_visit_only() {
     );
 }
 
-/// Never change these keys and values.
+/// Browsers have these keys and values stored, so never change them.
 #[test]
 fn the_panels_that_version_0_7_1_saved_open() {
     let mut charts = registry::system("pbft").charts().iter();
@@ -128,7 +128,8 @@ fn steps_back_and_forward_lead_to_the_same_instant() {
     assert_eq!(step(StepDirection::Forward, 5), there);
 }
 
-/// Plays until time goes back, and asserts that it does so within these microseconds.
+/// Plays until the time jumps back, and asserts that the jump lies between `start` and `end`, in
+/// microseconds.
 fn assert_loops(page: &mut Page, start: u64, end: u64) {
     let jump = (0..200).find_map(|_| {
         let before = page.now();

@@ -1,4 +1,4 @@
-//! Every preset has a point, which its run proves and its figure shows.
+//! Tests that every preset has a point, which its run proves and its figure shows.
 
 use crate::state::snippet::Snippet;
 use crate::view::figure::KeyInstant;
@@ -11,12 +11,12 @@ use quorumscope_engine::replay::slices::finish;
 use quorumscope_engine::world::{World, open};
 use quorumscope_systems::{LISTED, Presentation, presets};
 
-/// A figure on a phone has room for three lines.
+/// The maximum length of a point, in characters. A figure on a phone has room for three lines.
 const MAX_LENGTH: usize = 170;
-/// The fewest words that can give a mechanism, besides the title and any numbers.
+/// The fewest words that can explain a mechanism, not counting the title and any numbers.
 const MIN_WORDS: usize = 8;
-/// The points whose run has violated a property by then, while their sentence tells of something
-/// else, such as a remedy. The mark of the violation would distract from it.
+/// The points whose run has already violated a property, while their sentence is about something
+/// else, such as a remedy. Marking the violation would distract from the sentence.
 const BESIDE_A_VIOLATION: [&str; 15] = [
     "a-vote-forgotten-among-four",
     "always-broken",
@@ -42,14 +42,15 @@ fn run_to(preset: &Preset, end: Time) -> Box<dyn World> {
     world
 }
 
-/// The numbers of a text, without those in names such as m1 or 2f.
+/// Returns the numbers in a text, except those in names such as m1 or 2f.
 fn numbers(text: &str) -> Vec<f64> {
     let words = text.split(|letter: char| !letter.is_alphanumeric() && !"._".contains(letter));
     let digits = words.filter(|word| word.starts_with(|letter: char| letter.is_ascii_digit()));
     Vec::from_iter(digits.filter_map(|word| word.trim_end_matches('.').parse().ok()))
 }
 
-/// Whether a sentence adds no more to a title than a count, or than what any run ends with.
+/// Returns whether a sentence adds nothing to a title but a count, or the words with which any run
+/// ends.
 fn is_title_with_count(sentence: &str, title: &str, closing: &str) -> bool {
     let rest = sentence.replace(title, "").replace(closing, "");
     let words = rest.split_whitespace();
@@ -57,7 +58,7 @@ fn is_title_with_count(sentence: &str, title: &str, closing: &str) -> bool {
     words.count() < MIN_WORDS
 }
 
-/// What is wrong with a statement's claim.
+/// Returns what is wrong with a statement's claim, if anything.
 fn fault_of_claim(statement: PointStatement, preset: &Preset, world: &dyn World) -> Option<String> {
     let at_ms = statement.at.0 as f64 / Span::from_ms(1).0 as f64;
     let holds = |run: &dyn World| Query::holds(statement.claim, &[("", run)], &[("at_ms", at_ms)]);
@@ -67,7 +68,7 @@ fn fault_of_claim(statement: PointStatement, preset: &Preset, world: &dyn World)
         Err(error) => return Some(format!("its claim is invalid: {error:?}")),
     }
     let proved = [numbers(statement.claim), numbers(preset.document)].concat();
-    // A sentence may have seconds for milliseconds, and percent for a fraction or for thousandths.
+    // A sentence may use seconds for milliseconds, and percent for a fraction or for thousandths.
     let is_proved = |number: f64| {
         let forms = [1.0, 1000.0, 0.01, 10.0].map(|factor| number * factor);
         (forms.iter()).any(|form| proved.iter().any(|known| (known - form).abs() < 1e-6))
@@ -83,7 +84,7 @@ fn fault_of_claim(statement: PointStatement, preset: &Preset, world: &dyn World)
     (!is_refused).then(|| "its claim holds for every preset".into())
 }
 
-/// What is wrong with whether a statement is `violating`, given the ended run.
+/// Returns what is wrong with a statement's flag `violating`, given the finished run.
 fn fault_of_violation(
     statement: PointStatement,
     preset: &str,
@@ -108,7 +109,7 @@ fn fault_of_violation(
     Some(fault.into())
 }
 
-/// What is wrong with a point.
+/// Returns what is wrong with a point, if anything.
 pub(crate) fn fault(point: &PresetPoint) -> Option<String> {
     let preset = presets::find(point.preset)?;
     let scenario = preset.scenario();

@@ -1,4 +1,4 @@
-//! The parameter `then`: a figure moves its own controls after its last step.
+//! Tests the parameter `then`, with which a figure moves its own controls after its last step.
 
 use super::figure::open;
 use super::{CONTROLLERS, EDITING, Page};
@@ -20,7 +20,7 @@ use std::rc::Rc;
 
 const PHASES: &str = "?preset=three-phases&figure=n,latency&then=n:5,latency:10";
 const CRASH: &str = "?preset=three-phases&figure=n,crash-the-primary&then=n:5,crash-the-primary";
-/// The number of steps of that preset, with its point.
+/// The number of steps of the preset under test, including its point.
 const STEPS: usize = 6;
 
 fn shown(page: &Page) -> Rc<FigureView> {
@@ -36,7 +36,7 @@ fn choose(page: &mut Page, action: impl Into<Action>) {
     page.follow_steps();
 }
 
-/// All that a viewer can tell of a figure.
+/// Everything that a viewer can see of a figure.
 #[derive(Debug, PartialEq)]
 struct Seen {
     dot: usize,
@@ -56,7 +56,7 @@ fn seen(page: &Page) -> Seen {
     }
 }
 
-/// The number of replicas, and the latency in milliseconds.
+/// Returns the number of replicas, and the latency in milliseconds.
 fn settings(page: &Page) -> (u16, f64) {
     let run = &page.state.view.scenario;
     (run.servers(), run.latency.sampled_mean().ms())

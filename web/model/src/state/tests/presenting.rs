@@ -1,4 +1,4 @@
-//! A figure that is presented: one key, and changes that going back undoes.
+//! Tests a figure that is presented: a single key moves through it, and going back undoes changes.
 
 use super::Page;
 use super::figure::{instant, open};
@@ -28,13 +28,13 @@ impl Page {
         self.follow_steps();
     }
 
-    /// The names of the events that a host page gets now.
+    /// Returns the names of the events that a host page receives now.
     fn host_events(&self, notifier: &mut Notifier) -> Vec<String> {
         let (events, _) = notifier.poll(&self.state.view, &self.state.playback);
         Vec::from_iter((events.iter()).map(|event| event["event"].as_str().unwrap().to_owned()))
     }
 
-    /// The run and the sentence on show.
+    /// Returns the run and the sentence that are shown.
     fn on_show(&self) -> (String, String) {
         let run = self.state.track.scenario.canonical().to_string();
         (run, self.presented().sentence().into())

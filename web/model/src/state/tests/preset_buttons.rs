@@ -1,4 +1,4 @@
-//! Every button under *Try this* does what it says, on every preset that offers it.
+//! Tests that every button under *Try this* does what it says, on every preset that offers it.
 
 use super::experiments::{finished, selected_systems};
 use super::*;
@@ -11,7 +11,7 @@ use quorumscope_engine::registry;
 use quorumscope_engine::world::World;
 use quorumscope_testkit::{broken, sample};
 
-/// The property that an experiment is to violate in any case.
+/// Returns the property that an experiment promises to violate in any case.
 fn promised_violation(experiment: &Experiment) -> Option<&'static str> {
     let promise = experiment.promise();
     let (_, rest) = promise
@@ -20,7 +20,7 @@ fn promised_violation(experiment: &Experiment) -> Option<&'static str> {
     Some(rest.split_once(')')?.0)
 }
 
-/// What is wrong with the run that a button has given, if anything.
+/// Returns what is wrong with the run that a button has produced, if anything.
 fn objection(experiment: &Experiment, preset: &Scenario, run: &Scenario) -> Option<String> {
     let world = finished(run);
     // A few presets show what happens without any message.
@@ -28,7 +28,7 @@ fn objection(experiment: &Experiment, preset: &Scenario, run: &Scenario) -> Opti
     if world.now() == Time::ZERO || is_silent(&*world) && !is_silent(&*finished(preset)) {
         return Some("the run is empty".into());
     }
-    // The title of a fault promises the fault, and what comes of it depends on the run.
+    // The title of a fault promises only the fault. Its consequences depend on the run.
     let starts_over = matches!(experiment.plan(preset), Some(Plan::Rerun(_)));
     let property = promised_violation(experiment).filter(|_| starts_over)?;
     (!broken(&*world).contains(&property)).then(|| format!("{property} is not violated"))

@@ -1,6 +1,8 @@
-//! The primer is true: each section's claims hold in its figure, at both ends of the control.
+//! Tests that the primer is true: each section's claims hold in its figure, at both ends of the
+//! control.
 //!
-//! The test of the section `{#scale-out}` opens `Figure::of("scale-out")` or its like.
+//! For example, the test of the section `{#scale-out}` opens `RestingFigure::of("scale-out")` or a
+//! variant of it.
 
 mod combinations;
 mod endings;
@@ -22,7 +24,7 @@ const CLAIMS: [&str; 3] = [
     include_str!("primer/slides.rs"),
 ];
 
-/// The text and the query of each link of a section to the page.
+/// Returns the text and the query of each link from a section to the page.
 fn links(section: PrimerSection) -> Vec<(&'static str, &'static str)> {
     let inline = |rest: &'static str| {
         let (text, rest) = rest.split_once("](")?;
@@ -91,7 +93,8 @@ fn each_figure_says_something_else_when_a_control_moves_from_end_to_end() {
         let pressed = RestingFigure::of(anchor).pressed();
         assert!(!controls.is_empty() || pressed.is_some(), "{anchor}");
         for name in &controls {
-            // A control may matter only once the figure has moved another, as read repair does.
+            // A control such as read repair may matter only once the figure has moved another
+            // control.
             let ends = RestingFigure::of(anchor).ends(name);
             let [low, high] = ends.map(|value| {
                 let figure = RestingFigure::before_moving(anchor, name).with(name, value);

@@ -1,4 +1,5 @@
-//! Links, result codes and history entries of versions 0.14.0 to 0.20.0 keep their meaning.
+//! Tests that links, result codes and history entries of versions 0.14.0 to 0.20.0 keep their
+//! meaning.
 //!
 //! The samples are in `tests/compat/`. Never regenerate them.
 
@@ -27,7 +28,7 @@ fn sample(name: &str) -> String {
     std::fs::read_to_string(format!("{folder}/{name}")).unwrap()
 }
 
-/// The tab-separated fields of each line that is not a comment.
+/// Returns the tab-separated fields of each line that is not a comment.
 fn rows<const N: usize>(text: &str) -> impl Iterator<Item = [&str; N]> {
     let lines = text.lines().filter(|line| !line.starts_with('#'));
     lines.map(|line| Vec::from_iter(line.split('\t')).try_into().unwrap())
@@ -50,7 +51,11 @@ fn assert_same_runs(file: &str) {
         if now != then {
             changed.push(format!("{now}\t{query}"));
         }
-        assert_eq!(link::open(query).map(|it| it.0), Ok(on_page), "{query}");
+        assert_eq!(
+            link::open(query).map(|opened| opened.0),
+            Ok(on_page),
+            "{query}"
+        );
     }
     assert!(changed.is_empty(), "other runs:\n{}", changed.join("\n"));
 }
@@ -112,7 +117,8 @@ fn figures_keep_their_settings_ranges_and_pictures() {
     }
 }
 
-/// A button's name in a link comes from its English title, so rewording that would break the link.
+/// A button's name in a link comes from its English title, so rewording the title would break the
+/// link.
 #[test]
 fn every_button_keeps_its_name() {
     let mut declared = std::collections::BTreeSet::new();
@@ -148,7 +154,7 @@ fn the_primer_keeps_its_section_addresses() {
     }
 }
 
-/// The stored link with this name.
+/// Returns the stored link with this name.
 fn shared_link(name: &str) -> String {
     let text = sample("views-0.15.1.txt") + &sample("views-0.16.0.txt");
     let [_, link] = rows(&text).find(|row| row[0] == name).unwrap();
@@ -260,7 +266,7 @@ fn mark_homework(lesson: &str) -> Gradebook {
 #[test]
 fn a_code_with_fingerprints_keeps_its_marks_and_reveals_an_edit() {
     let lesson = sample("homework-0.14.0.md");
-    // These fingerprints do not cover the text of a question.
+    // The fingerprints of this version do not cover the text of a question.
     for text in [&lesson, &lesson.replace("Is the request", "Is our request")] {
         let book = mark_homework(text);
         assert_eq!(book.total(&book.students[0]), Some(4));

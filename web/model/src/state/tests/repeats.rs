@@ -1,4 +1,4 @@
-//! Which runs repeat themselves, and from when.
+//! Tests which runs repeat themselves, and from when.
 
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_explain::repeats::Repeats;

@@ -1,4 +1,4 @@
-//! A rest is true of its instant: the verdict and the caption say what the stage shows there.
+//! Tests that at a rest, the verdict and the caption say what the stage shows at that instant.
 
 use super::captions::file;
 use super::experiments::opening;
@@ -13,7 +13,7 @@ use quorumscope_explain::outcome::Grade;
 use quorumscope_session::playback::PlaybackCommand;
 use quorumscope_systems::{self as systems, presets};
 
-/// A page that jumps to each rest, and plays a run at a share of its length.
+/// Returns a page that jumps to each rest, and is playing a run at `percent` of its length.
 pub(super) fn playing(scenario: &Scenario, percent: u64) -> Page {
     let mut page = Page::open("?autoplay=0&motion=0");
     page.finish(Change::OpenAt(Rc::new(scenario.clone()), Time::ZERO));
@@ -23,7 +23,7 @@ pub(super) fn playing(scenario: &Scenario, percent: u64) -> Page {
     page
 }
 
-/// The verdict and the caption.
+/// Returns the verdict and the caption.
 pub(super) fn ending(page: &Page) -> String {
     let view = &page.state.view;
     let caption = view
@@ -33,7 +33,7 @@ pub(super) fn ending(page: &Page) -> String {
     format!("{}. {caption}", view.verdict().text)
 }
 
-/// The claims about requests that are false of the instant on the stage.
+/// Returns the claims about requests that are false at the instant on the stage.
 pub(super) fn false_claims(page: &Page, case: &str) -> Vec<String> {
     let view = &page.state.view;
     let text = ending(page);
@@ -65,7 +65,7 @@ pub(super) fn false_claims(page: &Page, case: &str) -> Vec<String> {
     )
 }
 
-/// Whether the caption is the demo's own conclusion, and nothing takes its place.
+/// Returns whether the caption is the demo's own conclusion, and nothing replaces it.
 fn ends_on_lesson(page: &Page, demo: &Demo) -> bool {
     let view = &page.state.view;
     let lesson = view
@@ -83,7 +83,7 @@ fn demos() -> impl Iterator<Item = (&'static Demo, Scenario)> {
     all.map(|demo| (demo, presets::find(demo.name).unwrap().scenario()))
 }
 
-/// A demo's run with up to three of what its first slider adds.
+/// Returns a demo's run with its first slider raised, to at most three.
 fn cured(demo: &Demo, run: &Scenario) -> Scenario {
     let slider = &demo.sliders[0];
     slider.with(run, *slider.values.last().unwrap().min(&3))

@@ -1,4 +1,5 @@
-//! A service on the stage: it can be selected and named, and no fault is offered for it.
+//! Tests that a service on the stage can be selected and named, and that no fault is offered for
+//! it.
 
 use super::*;
 use crate::action::Pointer;

@@ -1,4 +1,5 @@
-//! Which text stands below the stage: an opening, a line with its title, an activity or a reason.
+//! Tests which text stands below the stage: an opening, a line with its title, an activity or a
+//! reason.
 
 use super::*;
 use crate::action::Navigation;
@@ -10,7 +11,7 @@ fn shown(page: &Page) -> ShownCaption {
     choose(&page.state.view)
 }
 
-/// A page whose primary has crashed before the first request.
+/// Returns a page whose primary has crashed before the first request.
 fn crashed(query: &str) -> Page {
     let mut page = Page::open(query);
     page.finish(Change::ByHand(Intervention::Toggle(Some(NodeId(0)))));

@@ -1,4 +1,4 @@
-//! Each sign on the stage means one thing.
+//! Tests that each sign on the stage means one thing.
 
 use super::*;
 use crate::action::{Navigation, Pointer, UiAction};
@@ -38,7 +38,8 @@ fn a_symbol_that_is_pointed_at_is_explained() {
         .signs()
         .find(|sign| sign.1 == crown)
         .unwrap();
-    let [x, y] = [area.center().x, area.center().y].map(|it| it * page.state.ui.viewport.scale);
+    let [x, y] = [area.center().x, area.center().y]
+        .map(|coordinate| coordinate * page.state.ui.viewport.scale);
     page.finish(Action::Pointer(Pointer::Over(Picture::Stage, Some((x, y)))));
     assert_eq!(page.state.view.ui.selection.sign, Some((area, crown)));
     page.finish(Action::Pointer(Pointer::Over(Picture::Stage, None)));

@@ -1,4 +1,4 @@
-//! The main settings: their links, and their whole range in every system.
+//! Tests the main settings: their links, and their whole range in every system.
 
 mod presets;
 
@@ -49,7 +49,9 @@ fn the_sliders_write_one_link_in_any_order() {
         let mut page = Page::open("");
         assert_eq!(query(&page), "");
         moves.swap(1, turn % 2 * 2);
-        moves.iter().for_each(|it| slide(&mut page, it.clone()));
+        moves
+            .iter()
+            .for_each(|change| slide(&mut page, change.clone()));
         assert_eq!(query(&page), "?n=7&f=2&attack=two-faced&latency=100");
         assert_eq!(page.reload().state.view.scenario, page.state.view.scenario);
     }
@@ -164,8 +166,8 @@ fn every_main_setting_of_every_system_moves_back() {
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
-/// The move to the position that a slider had in the `opening` run. A logarithmic slider gives only
-/// the values of its stops.
+/// Returns the move back to the position that a slider had in the `opening` run. A logarithmic
+/// slider can give only the values of its stops.
 fn way_back(run: &Scenario, opening: &Scenario, field: Field) -> Move {
     let stop_at = |value: f64| {
         let mut scale = stops::Scale::default();
@@ -252,7 +254,7 @@ fn the_limit_does_not_depend_on_the_timing() {
     }
 }
 
-/// The run with another value of a setting of its system or workload.
+/// Returns the run with another value for a setting of its system or workload.
 fn with_value(run: &Scenario, field: Field, value: Option<parameter::Value>) -> Scenario {
     let spec = run.spec;
     let name = field.name(run.spec);
@@ -266,7 +268,8 @@ fn with_value(run: &Scenario, field: Field, value: Option<parameter::Value>) -> 
     reconciled(next, name)
 }
 
-/// The positions of a main setting: all of a short range, and samples of a long one with its ends.
+/// Returns the positions of a main setting: all of a short range, or samples of a long range
+/// including its ends.
 fn positions(run: &Scenario, field: Field) -> Vec<Move> {
     let spec = run.spec;
     let name = field.name(run.spec);
@@ -276,7 +279,7 @@ fn positions(run: &Scenario, field: Field) -> Vec<Move> {
             assert_eq!(role, spec.main_role());
             return (min..=10)
                 .chain([16, 31])
-                .filter(|it| *it <= max)
+                .filter(|size| *size <= max)
                 .map(Move::Size)
                 .collect();
         }
@@ -292,24 +295,27 @@ fn positions(run: &Scenario, field: Field) -> Vec<Move> {
         ParameterType::Choice(names) => names.iter().copied().map(parameter::Value::Name).collect(),
         ParameterType::Number { min, max } => {
             let all = [0, 1, 2, 3, 4, 10, 50, 99, 300, 1000].into_iter();
-            all.filter(|it| (min..=max).contains(it))
+            all.filter(|number| (min..=max).contains(number))
                 .map(parameter::Value::Number)
                 .collect()
         }
         ParameterType::Span | ParameterType::Period => [1, 10, 100, 500, 2000, 10_000, 60_000]
-            .map(|it| parameter::Value::Span(Span::from_ms(it)))
+            .map(|millis| parameter::Value::Span(Span::from_ms(millis)))
             .into(),
         _ => Vec::new(),
     };
     let set = |value| with_value(run, field, Some(value));
     // A field refuses a value that the other settings rule out.
-    let valid = values.into_iter().map(set).filter(|it| check(it).is_ok());
-    valid.map(|it| Move::Other(it.into())).collect()
+    let valid = values
+        .into_iter()
+        .map(set)
+        .filter(|changed| check(changed).is_ok());
+    valid.map(|changed| Move::Other(changed.into())).collect()
 }
 
 /// The reasons for which a protocol itself stalls: a bivalent vote, a round trip that outlasts the
-/// interval of synchronization, a program that does not know its workload, and traitors that withhold
-/// the votes for a quorum.
+/// interval of synchronisation, a program that does not know its workload, and traitors that
+/// withhold the votes for a quorum.
 const STALLS: [&str; 4] = [
     "needs a traitor's vote",
     "may decide = 0 or 1",
@@ -317,7 +323,7 @@ const STALLS: [&str; 4] = [
     "There is no handler",
 ];
 
-/// What is wrong with a position: its link, or its outcome.
+/// Returns what is wrong with the link or the outcome of a slider's position, if anything.
 fn objection(setup: &Setup, run: &Scenario) -> Option<String> {
     let guess = || Some(TypedLink::guess(run, None)?.query());
     let Some(query) = setup.to_query().or_else(guess) else {
@@ -334,7 +340,7 @@ fn objection(setup: &Setup, run: &Scenario) -> Option<String> {
         ..run.clone()
     };
     let rests_later =
-        || outcome::finished(&longer, 20_000).is_some_and(|it| it.now() < longer.until);
+        || outcome::finished(&longer, 20_000).is_some_and(|ended| ended.now() < longer.until);
     let says = || outcome::explain_blocking(&*world).unwrap().text();
     let is_wrong = match kind {
         OutcomeKind::OutOfTime => true,
@@ -343,7 +349,7 @@ fn objection(setup: &Setup, run: &Scenario) -> Option<String> {
             let mut shown = figures
                 .map(|figure| format!("{} = {}", figure.label, figure.value.full))
                 .chain([says()]);
-            !shown.any(|text| STALLS.iter().any(|it| text.contains(it)))
+            !shown.any(|text| STALLS.iter().any(|stall| text.contains(stall)))
         }
         _ => {
             kind > OutcomeKind::Recovered
@@ -355,7 +361,7 @@ fn objection(setup: &Setup, run: &Scenario) -> Option<String> {
     is_wrong.then(|| format!("{query} {kind:?}: {}", says()))
 }
 
-/// The setup and the run after a move, with their final time limit.
+/// Returns the setup and the run after a move, with their final time limit.
 fn moved(setup: Option<&Setup>, run: &Scenario, change: &Move) -> (Setup, Scenario) {
     let sliders = Sliders {
         setup,
@@ -436,14 +442,15 @@ fn no_main_setting_of_a_preset_shows_another_value_than_the_only_one_that_it_tak
     assert_eq!(fixed, []);
 }
 
-/// The runs that the positions of a main setting give.
+/// Returns the run for each position of a main setting.
 fn runs_of(run: &Scenario, field: Field) -> Vec<Scenario> {
     let moved = |change| Some(Sliders::default().moved(run, &change).ok()?.scenario);
     let all = positions(run, field).into_iter();
     all.filter_map(moved).collect()
 }
 
-/// Whether some position of a main setting gives another trace. Most do within the first steps.
+/// Returns whether some position of a main setting gives another trace. Most do within the first
+/// steps.
 fn changes_the_run(run: &Scenario, field: Field) -> bool {
     let moved = runs_of(run, field);
     [300, 30_000].into_iter().any(|steps| {

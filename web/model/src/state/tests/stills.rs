@@ -1,4 +1,4 @@
-//! Exported pictures have the page's phase and verdict, and nothing that it hides.
+//! Tests that exported pictures have the page's phase and verdict, and nothing that the page hides.
 
 use super::*;
 use crate::action::Navigation;
@@ -14,7 +14,7 @@ use quorumscope_session::instant::{Instant, Moment};
 use quorumscope_session::visibility::Visibility;
 use quorumscope_systems as systems;
 
-/// The bar of an exported picture of the page's run, at the page's instant.
+/// Returns the phase bar of an exported picture of the page's run, at the page's instant.
 fn exported_bar(page: &Page, concealment: Concealment) -> Option<PhaseBar> {
     let moment = Moment {
         at: page.now(),
@@ -25,16 +25,18 @@ fn exported_bar(page: &Page, concealment: Concealment) -> Option<PhaseBar> {
     PhaseBar::of_instant(&slices::finish(instant))
 }
 
-/// The bold texts of a bar, after a check that all its texts fit.
+/// Checks that all texts of a bar fit, and returns the bold ones.
 fn emphasized(bar: &PhaseBar, width: f32) -> Vec<String> {
     let mut scene = Scene::default();
     bar.draw(&mut scene, at(0.0, 0.0), width);
     let all = Vec::from_iter(scene.marks.iter().filter_map(Mark::text_bounds));
     for (index, one) in all.iter().enumerate() {
         assert!(one.x >= 0.0 && one.right() <= width, "{scene:?}");
-        let mut row = all[..index].iter().filter(|it| (it.y - one.y).abs() < 1.0);
+        let mut row = all[..index]
+            .iter()
+            .filter(|other| (other.y - one.y).abs() < 1.0);
         assert!(
-            row.all(|it| it.right() <= one.x || one.right() <= it.x),
+            row.all(|other| other.right() <= one.x || one.right() <= other.x),
             "{scene:?}"
         );
     }
@@ -49,7 +51,7 @@ fn emphasized(bar: &PhaseBar, width: f32) -> Vec<String> {
 fn a_still_of_every_system_has_the_phase_and_the_verdict_of_the_page() {
     let specs = systems::known()
         .into_iter()
-        .filter(|it| !it.is_programmable());
+        .filter(|spec| !spec.is_programmable());
     let attacks = ["n=4&f=2&attack=two-faced", "n=4&f=2&behaviour=silent"].map(String::from);
     for query in specs
         .map(|spec| format!("protocol={}", spec.name))
@@ -67,7 +69,7 @@ fn a_still_of_every_system_has_the_phase_and_the_verdict_of_the_page() {
                 .filter(|phase| phase.progress == PhaseProgress::Current);
             let mut expected = vec![view.verdict().text];
             expected.retain(|verdict| !verdict.is_empty());
-            expected.extend(current.map(|it| t(it.phase.title).to_owned()));
+            expected.extend(current.map(|state| t(state.phase.title).to_owned()));
             let still = exported_bar(&page, Concealment::None).unwrap();
             for width in [320.0, 700.0, 960.0] {
                 assert_eq!(

@@ -1,4 +1,4 @@
-//! The story of a failure: its beats, their pace, and the picture under them.
+//! Tests the story of a failure: its beats, their pace, and the picture that goes with them.
 
 use super::experiments::{opening, paused};
 use super::*;
@@ -174,7 +174,7 @@ fn a_split_vote_is_named() {
     let split = (1..60).find_map(|seed| {
         let script = json!([{ "at_ms": 1000, "do": "crash", "node": "leader" }]);
         let all = stories(&json!({ "protocol": "raft", "seed": seed, "script": script }));
-        Some(told(all.first()?)).filter(|it| it.contains("Split vote"))
+        Some(told(all.first()?)).filter(|text| text.contains("Split vote"))
     });
     let split = split.expect("a seed whose vote splits");
     let place = |words| split.find(words).expect(&split);
@@ -209,7 +209,7 @@ fn the_beats_of_every_preset_are_whole_sentences_in_order() {
     let mut count = 0;
     for preset in presets.flat_map(|preset| registry::system(preset.name).presets()) {
         let all = finish(story::stories_of(&preset.scenario()));
-        let beats = Vec::from_iter(all.iter().flat_map(|it| &it.beats));
+        let beats = Vec::from_iter(all.iter().flat_map(|story| &story.beats));
         println!(
             "# {}\n{}",
             preset.name,
@@ -226,7 +226,7 @@ fn the_beats_of_every_preset_are_whole_sentences_in_order() {
             let is_whole = beat.sentence.ends_with('.')
                 && !["  ", " .", " ,"]
                     .iter()
-                    .any(|it| beat.sentence.contains(it));
+                    .any(|blemish| beat.sentence.contains(blemish));
             assert!(
                 is_whole && !beat.during.is_empty(),
                 "{}: {beat:?}",
@@ -238,7 +238,7 @@ fn the_beats_of_every_preset_are_whole_sentences_in_order() {
     assert!(count > 500, "{count}");
 }
 
-/// A paused page on which the primary has crashed, at an instant in milliseconds.
+/// Returns a page on which the primary has crashed, paused at `ms` milliseconds.
 fn after_crash(nodes: u16, ms: u64) -> Page {
     let mut document = pbft(&json!([{ "at_ms": 100, "do": "crash", "node": 0 }]));
     document["nodes"] = nodes.into();
@@ -288,7 +288,7 @@ fn in_every_system_a_wait_for_a_timeout_shows_a_timer() {
                 .all()
                 .cloned()
                 .unwrap_or_default();
-            let pairs = all.iter().flat_map(|it| it.beats.windows(2));
+            let pairs = all.iter().flat_map(|story| story.beats.windows(2));
             for pair in pairs.filter(|pair| {
                 (pair[0].part, pair[1].part) == (BeatRole::Wait, BeatRole::Detection)
             }) {
@@ -300,7 +300,7 @@ fn in_every_system_a_wait_for_a_timeout_shows_a_timer() {
                     .filter_map(|node| timeouts[node.index()])
                     .reduce(f32::min);
                 assert!(
-                    least.is_some_and(|it| it < 0.1),
+                    least.is_some_and(|remaining| remaining < 0.1),
                     "{}: {pair:?} {least:?}",
                     system.name
                 );
@@ -385,7 +385,7 @@ fn a_node_that_has_caught_up_is_no_longer_stale() {
 #[test]
 fn after_a_visitors_fault_a_slow_device_plays_on_once_it_knows_the_story() {
     let now = |page: &Page| page.state.track.session.now();
-    // The frames of waiting before the fault, and at it.
+    // Count the frames of waiting before the fault, and at the fault.
     let mut waits = [0, 0];
     for spec in systems::known() {
         let run = Rc::new(opening(spec.name));

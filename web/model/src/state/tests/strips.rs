@@ -1,4 +1,5 @@
-//! The strip of stills is the account of a run, and the animation plays up to its point.
+//! Tests that the strip of stills tells the account of a run, and that the animation plays up to
+//! the account's point.
 
 use super::findings::alike;
 use super::*;
@@ -43,7 +44,7 @@ fn the_film_goes_to_the_point_at_the_pace_of_the_captions() {
     assert!(shots.is_sorted_by_key(|shot| shot.at) && shots.len() > 100);
     for scene in shots.chunk_by(|one, other| one.caption == other.caption) {
         assert!(
-            scene.iter().map(|it| it.ms).sum::<u32>() >= 750,
+            scene.iter().map(|shot| shot.ms).sum::<u32>() >= 750,
             "{}",
             scene[0].caption
         );
@@ -73,17 +74,17 @@ fn the_strip_has_the_phases_of_a_run_or_the_beats_of_its_failure() {
 fn every_system_has_three_to_six_stills_in_order() {
     for spec in systems::known()
         .into_iter()
-        .filter(|it| !it.is_programmable())
+        .filter(|spec| !spec.is_programmable())
     {
         let stills = played(&opening_run(spec), false).stills(usize::MAX);
         assert!((3..=6).contains(&stills.len()), "{}: {stills:?}", spec.name);
         assert!(
-            stills.is_sorted_by_key(|it| it.at),
+            stills.is_sorted_by_key(|still| still.at),
             "{}: {stills:?}",
             spec.name
         );
         assert!(
-            stills.iter().all(|it| !it.caption.is_empty()),
+            stills.iter().all(|still| !still.caption.is_empty()),
             "{}: {stills:?}",
             spec.name
         );
@@ -235,7 +236,8 @@ fn in_every_size_the_strip_of_a_job_has_whole_words_and_its_shuffle() {
             assert!(stills[2].contains(">3. Shuffle: "), "{case}");
             assert!(stills[2].contains(">Shuffle<"), "{case}");
             let count = |word: &str| stills[3].matches(&format!(">{word}<")).count();
-            // Each of these words is in two blocks, and its sum is at a task and at the client.
+            // Each of these words is in two blocks, and its sum appears at a task and at the
+            // client.
             for word in ["Deer", "Bear", "River"] {
                 let counted = [1, 2].map(|times| count(&format!("{word} {times}")));
                 assert_eq!(counted, [2, 2], "{case}: {word}");
@@ -256,7 +258,7 @@ fn with_any_number_of_datanodes_the_strip_of_a_job_has_whole_words_or_only_colou
             let svg = finish(played(&slider.with(&demo, count), false).svg("", size));
             let is_broken = |text: &&str| text.parse::<u32>().is_ok() || text.contains('…');
             let broken = Vec::from_iter(svg.split(['<', '>']).filter(is_broken));
-            // Up to three DataNodes, there is room for every word.
+            // With up to three DataNodes, there is room for every word.
             let last = svg.rsplit("\n<g transform=").next().unwrap();
             let is_spelled = last.matches(">River 1<").count() == 2;
             let has_shuffle = last.contains(">Shuffle<");

@@ -1,4 +1,4 @@
-//! Choosing a system, and its first settings.
+//! Tests choosing a system, and the system's first settings.
 
 use super::*;
 use crate::action::{Edit, History, UiAction};
@@ -19,7 +19,7 @@ fn presentation(page: &Page) -> (f64, crate::ui::BottomPanel) {
     (page.state.view.clock.speed, page.state.view.ui.bottom.panel)
 }
 
-/// An edit for each option of a field that is a list.
+/// Returns an edit for each option of a field that is a list.
 fn choices(scenario: &Scenario, field: Field) -> Vec<(parameter::Value, Edit)> {
     let spec = scenario.spec;
     let name = field.name(scenario.spec);

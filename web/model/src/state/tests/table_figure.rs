@@ -1,4 +1,5 @@
-//! The table of failure models as a figure: a step for each row, from the table's own runs.
+//! Tests the table of failure models as a figure, which has a step for each row, from the table's
+//! own runs.
 
 use super::Page;
 use super::figure::{instant, open};
@@ -17,7 +18,7 @@ use quorumscope_session::step::StepDirection;
 use quorumscope_systems as systems;
 
 const RAFT: &str = "?protocol=raft&figure&view=failures";
-/// The picture in a column of text, and on a phone.
+/// The size of the picture in a column of text, and on a phone.
 pub(super) const SIZES: [(f32, f32); 2] = [(638.0, 294.0), (356.0, 266.0)];
 
 fn picture(page: &Page, size: (f32, f32)) -> Scene {
@@ -32,7 +33,7 @@ pub(super) fn texts(scene: &Scene) -> Vec<&str> {
     }))
 }
 
-/// Asserts that all text of a picture lies inside it, and that no text meets another.
+/// Asserts that all text of a picture lies inside the picture, and that no two texts overlap.
 pub(super) fn assert_legible(scene: &Scene, size: (f32, f32), case: &str) {
     let (width, height) = size;
     let shown = texts(scene);
@@ -44,7 +45,7 @@ pub(super) fn assert_legible(scene: &Scene, size: (f32, f32), case: &str) {
     }
 }
 
-/// The number of messages in the picture.
+/// Returns the number of messages in the picture.
 fn marks(page: &Page) -> usize {
     let is_message = |mark: &&Mark| {
         matches!(

@@ -1,4 +1,4 @@
-//! Three systems side by side: one clock, and the same settings and faults.
+//! Tests three systems side by side, which share one clock and the same settings and faults.
 
 use super::*;
 use crate::action::{History, Navigation, UiAction};
@@ -11,9 +11,9 @@ use quorumscope_session::playback::PlaybackCommand;
 
 const FAMILY: [&str; 3] = ["pbft", "tendermint", "hotstuff"];
 
-/// The three with `first` as the main run, paused.
+/// Opens the three systems, paused, with `first` as the main run.
 fn open_three(first: &str, query: &str) -> Page {
-    let others = Vec::from_iter(FAMILY.into_iter().filter(|it| *it != first)).join(",");
+    let others = Vec::from_iter(FAMILY.into_iter().filter(|system| *system != first)).join(",");
     let mut page = Page::open(&format!(
         "?protocol={first}&beside={others}&autoplay=0&{query}"
     ));
@@ -22,21 +22,21 @@ fn open_three(first: &str, query: &str) -> Page {
     page
 }
 
-/// `None` for the main run, and then the others.
+/// Returns `None` for the main run, followed by the other runs.
 fn runs(view: &View) -> Vec<Option<&ComparisonRun>> {
     let others = view.compared_runs().map(Some);
     [None].into_iter().chain(others).collect()
 }
 
-/// A view of each run, in the order of `FAMILY`.
+/// Returns a view of each run, in the order of `FAMILY`.
 fn views(page: &Page) -> Vec<View> {
     let view = &page.state.view;
     let others = (0..).map_while(|index| view.comparison_view(index));
     let mut all = Vec::from_iter(others.chain([View::clone(view)]));
-    all.sort_by_key(|it| {
+    all.sort_by_key(|view| {
         FAMILY
             .iter()
-            .position(|name| *name == it.scenario.spec.name)
+            .position(|name| *name == view.scenario.spec.name)
     });
     all
 }
@@ -48,7 +48,7 @@ fn each<T>(page: &Page, read: impl Fn(&View) -> T) -> Vec<T> {
 fn first_response_ms(view: &View) -> f64 {
     let answered = view.reader.event_log(|log| {
         let all = log.requests.iter().flatten();
-        all.filter_map(|it| Some(it.response?.0)).min()
+        all.filter_map(|request| Some(request.response?.0)).min()
     });
     answered.expect("a response").ms()
 }
@@ -62,13 +62,17 @@ fn each_offers_the_other_two_first_and_the_link_keeps_them() {
         page.finish(crash(3));
         let mut again = page.reload();
         again.settle();
-        assert_eq!(each(&again, |it| it.scenario.spec.name), FAMILY);
+        assert_eq!(each(&again, |view| view.scenario.spec.name), FAMILY);
         again.finish(UiAction::Compare(Some(Variation::System("raft".into()))));
         assert_eq!(runs(&again.state.view).len(), 2);
     }
     let raft = Page::open("?protocol=raft");
     let offered = available_variations(&raft.state.view.scenario);
-    assert!(offered.iter().all(|it| it.1.runs().1.is_none()));
+    assert!(
+        offered
+            .iter()
+            .all(|variation| variation.1.runs().1.is_none())
+    );
 }
 
 #[test]
@@ -79,7 +83,7 @@ fn playback_shows_one_instant_and_lasts_until_the_slowest_has_answered() {
         page.frame();
         let now = page.state.track.session.now();
         let mut others = page.state.compared.iter();
-        assert!(others.all(|it| it.session.now() == now || it.present.ended));
+        assert!(others.all(|run| run.session.now() == now || run.present.ended));
     }
     page.settle();
     assert!(page.now() >= Time(90_000) && page.state.view.is_over());
@@ -135,10 +139,10 @@ fn a_dead_first_leader_delays_each_by_its_own_timeouts() {
         let times = each(&page, first_response_ms);
         assert!(times[0] > 1000.0, "{first}");
         assert_eq!(times[1..], [620.0, 1110.0], "{first}");
-        let counts = each(&page, |it| it.present.request_and_response_counts());
+        let counts = each(&page, |view| view.present.request_and_response_counts());
         assert_eq!(counts, [(1, 1); 3], "{first}");
         page.finish(History::Undo);
-        assert_eq!(each(&page, |it| it.scenario.script.len()), [0; 3]);
+        assert_eq!(each(&page, |view| view.scenario.script.len()), [0; 3]);
     }
 }
 
@@ -146,17 +150,20 @@ fn a_dead_first_leader_delays_each_by_its_own_timeouts() {
 fn a_later_crash_of_the_leader_hits_the_leader_of_each() {
     let mut page = open_three("pbft", "latency=10&requests=3&t=0.2");
     let leaders = each(&page, |view| {
-        let leads = |it: &u16| view.reader.with_world(|run| run.summary(NodeId(*it)).leads);
+        let leads = |node: &u16| {
+            view.reader
+                .with_world(|run| run.summary(NodeId(*node)).leads)
+        };
         (0..4).find(leads)
     });
     assert_ne!(leaders[0], leaders[1]);
     page.finish(crash(0));
     page.finish(Navigation::End);
     let down = each(&page, |view| {
-        (0..4).find(|it| {
+        (0..4).find(|node| {
             !view
                 .reader
-                .with_world(|run| run.node_status(NodeId(*it)).up)
+                .with_world(|run| run.node_status(NodeId(*node)).up)
         })
     });
     assert_eq!(down, leaders);
@@ -167,7 +174,7 @@ fn a_fault_keeps_its_time_in_a_run_that_has_ended() {
     let mut page = open_three("hotstuff", "latency=10&requests=1&t=0.075");
     page.finish(crash(3));
     assert_eq!(
-        each(&page, |it| it.scenario.script[0].at),
+        each(&page, |view| view.scenario.script[0].at),
         [Time(75_001); 3]
     );
     let in_run = |view: &View| view.reader.with_world(|run| run.scenario().script[0].at);
@@ -192,10 +199,10 @@ fn the_same_traitors_act_in_each_and_fork_all_beyond_the_bound() {
             for run in runs(view) {
                 let name = run.map(|run| &run.title);
                 assert!(!is_unattacked(view, run), "{case} in {name:?}");
-                assert!(run.is_none_or(|it| it.omitted.is_empty()), "{case}");
+                assert!(run.is_none_or(|run| run.omitted.is_empty()), "{case}");
             }
-            let forks = each(&page, |it| {
-                let mut all = it.present.properties.iter();
+            let forks = each(&page, |view| {
+                let mut all = view.present.properties.iter();
                 all.any(|property| property.promise.name == "agreement" && !property.holds())
             });
             assert_eq!(forks, [count > 1; 3], "{case}");
@@ -217,10 +224,10 @@ fn a_comparable_behaviour_gets_its_own_occasion_in_each() {
             json!({ "do": "slow", "from": 2, "extra_ms": 1 }),
         ));
         page.finish(Navigation::End);
-        let traitors = each(&page, |it| byzantine_nodes(&it.scenario)[0].1);
+        let traitors = each(&page, |view| byzantine_nodes(&view.scenario)[0].1);
         assert_eq!(traitors, behaviours, "{first}");
-        let last = each(&page, |it| {
-            it.scenario.script.last().map(|action| action.fault.name)
+        let last = each(&page, |view| {
+            view.scenario.script.last().map(|action| action.fault.name)
         });
         assert_eq!(last, [Some("slow"); 3], "{first}");
         let view = &page.state.view;
@@ -239,7 +246,7 @@ fn a_traitor_that_cannot_act_in_a_system_is_reported() {
         assert!(totals(view, Some(run))[1].contains("left out"));
     }
 
-    // Node 1 leads the second height, but no view of pBFT.
+    // Node 1 leads the second height in Tendermint, but no view in pBFT.
     let script = [json!({ "do": "corrupt", "node": 1, "behaviour": "equivocate" })];
     let document = json!({ "protocol": "tendermint", "script": script });
     let link = link_to(&document, &LinkExtras::default());

@@ -1,4 +1,4 @@
-//! The timeline and the diagram fit the story of every preset.
+//! Tests that the timeline and the diagram fit the story of every preset.
 
 use super::*;
 use crate::action::Navigation;
@@ -10,7 +10,7 @@ use quorumscope_session::exercise::Concealment;
 use quorumscope_session::marks::TickKind;
 use quorumscope_testkit::sample;
 
-/// A paused page on a slow device, once it has simulated ahead.
+/// Returns a paused page on a slow device, once it has simulated ahead.
 fn opened(query: &str) -> Page {
     let mut page = Page::open_in(&Browser::slow(), &format!("?autoplay=0&{query}"));
     page.state.ui.bottom.panel = BottomPanel::SpaceTime;
@@ -18,15 +18,15 @@ fn opened(query: &str) -> Page {
     page
 }
 
-/// The pages of the presets whose end is known by then.
+/// Returns the pages of the presets whose end is known after simulating ahead.
 fn complete_presets() -> impl Iterator<Item = (&'static str, Page)> {
     let pages = sample::presets()
         .into_iter()
-        .map(|it| (it.name, opened(&format!("preset={}", it.name))));
+        .map(|preset| (preset.name, opened(&format!("preset={}", preset.name))));
     pages.filter(|(_, page)| page.state.view.clock.complete)
 }
 
-/// How many violations the diagram marks at `at`.
+/// Returns how many violations the diagram marks at `at`.
 fn stars_at(page: &mut Page, at: Time) -> usize {
     page.finish(Navigation::PauseAt(at));
     let scene = diagram::scene(&page.state, (900.0, 260.0));
@@ -78,13 +78,13 @@ fn a_run_has_one_length_and_marks_every_violation() {
             without_event += 1;
         }
         view.reader.event_log(|log| {
-            for it in view.diagram_scale.breaks() {
-                let overlaps = |from: Time, to: Time| from < it.to && to > it.from;
+            for gap in view.diagram_scale.breaks() {
+                let overlaps = |from: Time, to: Time| from < gap.to && to > gap.from;
                 let is_active = log.events.iter().any(|event| match event.kind {
                     EventKind::Delivered(transit) => overlaps(transit.sent, event.at),
                     _ => overlaps(event.at, event.at),
                 });
-                assert!(!is_active, "{name}: {it:?} is not idle");
+                assert!(!is_active, "{name}: {gap:?} is not idle");
             }
         });
         runs += 1;

@@ -1,4 +1,4 @@
-//! The tour: every choice that a visitor has, and the ways in and out.
+//! Tests the tour: every choice that a visitor has, and the ways in and out.
 
 use super::*;
 use crate::plain::{self, Card, PlainRequest};
@@ -10,7 +10,7 @@ impl Page {
     /// Plays a choice at normal speed, and returns the text of its result.
     fn try_choice(&mut self, choice: usize) -> String {
         self.act(Change::Study(CourseAction::Try(choice)));
-        // Ten seconds, since playback counts at most 60 ms for a frame.
+        // Let ten seconds pass. Playback counts at most 60 ms for a frame.
         for _ in 0..167 {
             self.frame();
         }
@@ -29,14 +29,15 @@ impl Page {
     fn cards(&self) -> [Vec<Card>; 2] {
         let view = &self.state.view;
         let details = &view.ui.screen().unwrap().details;
-        (view.reader).with_world(|it| plain::cards(it, &view.present, details, true))
+        (view.reader).with_world(|world| plain::cards(world, &view.present, details, true))
     }
 
-    /// For each correct server: its votes, how many of them are traitors', and what it executed.
+    /// Returns for each correct server its number of votes, how many of them came from traitors,
+    /// and what it executed.
     fn tallies(&self) -> Vec<(usize, usize, String)> {
         let tally = |card: &Card| {
             let voters = card.votes.as_ref().map_or(&[][..], |vote| &vote.voters);
-            let executed = card.executed.as_ref().map_or("", |it| &it.name);
+            let executed = card.executed.as_ref().map_or("", |request| &request.name);
             let traitors = voters.iter().filter(|voter| voter.1).count();
             (voters.len(), traitors, executed.into())
         };
@@ -60,7 +61,10 @@ fn one_server_answers_unless_it_crashes() {
     assert_eq!(page.cards()[0][0].state, "got an answer");
     assert_eq!(page.tallies(), [(0, 0, "pay A".into())]);
     assert!(page.try_choice(1).starts_with("No answer"));
-    assert_eq!(page.cards().map(|it| it[0].state), ["waiting", "crashed"]);
+    assert_eq!(
+        page.cards().map(|cards| cards[0].state),
+        ["waiting", "crashed"]
+    );
 }
 
 #[test]
@@ -73,24 +77,24 @@ fn each_lie_has_the_result_that_its_text_states() {
             let view = &page.state.view;
             let told = (0..correct).map(|bit| {
                 let request =
-                    |it: &_| PlainRequest::of_client(choice >> bit & 1, it, &view.present);
+                    |world: &_| PlainRequest::of_client(choice >> bit & 1, world, &view.present);
                 view.reader.with_world(request).name
             });
             let told: Vec<_> = told.collect();
-            let is_lie = told.iter().any(|it| *it != told[0]);
+            let is_lie = told.iter().any(|name| *name != told[0]);
             let expected = told.iter().map(|name| {
-                let votes = traitors + told.iter().filter(|it| *it == name).count();
+                let votes = traitors + told.iter().filter(|other| *other == name).count();
                 let executed = if votes >= quorum { name } else { "" };
                 (votes.min(quorum), traitors.min(quorum), executed.into())
             });
             let expected: Vec<(_, _, String)> = expected.collect();
             let mut found = page.tallies();
             // Without a lie there are votes to spare, so the accomplice's may come too late.
-            for it in found.iter_mut().filter(|tally| !is_lie && tally.1 == 1) {
-                it.1 = traitors;
+            for counted in found.iter_mut().filter(|tally| !is_lie && tally.1 == 1) {
+                counted.1 = traitors;
             }
             assert_eq!(found, expected, "screen {step}, choice {choice}");
-            let is_paid = |name| expected.iter().any(|it| it.2 == name);
+            let is_paid = |name| expected.iter().any(|tally| tally.2 == name);
             let is_twice = is_paid("pay A") && is_paid("pay B");
             assert_eq!(text.contains("pent twice"), is_twice, "{text}");
             assert_eq!(is_twice, is_lie && step != 3);
@@ -141,7 +145,7 @@ fn only_the_highest_latency_replaces_the_leader() {
         .enumerate()
     {
         assert_eq!(page.try_choice(choice).contains("replaced"), choice == 2);
-        assert_eq!(page.cards().map(|it| it[0].role), *roles);
+        assert_eq!(page.cards().map(|cards| cards[0].role), *roles);
         let waited = format!("{} of 1000 ms", [400, 800, 1000][choice]);
         assert_eq!(page.cards()[1][2].timer.unwrap().text(), Some(waited));
     }

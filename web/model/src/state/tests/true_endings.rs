@@ -1,4 +1,5 @@
-//! An ending is what the quorum's size or the capacity predicts, and names its real cause.
+//! Tests that an ending is what the quorum's size or the capacity predicts, and names its real
+//! cause.
 
 use super::demos::demos;
 use super::experiments::{finished, opening, paused};
@@ -16,7 +17,7 @@ use quorumscope_engine::world::issued_requests;
 use quorumscope_explain::outcome::{self, Grade};
 use quorumscope_systems::{self as systems, presets};
 
-/// The opening run after a move of the sliders for n and f.
+/// Returns the opening run after a move of the sliders for n and f.
 fn with_traitors(nodes: u16, traitors: usize) -> Scenario {
     let moved = |run: &Scenario, change| Sliders::default().moved(run, &change).unwrap().scenario;
     let resized = moved(&opening("pbft"), Move::Size(nodes));
@@ -84,7 +85,7 @@ fn press_at_end(page: &mut Page, title: &str) {
     page.act(Change::Experiment(experiment.expect(title)));
 }
 
-/// How many requests follow the last fault, and how many of them come in a second.
+/// Returns how many requests follow the last fault, and how many of them come per second.
 fn load_after_fault(run: &Scenario) -> (usize, f64) {
     let fault = run
         .script

@@ -1,4 +1,4 @@
-//! Two runs share one figure: its controls move both, and its account is true of both.
+//! Tests a figure with two runs: its controls move both runs, and its account is true of both.
 
 use super::Page;
 use crate::action::{Action, Change, Edit};
@@ -51,13 +51,13 @@ fn told(link: &str) -> KeyInstant {
     finish(snippet(link).request().find_steps())
 }
 
-/// Whether each run passes its test; `None` without a written account.
+/// Returns whether each run passes its test, or `None` without a written account.
 fn holds(instant: &KeyInstant) -> Option<[bool; 2]> {
     let [first, second] = instant.sides.as_deref()?;
     Some([first.verdict.as_ref()?.0, second.verdict.as_ref()?.0])
 }
 
-/// The texts of the picture, each with its height.
+/// Returns the texts of the picture, each with its y coordinate.
 fn texts(page: &mut Page, size: (f32, f32)) -> Vec<(String, f32)> {
     let figure = page.state.view.figure.clone().expect("a figure");
     let scene = picture::draw(&mut page.state, &figure, size).expect("a picture");

@@ -1,4 +1,4 @@
-//! What a visitor reads after any two actions in a row, in the demos and in pBFT.
+//! Tests what a visitor reads after any two actions in a row, in the demos and in pBFT.
 
 use super::captions::file;
 use super::demos::demos;
@@ -14,7 +14,8 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::replay::slices::finish;
 use quorumscope_systems::{Presentation, presets};
 
-/// The experiments of a run, a move of its first two main settings, and a crash by hand.
+/// Returns the actions to try: the experiments of a run, a move of its first two main settings, and
+/// a crash by hand.
 fn actions(run: &Scenario) -> Vec<(String, Action)> {
     let mut all = Vec::new();
     for experiment in fitting(run) {
@@ -111,7 +112,8 @@ fn an_ending_names_no_cause_that_only_an_earlier_run_or_job_had() {
     let ending = |preset: &str, indices: &[usize]| {
         after(&presets::find(preset).unwrap().scenario(), indices).1
     };
-    // Four servers, repaired fast; a crashed DataNode, then a slow one.
+    // The first case has four servers that are repaired fast. The second has a crashed DataNode,
+    // and then a slow one.
     assert!(ending("availability", &[0, 0]).contains("although some server is always up"));
     assert!(ending("parallelism", &[0, 1]).contains("waits for its slowest DataNode"));
     // The crash of the load balancer leaves no requests behind.
@@ -128,7 +130,7 @@ fn of_two_faults_an_ending_names_the_one_that_decides() {
     let ending = |preset: &str, indices: &[usize]| {
         after(&presets::find(preset).unwrap().scenario(), indices).1
     };
-    // A slow DataNode and a crashed one, in both orders.
+    // Try a slow DataNode and a crashed one, in both orders.
     for indices in [[1, 0], [5, 1]] {
         let line = ending("parallelism", &indices);
         assert!(line.contains("waits for its slowest DataNode"), "{line}");

@@ -1,4 +1,4 @@
-//! The verdict: green only with evidence, and the same alone and side by side.
+//! Tests that the verdict is green only with evidence, and is the same alone and side by side.
 
 use super::*;
 use crate::action::{Navigation, UiAction};
@@ -15,7 +15,7 @@ use quorumscope_session::session::Session;
 use quorumscope_session::verdict::{Known, Verdict};
 use quorumscope_systems as systems;
 
-/// The verdict on a session's present instant, without an outcome.
+/// Returns the verdict on a session's current instant, without an outcome.
 fn verdict_so_far(session: &Session, present: &Present) -> Verdict {
     let known = Known {
         focus: session.reader().with_world(present.spec.focus),
@@ -28,7 +28,7 @@ fn verdict_so_far(session: &Session, present: &Present) -> Verdict {
 fn no_system_is_green_without_evidence() {
     for spec in systems::known()
         .into_iter()
-        .filter(|it| !it.is_programmable())
+        .filter(|spec| !spec.is_programmable())
     {
         let mut session =
             Session::with_budget(quorumscope_session::memory::budget(), &Scenario::of(spec));
@@ -48,11 +48,11 @@ fn no_system_is_green_without_evidence() {
             if text == "Agreement holds" {
                 let mut all = present.properties.iter();
                 assert!(
-                    all.all(|it| it.checked || it.promise.name != "agreement"),
+                    all.all(|property| property.checked || property.promise.name != "agreement"),
                     "{case}"
                 );
                 assert!(
-                    present.actors.iter().any(|it| it.summary.done > 0),
+                    present.actors.iter().any(|actor| actor.summary.done > 0),
                     "{case}"
                 );
             }
@@ -67,7 +67,7 @@ fn no_system_is_green_without_evidence() {
 
 #[test]
 fn a_green_verdict_names_a_property_that_holds_in_few_letters() {
-    /// What fits on a phone.
+    /// The longest verdict that fits on a phone.
     const MAX_LETTERS: usize = 32;
     let specs = systems::known().into_iter();
     for spec in specs.filter(|spec| !spec.is_programmable()) {
@@ -131,7 +131,7 @@ fn a_green_verdict_follows_the_algorithm_and_the_workload() {
         ("preset=broadcast-question", "Causal order: holds"),
         ("preset=broadcast-sequencer", "Total order: holds"),
         ("preset=broadcast-lamport", "Total order: holds"),
-        // One message has no order.
+        // A single message cannot be out of order.
         (
             "preset=broadcast-eager&algorithm=fifo&relay=true",
             "Agreement: holds",

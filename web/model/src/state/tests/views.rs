@@ -1,4 +1,5 @@
-//! The recipient of a link or a frame sees what its sender saw, and so does a reload.
+//! Tests that the recipient of a link or a frame sees what its sender saw, and that a reload shows
+//! the same too.
 
 use super::*;
 use crate::action::{Edit, Navigation, Pacing, Pointer, UiAction};
@@ -21,14 +22,15 @@ fn settled(mut page: Page) -> Page {
     page
 }
 
-/// What another browser shows for the link of *Share*.
+/// Returns the page that another browser shows for the link from *Share*.
 fn received(page: &Page, frame: Option<&Frame>) -> Page {
     let view = &page.state.view;
     let shown = LinkView::of(&view.ui, &view.scenario, &view.clock, page.now());
     settled(Page::open(&link("", &view.link, &shown, frame).unwrap()))
 }
 
-/// What a frame shows too. It is read from the page, and not from the description under test.
+/// Describes the part of the page that a frame shows too. This is read from the page, and not from
+/// the `LinkView` under test.
 fn stage(page: &Page) -> String {
     let view = &page.state.view;
     let clock = &view.clock;
@@ -123,8 +125,8 @@ fn random_action(bits: u64) -> Action {
 fn any_view_of_any_system_is_restored() {
     let built_in = systems::known()
         .into_iter()
-        .filter(|it| !it.is_programmable());
-    for (seed, spec) in (0..).zip(built_in.flat_map(|it| [it; 2])) {
+        .filter(|spec| !spec.is_programmable());
+    for (seed, spec) in (0..).zip(built_in.flat_map(|spec| [spec; 2])) {
         let language = ["", "&lang=de", "&lang=es&speed=7"][seed as usize % 3];
         let path = format!("?protocol={}&until=2000&t=0.03{language}", spec.name);
         let mut page = settled(Page::open(&path));

@@ -1,4 +1,4 @@
-//! What a component gets from the view if it asks no question of its own.
+//! Tests what a component gets from the view if it does not check the visibility itself.
 
 use super::*;
 use crate::action::{Navigation, UiAction};
@@ -9,7 +9,8 @@ use quorumscope_session::exercise::reveals_fault;
 use quorumscope_session::target::Target;
 use quorumscope_session::visibility::Fact;
 
-/// A run with a crash, simulated to its end and then taken back to just after the crash.
+/// Returns a page whose run has a crash, simulated to its end and then taken back to just after the
+/// crash.
 fn after_the_crash(options: &str) -> Page {
     let mut page = Page::open(&format!("?preset=crashed-primary&autoplay=0{options}"));
     page.finish(Navigation::End);
@@ -19,13 +20,17 @@ fn after_the_crash(options: &str) -> Page {
 }
 
 fn readable(view: &View) -> Vec<Event> {
-    view.events(|it| it.back_from(Time::NEVER).cloned().collect())
+    view.events(|events| events.back_from(Time::NEVER).cloned().collect())
 }
 
 pub(super) fn assert_hides_outcome(view: &View) {
     assert!(view.world(|_| ()).is_none());
-    assert!(readable(view).iter().all(|it| it.id < view.present.events));
-    assert!(view.events(|it| it.get(view.present.events).is_none()));
+    assert!(
+        readable(view)
+            .iter()
+            .all(|event| event.id < view.present.events)
+    );
+    assert!(view.events(|events| events.get(view.present.events).is_none()));
     assert!(view.explanation.is_none() && view.effect_of_last_change().is_none());
 }
 
@@ -53,17 +58,24 @@ fn a_viewpoint_gives_only_what_its_node_knows() {
     let own = NodeId(1);
     let other = NodeId(2);
     let all = readable(&page.state.view);
-    let crash = all.iter().rfind(|it| reveals_fault(it)).unwrap().id;
+    let crash = all.iter().rfind(|event| reveals_fault(event)).unwrap().id;
     page.finish(UiAction::Viewpoint(Some(own)));
     let view = &page.state.view;
     assert_hides_outcome(view);
     let events = readable(view);
-    assert!(!events.is_empty() && events.iter().all(|it| it.node == own));
-    let causes = view.events(|it| it.causes(events[0].id, 40));
-    assert!(causes.iter().all(|id| events.iter().any(|it| it.id == *id)));
+    assert!(!events.is_empty() && events.iter().all(|event| event.node == own));
+    let causes = view.events(|log| log.causes(events[0].id, 40));
+    assert!(
+        causes
+            .iter()
+            .all(|id| events.iter().any(|event| event.id == *id))
+    );
     assert!(view.target_label(Target::Event(crash)).ends_with(" ms"));
     assert!(view.node_details(own).is_some() && view.node_details(other).is_none());
-    assert_eq!(view.of_shown_nodes(|_| vec![own, other], |it| *it), [own]);
+    assert_eq!(
+        view.of_shown_nodes(|_| vec![own, other], |node| *node),
+        [own]
+    );
 }
 
 #[test]

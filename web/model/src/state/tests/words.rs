@@ -1,4 +1,5 @@
-//! The words around the stage are few and plain: two figures, round times, and no jargon in a demo.
+//! Tests that the words around the stage are few and plain: two numbers, round times, and no jargon
+//! in a demo.
 
 use super::demos::demos;
 use super::experiments::{opening, paused};
@@ -12,7 +13,7 @@ use quorumscope_engine::registry;
 use quorumscope_scene::description::headline;
 use quorumscope_systems::{self as systems, presets};
 
-/// The headline, the verdict, the caption and the reason.
+/// Returns the headline, the verdict, the caption and the reason.
 fn texts(page: &Page) -> Vec<String> {
     let view = &page.state.view;
     let mut all = vec![headline(&view.present, None), view.verdict().text];
@@ -27,8 +28,8 @@ fn texts(page: &Page) -> Vec<String> {
     all
 }
 
-/// Whether a text has a time of more than three significant digits, and no second one that it must
-/// be told from.
+/// Returns whether a text has a time with more than three significant digits, and no second time
+/// that it must be told apart from.
 fn has_long_time(text: &str) -> bool {
     let words = Vec::from_iter(text.split([' ', '(']));
     let is_unit =
@@ -42,7 +43,7 @@ fn has_long_time(text: &str) -> bool {
     })
 }
 
-/// What is not plain at some instants of a run.
+/// Returns the texts that are not plain at some instants of a run.
 fn faults(name: &str, scenario: &Scenario) -> Vec<String> {
     let mut page = paused(scenario);
     let mut faults = Vec::new();

@@ -1,4 +1,5 @@
-//! A written account's steps are the page's captions, and playback rests on its point.
+//! Tests that a written account's steps are the page's captions, and that playback rests on the
+//! account's point.
 
 use super::experiments::{finished, opening, paused};
 use super::*;
@@ -23,7 +24,7 @@ fn press(page: &mut Page, title: &str) {
     page.act(Change::Experiment(experiment.expect(title)));
 }
 
-/// Plays to the rest. Each step must stay long enough to be read. Returns all captions.
+/// Plays to the rest and returns all captions. Asserts that each step stays long enough to be read.
 fn assert_tells_account(page: &mut Page) -> String {
     let story = page.story();
     let all = Vec::from_iter(story.iter().map(|shown| &*shown.text)).join("\n");
@@ -193,7 +194,8 @@ fn a_repair_waits_for_the_story_of_the_openings_fault() {
     assert!(repaired > 0);
 }
 
-/// A run with one traitor, by the slider and by each kind of link, with what has set it up.
+/// Returns the run with one traitor, as set up by the slider and by each kind of link. Each result
+/// says how it was set up.
 fn with_first_traitor(run: &Scenario) -> Vec<(String, Scenario)> {
     let mut page = paused(run);
     page.finish(Action::Edit(Edit::moving("traitors", Move::Traitors(1))));

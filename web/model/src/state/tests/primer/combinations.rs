@@ -1,6 +1,7 @@
-//! Each figure's sentence is true of its run, and its link opens that run, wherever the controls stand.
+//! Tests that each figure's sentence is true of its run, and that its link opens that run, wherever
+//! the controls stand.
 //!
-//! `tests/goldens/figures/primer.txt` has their instants and sentences.
+//! `tests/goldens/figures/primer.txt` lists the instants and the sentences.
 
 use super::super::Page;
 use super::super::captions::file;
@@ -11,7 +12,7 @@ use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_testkit::broken;
 
-/// A long range is tried in this many steps.
+/// The number of steps in which a long range is tried.
 const STEPS: u32 = 7;
 
 /// The name and the value of each control.
@@ -40,7 +41,7 @@ fn combinations(figure: &RestingFigure) -> Vec<Positions> {
     all
 }
 
-/// The phrases that a sentence may have, and whether each is true of the run.
+/// Returns the phrases that a sentence may contain, and whether each is true of the run.
 fn laws(figure: &RestingFigure) -> Vec<(&'static str, bool)> {
     let world = figure.finished();
     let scenario = figure.scenario();
@@ -52,7 +53,7 @@ fn laws(figure: &RestingFigure) -> Vec<(&'static str, bool)> {
     let is_everyone_up = figure
         .world(|shown| (0..scenario.total_nodes()).all(|node| shown.node_status(NodeId(node)).up));
     let says = |words: &str| figure.sentence().contains(words);
-    // REQUEST, PRE-PREPARE, PREPARE, COMMIT and REPLY.
+    // The terms count the messages REQUEST, PRE-PREPARE, PREPARE, COMMIT and REPLY.
     let normal_case = 1 + (n - 1) + (n - 1) * (n - 1) + n * (n - 1) + n;
     let failures = format!(" {} of {} requests", requests.failed, requests.asked);
     vec![
@@ -77,14 +78,14 @@ fn laws(figure: &RestingFigure) -> Vec<(&'static str, bool)> {
     ]
 }
 
-/// Whether each phrase that the sentence has is true of the run.
+/// Returns whether each phrase that the sentence contains is true of the run.
 fn is_true(figure: &RestingFigure) -> bool {
     let sentence = figure.sentence();
     let mut all = laws(figure).into_iter();
     all.all(|(words, holds)| holds || !sentence.contains(words))
 }
 
-/// Whether an author has written its ending, and steps lead there.
+/// Returns whether an author has written the figure's ending, and steps lead up to it.
 fn is_written(figure: &RestingFigure) -> bool {
     // The steps of an audit are the messages of its proof.
     let has_no_proof =
@@ -142,7 +143,7 @@ fn each_sentence_is_true_and_each_link_opens_its_run_in_every_combination() {
     }
     faults.extend(file::difference("figures/primer", &golden));
     assert!(faults.is_empty(), "{}", faults.join("\n"));
-    // Otherwise a reworded sentence would escape its law.
+    // Every phrase must occur somewhere. Otherwise a reworded sentence would escape its check.
     assert!(unsaid.is_empty(), "no sentence has {unsaid:?}");
 }
 

@@ -1,4 +1,5 @@
-//! Every position of pBFT's three sliders has an ending, and the run bears out each of its claims.
+//! Tests that every position of pBFT's three sliders has an ending, and that the run bears out each
+//! claim of that ending.
 
 use super::super::experiments::{finished, opening};
 use super::super::link_to;
@@ -15,7 +16,7 @@ use quorumscope_export::link::LinkExtras;
 const SLIDERS: &str = "figure=n:4..10,f:0..3,latency:10..400";
 const MAX_LENGTH: usize = 175;
 
-/// The names of the requests that each honest replica has executed, by sequence number.
+/// Returns the names of the requests that each honest replica has executed, by sequence number.
 fn logs(world: &dyn World) -> Vec<Vec<(u64, String)>> {
     let replicas = (0..world.scenario().servers()).map(NodeId);
     let honest = replicas.filter(|node| world.node_status(*node).honest);
@@ -37,7 +38,7 @@ fn is_split(world: &dyn World) -> bool {
     entries.iter().any(differs)
 }
 
-/// The request that a sentence names last.
+/// Returns the request that a sentence names last.
 fn named(world: &dyn World, sentence: &str) -> RequestRecord {
     let words = sentence.split(|letter: char| !letter.is_alphanumeric());
     let of_name = |word: &str| {
@@ -51,7 +52,7 @@ fn time_of(request: &RequestRecord) -> String {
     with_rounded_times(&duration(request.response.unwrap().0.since(request.at)))
 }
 
-/// Whether a new primary has taken over while a request was open.
+/// Returns whether a new primary has taken over while a request was open.
 fn has_view_change(world: &dyn World, request: &RequestRecord) -> bool {
     world.event_log().events.iter().any(|event| {
         matches!(event.kind, EventKind::Sent { kind, .. }
@@ -113,7 +114,7 @@ fn check(figure: &RestingFigure, n: u32, f: u32) {
         let is_late = says.contains("asks again") || says.contains("time limit");
         assert!(is_late || n <= 3 * f);
     }
-    // What a sentence says of all replicas and requests is true of the picture too.
+    // What a sentence says of all replicas and requests must be true of the picture too.
     figure.world(|shown| {
         let is_done = issued_requests(shown).all(|request| request.response.is_some());
         assert!(is_done || !says.contains("All honest") && !says.contains("and all"));

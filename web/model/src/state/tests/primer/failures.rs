@@ -1,4 +1,4 @@
-//! The claims of the sections on failures and on agreement.
+//! Checks the claims of the primer's sections on failures and on agreement.
 
 use super::RestingFigure;
 use crate::edit::setup::ScriptField;
@@ -16,7 +16,8 @@ use quorumscope_explain::outcome::Grade;
 use quorumscope_testkit::assertions::sent;
 use quorumscope_testkit::broken;
 
-/// Each suspicion up to the picture: when, by whom and of whom.
+/// Returns each suspicion up to the picture's instant: its time, the suspecting node and the
+/// suspect.
 pub(super) fn suspicions(figure: &RestingFigure) -> Vec<(Time, u16, u16)> {
     let history = figure.world(|world| world.history().to_vec());
     let all = history.iter().filter_map(|past| match past.annotation {
@@ -26,14 +27,14 @@ pub(super) fn suspicions(figure: &RestingFigure) -> Vec<(Time, u16, u16)> {
     all.collect()
 }
 
-/// The messages that have arrived or were lost by the picture's instant.
+/// Returns the messages that have arrived or were lost by the picture's instant.
 pub(super) fn arrows(figure: &RestingFigure) -> Vec<MessageArrow> {
     let world = figure.finished();
     let all = world.event_log().events.iter().filter_map(MessageArrow::of);
     all.filter(|arrow| arrow.ended <= figure.now()).collect()
 }
 
-/// When the heartbeats arrived, up to an instant.
+/// Returns when the heartbeats arrived, up to the instant `until`.
 fn heard(figure: &RestingFigure, until: Time) -> Vec<Time> {
     let arrivals = arrows(figure).into_iter().map(|arrow| arrow.ended);
     arrivals.filter(|at| *at <= until).collect()
@@ -48,7 +49,7 @@ pub(super) fn violates(figure: &RestingFigure, property: &str) -> bool {
     broken(&*figure.finished()).contains(&property)
 }
 
-/// Whether each twin passes its test.
+/// Returns whether each of the figure's two runs passes its test.
 pub(super) fn passes(figure: &RestingFigure) -> Vec<bool> {
     Vec::from_iter(figure.verdicts().iter().map(|(passes, _)| *passes))
 }
@@ -58,7 +59,7 @@ fn assert_says(figure: &RestingFigure, words: &str) {
     assert!(figure.sentence().contains(words), "{}", figure.sentence());
 }
 
-/// How often a rule is applied in the whole run.
+/// Returns how often a rule is applied in the whole run.
 pub(super) fn uses(figure: &RestingFigure, rule: &str) -> usize {
     let world = figure.finished();
     let events = world.event_log().events.iter();

@@ -1,4 +1,4 @@
-//! A figure of the primer, opened and moved as a reader does.
+//! Opens a figure of the primer for tests, and moves its controls as a reader does.
 
 use super::super::experiments::finished;
 use super::super::{CONTROLLERS, Page};
@@ -23,19 +23,19 @@ use quorumscope_scene::stage_view::StageView;
 use quorumscope_session::step::StepDirection;
 use std::fmt::Display;
 
-/// A figure at its rest.
+/// A figure that has come to rest.
 pub(super) struct RestingFigure {
     anchor: &'static str,
     page: Page,
 }
 
 impl RestingFigure {
-    /// The figure of a section, untouched.
+    /// Opens the figure of a section, untouched.
     pub(super) fn of(anchor: &'static str) -> Self {
         Self::at_link(anchor, section(anchor).figures().next().unwrap())
     }
 
-    /// Any figure. Its failures are reported under `anchor`.
+    /// Opens the figure at any link. Failures are reported under `anchor`.
     pub(super) fn at_link(anchor: &'static str, link: &str) -> Self {
         let mut page = Page::open(link.trim_start_matches("../"));
         page.state.install(CONTROLLERS.len(), &Twinning);
@@ -45,7 +45,7 @@ impl RestingFigure {
         Self { anchor, page }
     }
 
-    /// The figure at the last of its further positions before one moves this control.
+    /// Opens the figure at its last further position before a position moves this control.
     pub(super) fn before_moving(anchor: &'static str, name: &str) -> Self {
         let mut figure = Self::of(anchor);
         let field = figure.field(name);
@@ -57,8 +57,8 @@ impl RestingFigure {
         figure
     }
 
-    /// The figure of a section as a presentation leaves it: after Page Down, for as long as that key
-    /// stays in the figure.
+    /// Opens the figure of a section as a presentation, and presses Page Down for as long as that
+    /// key stays in the figure.
     pub(super) fn presented_to_its_end(anchor: &'static str) -> Self {
         let link = section(anchor).figures().next().unwrap();
         let mut figure = Self::at_link(anchor, &format!("{link}&present"));
@@ -75,26 +75,26 @@ impl RestingFigure {
         figure
     }
 
-    /// The data of its table or map, if it shows one in place of its run.
+    /// Returns the data of the figure's table or map, if it shows one instead of its run.
     pub(super) fn table_data(&self) -> Option<&TableData> {
         self.shown().current().unwrap().table.as_ref()
     }
 
-    /// The figure with its first control at the lower end, and at the upper.
+    /// Opens the figure twice, with its first control at the lower end and at the upper end.
     pub(super) fn at_ends(anchor: &'static str) -> [Self; 2] {
         let untouched = Self::of(anchor);
         let ends = untouched.ends(&untouched.controls()[0]);
         ends.map(|value| Self::at(anchor, value))
     }
 
-    /// The figure with its first control at a value.
+    /// Opens the figure with its first control at `value`.
     pub(super) fn at(anchor: &'static str, value: impl Display) -> Self {
         let untouched = Self::of(anchor);
         let name = untouched.controls().remove(0);
         untouched.with(&name, value)
     }
 
-    /// Moves one of its controls. The name and the value are those of a link.
+    /// Moves one of the figure's controls. The name and the value are written as in a link.
     pub(super) fn with(mut self, name: &str, value: impl Display) -> Self {
         let field = self.field(name);
         let run = self.scenario();
@@ -108,7 +108,7 @@ impl RestingFigure {
         self
     }
 
-    /// The figure after a press on its button, if it has one.
+    /// Presses the figure's button. Returns `None` if the figure has none.
     pub(super) fn pressed(mut self) -> Option<Self> {
         let button = *self.shown().buttons.first()?;
         self.page.act(Change::Experiment(button.experiment));
@@ -116,26 +116,27 @@ impl RestingFigure {
         Some(self)
     }
 
-    /// The sentences before its last.
+    /// Returns the sentences before the last one.
     pub(super) fn lead(&self) -> Vec<&str> {
         let steps = self.shown().current().unwrap().lead.iter();
         steps.map(|step| &*step.sentence).collect()
     }
 
-    /// The figure at one of its steps, which the reader has chosen by its dot.
+    /// Goes to one of the figure's steps, as a reader does by choosing its dot.
     pub(super) fn show_step(&mut self, step: usize) {
         self.page.finish(UiAction::ShowStep(StepChoice::At(step)));
         self.page.follow_steps();
     }
 
-    /// Whether each twin passes its test, and in what words. A single run has none.
+    /// Returns whether each of the two runs passes its test, and in what words. A single run has no
+    /// verdict.
     pub(super) fn verdicts(&self) -> Vec<(bool, String)> {
         let sides = self.shown().current().unwrap().sides.iter();
         let both = sides.flat_map(|both| both.iter());
         both.filter_map(|side| side.verdict.clone()).collect()
     }
 
-    /// Its table of failure models, if it shows that.
+    /// Returns the table of failure models, if the figure shows it.
     pub(super) fn table(&self) -> Option<&FailureTable> {
         match &self.shown().current().unwrap().table {
             Some(TableData::Failures(table)) => Some(table),
@@ -143,14 +144,15 @@ impl RestingFigure {
         }
     }
 
-    /// The names of its controls, as in a link.
+    /// Returns the names of the figure's controls, as written in a link.
     pub(super) fn controls(&self) -> Vec<String> {
         let all = choices(self.scenario());
         let name = |field: &Field| all.iter().find(|(_, own)| own == field).unwrap().0.clone();
         self.shown().fields.iter().map(name).collect()
     }
 
-    /// The first and the last value of a control. A number needs a range, the author's or a demo's.
+    /// Returns the first and the last value of a control. A number needs a range, from the author
+    /// or from a demo.
     pub(super) fn ends(&self, name: &str) -> [String; 2] {
         let field = self.field(name);
         let spec = self.scenario().spec;
@@ -174,32 +176,32 @@ impl RestingFigure {
         }
     }
 
-    /// Its sentence.
+    /// Returns the figure's sentence.
     pub(super) fn sentence(&self) -> &str {
         &self.shown().current().unwrap().sentence
     }
 
-    /// The comparison with the author's value that follows the sentence, if any.
+    /// Returns the comparison with the author's value that follows the sentence, if any.
     pub(super) fn change(&self) -> &str {
         self.shown().change.as_deref().unwrap_or_default()
     }
 
-    /// The instant of its picture.
+    /// Returns the instant of the figure's picture.
     pub(super) fn now(&self) -> Time {
         self.page.now()
     }
 
-    /// All that the page shows.
+    /// Returns everything that the page shows.
     pub(super) fn view(&self) -> &View {
         &self.page.state.view
     }
 
-    /// How the page draws its stage.
+    /// Returns the options with which the page draws its stage.
     pub(super) fn stage_view(&self) -> StageView<'_> {
         self.page.state.stage_view()
     }
 
-    /// Its space-time diagram.
+    /// Draws the figure's space-time diagram.
     pub(super) fn diagram(&self, size: (f32, f32)) -> Scene {
         diagram::scene(&self.page.state, size)
     }
@@ -213,12 +215,12 @@ impl RestingFigure {
         self.view().world(read).unwrap()
     }
 
-    /// The run at its end.
+    /// Executes the figure's run to its end.
     pub(super) fn finished(&self) -> Box<dyn World> {
         finished(self.scenario())
     }
 
-    /// One of the system's metrics, over the whole run.
+    /// Measures one of the system's metrics over the whole run.
     pub(super) fn metric(&self, name: &str) -> f64 {
         let all = registry::system(self.scenario().spec.name).metrics();
         let metric = all.iter().find(|metric| metric.name == name);

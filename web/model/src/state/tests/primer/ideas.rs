@@ -1,4 +1,5 @@
-//! The claims of the sections on what a distributed system is, and on why one is built.
+//! Checks the claims of the primer's sections on what a distributed system is, and on why one is
+//! built.
 
 use super::RestingFigure;
 use quorumscope_engine::analysis::requests::Requests;
@@ -14,7 +15,7 @@ pub(super) fn failed(figure: &RestingFigure) -> usize {
     Requests::of(&*figure.finished()).failed
 }
 
-/// The nodes of the role with this plural.
+/// Returns the nodes of the role with this plural name.
 pub(super) fn nodes(figure: &RestingFigure, plural: &str) -> Vec<NodeId> {
     let scenario = figure.scenario();
     let mut roles = scenario.spec.roles.iter();
@@ -22,7 +23,7 @@ pub(super) fn nodes(figure: &RestingFigure, plural: &str) -> Vec<NodeId> {
     scenario.membership.nodes_of(role).map(NodeId).collect()
 }
 
-/// How often the nodes of a role crash in the whole run.
+/// Returns how often the nodes of a role crash in the whole run.
 pub(super) fn crashes(figure: &RestingFigure, plural: &str) -> u32 {
     let world = figure.finished();
     let each = nodes(figure, plural).into_iter();
@@ -43,7 +44,7 @@ fn measure(world: &dyn World, name: &str) -> f64 {
     (metric.measure)(world).unwrap()
 }
 
-/// The figure's run with a setting that it does not offer.
+/// Executes the figure's run with a setting that the figure does not offer.
 fn variant(figure: &RestingFigure, name: &str, value: &str) -> Box<dyn World> {
     let (changed, problems) = read_over(figure.scenario(), &[(name.into(), value.into())]);
     assert!(problems.is_empty(), "{problems:?}");
@@ -280,7 +281,7 @@ fn no_request_gets_through_a_failed_network_however_many_servers_run() {
 
 #[test]
 fn a_quicker_repair_raises_the_availability_and_not_the_reliability() {
-    // A server's share of the time up, and its mean time between failures.
+    // Measure the share of the time that a server is up, and its mean time between failures.
     let measures = |figure: &RestingFigure, server: u16| {
         let status = figure.world(|world| world.node_status(NodeId(server)));
         let up = Span(figure.now().0 - status.down.0).ms();

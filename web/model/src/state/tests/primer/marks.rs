@@ -1,4 +1,5 @@
-//! The figures draw what the prose names, and leave out the marks that say nothing there.
+//! Tests that the primer's figures draw what the prose names, and leave out the marks that mean
+//! nothing there.
 
 use super::RestingFigure;
 use quorumscope_scene::geometry::Rect;
@@ -8,7 +9,7 @@ use quorumscope_scene::stage::draw_stage;
 use quorumscope_scene::stage_view::StageView;
 use quorumscope_scene::{Ink, Mark, Scene, Seg};
 
-/// The stage below a phase bar, in a column of text and on a phone.
+/// The size of the stage below a phase bar, in a column of text and on a phone.
 const STAGES: [(f32, f32); 2] = [(638.0, 258.0), (356.0, 258.0)];
 
 fn signs(figure: &RestingFigure, view: &StageView<'_>, size: (f32, f32)) -> Vec<Sign> {
@@ -82,14 +83,14 @@ fn a_healed_partition_no_longer_marks_the_wrong_suspicion() {
     assert_eq!(facts(&healed), 0);
 }
 
-/// The places of a text.
+/// Returns the places at which a text is drawn.
 fn places(scene: &Scene, words: &str) -> Vec<Rect> {
     let has_words = |mark: &&Mark| matches!(mark, Mark::Text { text, .. } if text == words);
     let texts = scene.marks.iter().filter(has_words);
     texts.filter_map(Mark::text_bounds).collect()
 }
 
-/// The area of a straight red line, such as a stem or a stroke of a cross.
+/// Returns the area of a straight red line, such as a stem or a stroke of a cross.
 fn red_line(mark: &Mark) -> Option<Rect> {
     let Mark::Path {
         segs,

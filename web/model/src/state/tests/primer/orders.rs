@@ -1,4 +1,5 @@
-//! A figure depends on the values of its controls, and not on the order in which they were set.
+//! Tests that a figure depends on the values of its controls, and not on the order in which they
+//! were set.
 
 use super::{RestingFigure, opening, section, sections};
 use crate::address;
@@ -18,7 +19,7 @@ struct ControlEnd {
     other: String,
 }
 
-/// Every way to put each control at one of its ends.
+/// Returns every way to put each control at one of its ends.
 fn corners(figure: &RestingFigure) -> Vec<Vec<ControlEnd>> {
     let mut all = vec![Vec::new()];
     for name in figure.controls() {
@@ -53,12 +54,13 @@ fn permutations(positions: &[ControlEnd]) -> Vec<Vec<ControlEnd>> {
     all
 }
 
-/// Only the page searches for a time limit, so runs are compared without theirs.
+/// Returns a run's document with a fixed time limit. Only the page searches for a limit, so limits
+/// must not be compared.
 fn document(run: &Scenario) -> Value {
     with_limit(run, Time(1_000_000)).canonical()
 }
 
-/// The runs that a figure shows.
+/// Returns the runs that a figure shows.
 fn shown(figure: &RestingFigure) -> Vec<Value> {
     let twins = figure
         .view()
@@ -70,7 +72,7 @@ fn shown(figure: &RestingFigure) -> Vec<Value> {
         .collect()
 }
 
-/// The runs of a figure's link with these values.
+/// Returns the runs that a figure's link opens with these values.
 fn linked(anchor: &str, positions: &[ControlEnd]) -> Vec<Value> {
     let mut link = section(anchor)
         .figures()
@@ -88,7 +90,8 @@ fn linked(anchor: &str, positions: &[ControlEnd]) -> Vec<Value> {
     [document(&run)].into_iter().chain(twin).collect()
 }
 
-/// The ways through a figure's controls that end on other runs than the link with their values.
+/// Returns the ways through a figure's controls that end on other runs than a link with the same
+/// values opens.
 fn deviations(anchor: &'static str) -> Vec<String> {
     let mut wrong = Vec::new();
     for positions in corners(&RestingFigure::of(anchor)) {

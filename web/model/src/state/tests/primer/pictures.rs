@@ -1,4 +1,4 @@
-//! A picture shows what its sentence tells and nothing else, also on a phone.
+//! Tests that a picture shows what its sentence tells and nothing else, even on a phone.
 
 use super::RestingFigure;
 use quorumscope_engine::base::time::{Span, Time};
@@ -63,7 +63,7 @@ fn the_playhead_strikes_through_no_text() {
     }
 }
 
-/// The ends of the lines that make up a diagram's playhead.
+/// Returns the ends of the lines that make up a diagram's playhead.
 fn playhead(scene: &Scene) -> Vec<[Point; 2]> {
     let ends = |mark: &Mark| match mark {
         Mark::Path {

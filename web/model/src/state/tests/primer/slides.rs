@@ -1,6 +1,7 @@
-//! Every slide of the primer ends on what its heading claims, when it is presented by Page Down alone.
+//! Tests that every slide of the primer ends on what its heading claims, when it is presented by
+//! Page Down alone.
 //!
-//! The claims are facts of the run on the slide, and so they outlast a rewording of its sentence.
+//! The claims are facts about the run on the slide, so they stay valid if its sentence is reworded.
 
 use super::failures::{arrows, is_everyone_up, passes, suspicions, uses, violates};
 use super::ideas::{crashes, failed, nodes};
@@ -19,7 +20,7 @@ use quorumscope_systems::bound_map::Cell;
 use quorumscope_testkit::assertions::sent;
 use quorumscope_testkit::broken;
 
-/// Whether a figure shows what the heading of a section says.
+/// A test of whether a figure shows what the heading of its section says.
 type Claim = fn(&RestingFigure) -> bool;
 
 /// The claim of each heading, by the anchor of its section.
@@ -111,7 +112,7 @@ const CLAIMS: [(&str, Claim); 37] = [
     }),
 ];
 
-/// How many requests have their response by the instant of the picture.
+/// Returns how many requests have their response by the instant of the picture.
 fn answered(figure: &RestingFigure) -> usize {
     figure.world(|world| Requests::of(world).answered)
 }
@@ -124,7 +125,7 @@ fn shows_violation(figure: &RestingFigure, property: &str) -> bool {
     figure.world(|world| broken(world).contains(&property))
 }
 
-/// Whether the whole run answers every request, and violates nothing.
+/// Returns whether the whole run answers every request, and violates nothing.
 fn is_correct(figure: &RestingFigure) -> bool {
     let world = figure.finished();
     broken(&*world).is_empty() && issued_requests(&*world).all(|own| own.response.is_some())
@@ -136,7 +137,7 @@ fn has_equal_uptime_and_unequal_crashes(figure: &RestingFigure) -> bool {
     difference < 0.01 * figure.now().ms() && often.crashes > 5 * seldom.crashes
 }
 
-/// Whether the picture gives the restarted replica the value that the others store.
+/// Returns whether the picture gives the restarted replica the value that the other replicas store.
 fn has_caught_up(figure: &RestingFigure) -> bool {
     let has_restarted = figure.world(|world| {
         let status = world.node_status(NodeId(0));
@@ -146,10 +147,12 @@ fn has_caught_up(figure: &RestingFigure) -> bool {
     has_restarted && state(0) == state(1)
 }
 
-/// Whether the two sides have suspected each other, and every suspicion is withdrawn in the picture.
+/// Returns whether the two sides have suspected each other, and every suspicion is withdrawn in the
+/// picture.
 fn has_healed(figure: &RestingFigure) -> bool {
     let withdrawals = figure.world(|world| {
-        // A node also notes its trust when it first hears from another.
+        // Look only after the cut, because a node also records its trust when it first hears from
+        // another.
         let cut_at = world.scenario().script[0].at;
         let history = world.history().iter().filter(|past| past.at > cut_at);
         history
@@ -171,7 +174,7 @@ fn works_exactly_from_3f_plus_1(figure: &RestingFigure) -> bool {
     })
 }
 
-/// The nodes against which a figure's audit has a proof.
+/// Returns the nodes against which a figure's audit has a proof.
 fn proved_liars(figure: &RestingFigure) -> Vec<NodeId> {
     let Some(TableData::Audit(evidence)) = figure.table_data() else {
         panic!("the figure shows no audit");

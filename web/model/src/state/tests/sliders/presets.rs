@@ -1,4 +1,4 @@
-//! `f` on top of a preset with traitors.
+//! Tests the setting `f` on top of a preset with traitors.
 
 use super::*;
 
@@ -69,7 +69,7 @@ fn clients_that_the_kept_attack_overrules_get_a_warning() {
     assert_eq!(warnings("?preset=lying-primary&f=99"), [""; 0]);
 }
 
-/// A move as the control of a field makes it.
+/// Makes a move in the same way as the control of a field does.
 fn operate(page: &mut Page, field: Field, change: Move) {
     let id = field.name(page.state.view.scenario.spec);
     let edit = match change {
