@@ -1,4 +1,11 @@
-//! Pointer input on the canvases: hovering, panning, pinching, and drawing a partition.
+//! Handles pointer input on the stage, the space-time diagram and the chart.
+//!
+//! Pointer events are first recognised as gestures. A tap selects what is under it, and may open a
+//! menu of faults. On the diagram, dragging pans and pinching zooms. On the stage, a drag is a
+//! *stroke*, which draws a partition, selects a link, or moves a node to another region.
+//!
+//! Positions arrive in CSS pixels, and are divided by the viewport's scale to get the units of the
+//! scene.
 
 use super::panels;
 use super::pictures::next_target;
@@ -19,7 +26,7 @@ use quorumscope_session::target::Target;
 /// The minimum width for two canvases side by side, in pixels at the default text size.
 const MIN_WIDE_WIDTH: f32 = 1_200.0;
 
-/// Handles a pointer event on a picture; returns whether to render at once.
+/// Handles a pointer event on a picture. Returns whether the DOM needs an update at once.
 pub(crate) fn on_pointer(state: &mut State, contact: Contact) -> bool {
     let Contact {
         picture, phase, id, ..
@@ -60,12 +67,14 @@ pub(crate) fn on_pointer(state: &mut State, contact: Contact) -> bool {
     true
 }
 
-/// Starts a drag. From a node it selects a link or moves the node to another region; elsewhere it
-/// draws a partition.
+/// Starts a drag on the stage. A drag from a node selects a link or moves the node to another
+/// region. A drag from anywhere else draws a partition.
 fn begin_stroke(state: &mut State, picture: Picture, is_touch: bool, point: Point) {
     let layout = state.view.layout();
-    let grabbed = layout.node_at(point).map(|it| layout.nodes[it.index()].at);
-    // Touch scrolls the page, unless it takes a node off its pin or the partition tool is on.
+    let grabbed = layout
+        .node_at(point)
+        .map(|node| layout.nodes[node.index()].at);
+    // A finger scrolls the page, unless it takes a node off its pin or the partition tool is on.
     let scrolls =
         is_touch && !(state.ui.tools.partitioning || grabbed.is_some() && layout.has_pins());
     // A frame has no menu for a link, and no regions to move to.
@@ -80,7 +89,7 @@ fn begin_stroke(state: &mut State, picture: Picture, is_touch: bool, point: Poin
     });
 }
 
-/// Extends the drag, or applies it on release.
+/// Extends the drag, or applies it on release. Returns whether the drag has ended.
 fn continue_stroke(state: &mut State, phase: PointerPhase, x: f32, y: f32) -> bool {
     let Some(stroke) = &mut state.ui.tools.stroke else {
         return false;
@@ -97,7 +106,7 @@ fn continue_stroke(state: &mut State, phase: PointerPhase, x: f32, y: f32) -> bo
         }
         return true;
     }
-    // No partition reaches a service.
+    // Leave the services out, because a partition never affects them.
     let mut layout = state.view.layout();
     (layout.nodes).truncate(state.track.scenario.total_nodes().into());
     let sides = cut::sides(stroke, &layout);
@@ -108,8 +117,11 @@ fn continue_stroke(state: &mut State, phase: PointerPhase, x: f32, y: f32) -> bo
     true
 }
 
-/// Moves the dragged node, if the drag ends in another region. A drag to a card selects a link
-/// instead, as does one to any node while the partition tool is on.
+/// Moves the dragged node if the drag ends in another region, and returns `None` if no node was
+/// moved.
+///
+/// A drag to a card selects a link instead. So does a drag to any node while the partition tool is
+/// on.
 fn move_to_region(state: &mut State, stroke: Stroke) -> Option<()> {
     let layout = state.view.layout();
     let atlas = layout.atlas.as_ref()?;
@@ -121,8 +133,8 @@ fn move_to_region(state: &mut State, stroke: Stroke) -> Option<()> {
         return None;
     }
     let node = layout.node_at(stroke.from)?;
-    state.dispatch(Action::Edit(Edit::standalone(move |it| {
-        moved(it, node, to)
+    state.dispatch(Action::Edit(Edit::standalone(move |scenario| {
+        moved(scenario, node, to)
     })));
     Some(())
 }
@@ -140,9 +152,9 @@ fn select_link(state: &mut State, stroke: Stroke) {
     }
 }
 
-/// Opens or closes the context menu; playback pauses while it is open.
+/// Opens the context menu at `position`, or closes it. Playback pauses while the menu is open.
 pub(crate) fn set_menu(state: &mut State, position: Option<Point>) {
-    // A frame has the menus of nodes and of messages only.
+    // A frame has menus only for nodes and messages.
     let is_in_frame = state.ui.can_break()
         && matches!(
             state.ui.selection.current,
@@ -166,7 +178,8 @@ fn offer_faults(state: &mut State, point: Point, cause: MenuCause) {
         Some(Target::Node(node)) if node.0 < total => {
             (state.ui.tools.menu, state.ui.tools.menu_cause) = (Some(point), cause);
         }
-        // In a lesson, a message may be the answer to a question.
+        // Only the visitor's own run offers faults for a message. In a lesson, a message may be the
+        // answer to a question.
         Some(Target::Message(_, to)) if to.0 < total && state.ui.is_own_run() => {
             set_menu(state, Some(point));
         }
@@ -174,7 +187,7 @@ fn offer_faults(state: &mut State, point: Point, cause: MenuCause) {
     }
 }
 
-/// Selects the node whose button a key has pressed.
+/// Selects a node that was activated by keyboard, and opens its menu.
 pub(crate) fn press(state: &mut State, node: NodeId) {
     if click(state, &[Target::Node(node)])
         && let Some(point) = position_of(state, node)
@@ -183,7 +196,8 @@ pub(crate) fn press(state: &mut State, node: NodeId) {
     }
 }
 
-/// Where a node is on the stage, or where its name ends in a diagram that replaces the stage.
+/// Returns where a node is on the stage, or where its name ends in a diagram that replaces the
+/// stage.
 fn position_of(state: &State, node: NodeId) -> Option<Point> {
     if !state.ui.mode.is_figure_without_stage() {
         return Some(state.view.layout().nodes.get(node.index())?.at);
@@ -193,8 +207,8 @@ fn position_of(state: &State, node: NodeId) -> Option<Point> {
     Some(name.map_or(at(0.0, 0.0), |name| name.to))
 }
 
-/// Opens the context menu at `node`, or else at the selected node, or else in a corner of the
-/// stage.
+/// Opens the context menu at `node`, or otherwise at the selected node, or otherwise in a corner of
+/// the stage.
 pub(crate) fn open_menu_at_node(state: &mut State, node: Option<NodeId>) {
     if let Some(node) = node {
         state.ui.selection.select(Some(Target::Node(node)));
@@ -217,7 +231,7 @@ pub(crate) fn open_context_menu(state: &mut State, picture: Picture, x: f32, y: 
     let position = match picture {
         Picture::Stage => at(x, y),
         _ if state.ui.mode.is_figure_without_stage() => at(x, y),
-        // The stage lies above the diagram.
+        // The stage lies above the diagram, so open the menu at the stage's lower edge.
         Picture::Diagram | Picture::Chart => at(
             x * scale / state.ui.viewport.scale,
             state.ui.viewport.stage.1,
@@ -277,7 +291,7 @@ pub(crate) fn pan(state: &mut State, fraction: f64) {
     state.ui.bottom.window = window(state).panned(fraction);
 }
 
-/// The diagram's window at the present.
+/// Returns the diagram's window at the current instant.
 pub(super) fn window(state: &State) -> Window {
     let track = &state.track;
     (state.ui.bottom.window).at(track.session.now(), &track.marks.scale)
@@ -307,6 +321,8 @@ pub(crate) fn set_partition_tool(state: &mut State, on: bool) {
     }
 }
 
+/// Fits the viewport to the stage's new size. `text` is the size of the page's text relative to the
+/// default.
 pub(crate) fn on_resize(state: &mut State, (width, height): (f32, f32), text: f32, narrow: bool) {
     state.ui.viewport.text_scale = text;
     state.ui.viewport.wide = width / text >= MIN_WIDE_WIDTH;
@@ -345,8 +361,10 @@ fn try_toggle_witness(state: &mut State, hits: &[Target]) -> bool {
         .is_some()
 }
 
-/// Opens the inspector, unless it would replace a lesson, the audit, the off-screen overview in the
-/// narrow layout, or the settings beside a node that offers its faults.
+/// Opens the inspector for the selection.
+///
+/// The inspector does not replace a lesson or the audit. Nor does it replace the overview if that
+/// is off screen in the narrow layout, or if the selected node offers its faults.
 fn inspect_selection(state: &mut State) {
     let panel = state.ui.side.panel;
     let has_faults =
@@ -384,7 +402,8 @@ fn click_chart(state: &mut State, x: f32, y: f32) {
 fn click_diagram(state: &mut State, x: f32, y: f32) {
     set_menu(state, None);
     let has_timeline = state.ui.mode.abilities().has_timeline;
-    // In a figure, many arrows are within reach, and a second press means the nearest again.
+    // In a figure, many arrows are within reach, so a second press selects the nearest again
+    // instead of cycling.
     let last = state.ui.selection.current.filter(|_| has_timeline);
     let Some(target) = state.pictures.target_at(Picture::Diagram, x, y, last) else {
         let membership = state.track.scenario.membership;
@@ -402,7 +421,7 @@ fn click_diagram(state: &mut State, x: f32, y: f32) {
     state.ui.selection.select(Some(target));
     state.update_focus();
     inspect_selection(state);
-    // Without a timeline, the click has no other job.
+    // Without a timeline, the click cannot seek, so it opens the menu of faults.
     if matches!(target, Target::Node(_) | Target::Message(..)) && !has_timeline {
         return offer_faults(state, at(x, y), MenuCause::Click);
     }

@@ -1,8 +1,11 @@
-//! A figure as HTML for another page: `<quorumscope-run>` around a still, its sentence and a link.
+//! Writes a figure as HTML for another page.
 //!
-//! The still stands there before any download, without JavaScript and in print. It has the geometry
-//! of the live figure, which `static/embed.js` lays over it. *Share* and the command line both write
-//! it here, and likewise the picture file of a figure in Markdown.
+//! The HTML is a `<quorumscope-run>` element around a *still* (a static picture of the figure), its
+//! sentence and a link. The still is visible before any download, without JavaScript, and in print.
+//! It has the same geometry as the live figure, which `static/embed.js` lays over it.
+//!
+//! Both *Share* and the command line use this module, also to write the picture file of a figure in
+//! Markdown.
 
 mod linked;
 mod picture;
@@ -39,47 +42,49 @@ use twin::NamedTwin;
 
 pub use linked::{Drawn, StoredPicture};
 
-/// The greatest width and the height of a figure, in CSS pixels.
+/// The maximum width and the height of a figure, in CSS pixels.
 const SIZE: (u16, u16) = (640, 400);
-/// The height of its sentence.
+/// The height of the figure's sentence, in CSS pixels.
 const SENTENCE: u16 = 60;
-/// A sentence with more characters has smaller type, so that its band keeps its height.
+/// A sentence with more characters than this is set in smaller type, so that its band keeps its
+/// height.
 pub const LONG_SENTENCE: usize = 130;
 
-/// A figure of a run.
+/// The description of a figure, from which its HTML and its picture are made.
 #[derive(Clone, Debug)]
 pub struct Snippet {
     scenario: Scenario,
     preset: Option<&'static Preset>,
-    /// The run in an address: a query without its question mark, or a fragment.
+    /// The run as written in an address: a query without its question mark, or a fragment.
     run: String,
     /// The value of the parameter `figure`.
     settings: String,
-    /// The value of the parameter `then`; empty if the figure has no further positions.
+    /// The value of the parameter `then`. Empty if the figure has no further positions.
     positions: String,
-    /// The panel that takes the place of the stage; `Hidden` if none does.
+    /// The panel that replaces the stage, or `Hidden` if the stage is shown.
     panel: BottomPanel,
-    /// The ends of those sliders whose range the author has chosen.
+    /// The ends of the sliders whose range the author has chosen.
     ranges: Vec<(Field, [u32; 2])>,
-    /// The cost that its map of n and f shows.
+    /// The cost that the map of n and f shows.
     cost: Option<Cost>,
-    /// How its stage is drawn.
+    /// How the stage is drawn.
     staging: Staging,
     twin: Option<NamedTwin>,
-    /// The author's moment.
+    /// The moment that the author has chosen to show.
     pub moment: Option<Time>,
     caption: Option<String>,
     theme: Option<Theme>,
     /// The language that the link names.
     pub language: Option<&'static str>,
     warnings: Vec<String>,
-    /// The steps of a live figure, which then need no replay.
+    /// The steps taken from a live figure. If set, no replay is needed.
     live_steps: Option<KeyInstant>,
 }
 
 impl Snippet {
-    /// The figure of a run, with the `figure`, `then`, `view`, `chart`, `twin`, `t`, `caption`, `theme` and `lang` of
-    /// a link. The link may be empty, and need not name the run.
+    /// Creates the figure of a run from the parameters `figure`, `then`, `view`, `chart`, `twin`,
+    /// `t`, `caption`, `theme` and `lang` of a link. The link may be empty, and need not name the
+    /// run.
     ///
     /// # Errors
     /// Says which parameter is wrong, or that the run is too long for a link.
@@ -143,8 +148,10 @@ impl Snippet {
         })
     }
 
-    /// Makes its still that of the live figure in a view. No link describes a figure that the reader
-    /// has changed: its twin and its sentence also depend on the author's run.
+    /// Makes the still match the live figure in `view`.
+    ///
+    /// A link cannot describe a figure that the reader has changed, because its twin and its
+    /// sentence also depend on the author's run.
     #[must_use]
     pub fn as_shown(mut self, view: &View) -> Self {
         self.live_steps = (view.figure.as_ref()).and_then(|figure| figure.current().cloned());
@@ -154,20 +161,20 @@ impl Snippet {
         self
     }
 
-    /// What the link asks for, and the figure does not have.
+    /// Returns warnings about what the link asks for but the figure cannot have.
     #[must_use]
     pub fn warnings(&self) -> &[String] {
         &self.warnings
     }
 
-    /// The table that it shows in place of its run. In a split build, its still then waits for
-    /// [that code](super::features::Tabulating).
+    /// Returns the table that the figure shows instead of its run. In a split build, the still then
+    /// waits for [the table's code](super::features::Tabulating).
     #[must_use]
     pub fn table(&self) -> Option<TableKind> {
         TableKind::of(self.panel)
     }
 
-    /// What decides its steps.
+    /// Returns the request that determines the figure's steps.
     #[must_use]
     pub fn request(&self) -> Request {
         let mut request = Request::of(Rc::new(self.scenario.clone()));
@@ -178,12 +185,14 @@ impl Snippet {
         request
     }
 
-    /// The HTML, in [slices](quorumscope_engine::replay::slices). `page` is the address of
-    /// a Quorumscope page, and `language` is the code of the active language, that of the still.
+    /// Builds the HTML, in [slices](quorumscope_engine::replay::slices). `page` is the address of a
+    /// Quorumscope page. `language` is the code of the active language, in which the still is
+    /// drawn.
     pub async fn html(&self, page: &str, language: &str) -> String {
         self.html_around(&Still::of(self).await, page, language)
     }
 
+    /// Wraps a still in the HTML that loads the live figure.
     fn html_around(&self, still: &Still, page: &str, language: &str) -> String {
         let (folder, file) = split_page(page);
         let mut attributes = String::new();
@@ -199,7 +208,8 @@ impl Snippet {
         let title = inert(&still.title);
         let content = self.content(still, &link, language);
         let (width, height) = (SIZE.0, self.height());
-        // Markdown keeps a block of HTML whole up to its first blank line.
+        // The HTML has no blank line, because Markdown keeps a block of HTML whole only up to the
+        // first one.
         format!(
             "<script src=\"{script}\" async></script>\n\
              <figure style=\"display:block;width:auto;margin:1em 0\">\
@@ -214,8 +224,9 @@ impl Snippet {
         self.twin.as_ref().map_or(SIZE.1, |_| TWIN_HEIGHT)
     }
 
-    /// The room that the sentence and the controls leave, in a column of text and on a phone.
-    /// `web/src/features/figure/style.css` has the heights of the controls.
+    /// Returns the height that the sentence and the controls leave for the picture, in a column of
+    /// text and on a phone. `web/src/features/figure/style.css` defines the heights of the
+    /// controls.
     fn picture_heights(&self) -> [f32; 2] {
         let names = self.settings.split(',').filter(|name| *name != "none");
         let controls = match names.count() as u16 {
@@ -226,7 +237,7 @@ impl Snippet {
         controls.map(|controls| f32::from(self.height() - SENTENCE - controls))
     }
 
-    /// The parameters of the live figure.
+    /// Returns the parameters of the live figure.
     fn attributes(&self, language: &str) -> Vec<(&'static str, String)> {
         let chart = match self.panel {
             BottomPanel::Chart(index) => registry::system(self.scenario.spec.name)
@@ -251,7 +262,8 @@ impl Snippet {
             ("t", self.moment.map(|at| millionths(at.0))),
             ("caption", self.caption.clone()),
             ("theme", self.theme.map(|theme| theme_name(theme).into())),
-            // Without it, the sentence would change its language when the live figure takes over.
+            // Always name the language, or the sentence would change its language when the live
+            // figure takes over.
             ("lang", Some(self.language.unwrap_or(language).into())),
         ];
         let given = all
@@ -260,7 +272,7 @@ impl Snippet {
         given.collect()
     }
 
-    /// The address of the run in the full page.
+    /// Returns the address of the run in the full page.
     fn link(&self, page: &str, language: &str) -> String {
         let language = self.language.unwrap_or(language);
         let own = self.attributes(language).into_iter();
@@ -274,7 +286,7 @@ impl Snippet {
         self.address(page, query.into_iter().flatten())
     }
 
-    /// The address of the run, with these further parameters.
+    /// Returns the address of the run with these further parameters.
     fn address(&self, page: &str, parameters: impl Iterator<Item = String>) -> String {
         let is_packed = self.run.starts_with('#');
         let typed = (!is_packed).then(|| self.run.clone());
@@ -284,13 +296,14 @@ impl Snippet {
         format!("{page}{mark}{query}{fragment}")
     }
 
-    /// The still, the sentence and the link. Their styles are inline, where they outrank the host's.
+    /// Returns the HTML of the still, the sentence and the link. The styles are inline, so that
+    /// they override the host page's styles.
     fn content(&self, still: &Still, link: &str, language: &str) -> String {
         let sentence = &still.sentence;
         let background = self.declaration("background", Ink::Raised);
         let ink = self.declaration("color", Ink::Ink);
         let accent = self.declaration("color", Ink::Accent);
-        // Without a theme of its own, it inherits that of the site.
+        // A figure without a theme of its own inherits the theme of the site.
         let scheme = self.theme.map_or("inherit", theme_name);
         let [wide, narrow] = self.picture_heights();
         let picture = by_width(narrow, wide);
@@ -316,7 +329,8 @@ impl Snippet {
         )
     }
 
-    /// A CSS declaration of a colour. An older browser ignores `light-dark`, and stays light.
+    /// Returns a CSS declaration of a colour. An older browser ignores `light-dark`, and keeps the
+    /// light colour.
     fn declaration(&self, property: &str, ink: Ink) -> String {
         let first = colour(ink, self.theme.unwrap_or(Theme::Light));
         let dark = colour(ink, Theme::Dark);
@@ -327,8 +341,8 @@ impl Snippet {
     }
 }
 
-/// A length in pixels for a figure up to 480 pixels wide, and one for a wider figure. An inline
-/// style can have no media query.
+/// Returns a CSS length that is `narrow` pixels in a figure up to 480 pixels wide, and `wide`
+/// pixels in a wider figure. `clamp` is used because an inline style cannot have a media query.
 fn by_width(narrow: f32, wide: f32) -> String {
     if narrow <= wide {
         format!("clamp({narrow}px,(100cqw - 480px)*999,{wide}px)")
@@ -344,7 +358,8 @@ const fn theme_name(theme: Theme) -> &'static str {
     }
 }
 
-/// The names of a figure's settings, so that it keeps them if a later version lists others first.
+/// Returns the value of the parameter `figure`, with every control named explicitly. The figure
+/// then keeps its settings even if a later version lists others first.
 fn settings(figure: &Figure, scenario: &Scenario) -> Result<String, String> {
     let all = choices(scenario);
     let offered = figure.offered(scenario)?;
@@ -362,7 +377,7 @@ fn settings(figure: &Figure, scenario: &Scenario) -> Result<String, String> {
     })
 }
 
-/// The panel that `view` and `chart` put in the place of the stage.
+/// Returns the panel with which the parameters `view` and `chart` replace the stage.
 fn panel(views: &[&str], figure: &Figure, scenario: &Scenario) -> Result<BottomPanel, String> {
     let charts = registry::system(scenario.spec.name).charts();
     if charts.is_empty() && views == ["charts"] {
@@ -389,7 +404,8 @@ fn panel(views: &[&str], figure: &Figure, scenario: &Scenario) -> Result<BottomP
     })
 }
 
-/// The folder of a page's address, with its last slash, and its file if it names one.
+/// Splits a page's address into its folder, with the final slash, and its file. The file is empty
+/// if the address names none.
 fn split_page(page: &str) -> (String, &str) {
     let page = page.split(['?', '#']).next().unwrap_or_default();
     let (folder, last) = page.split_at(page.rfind('/').map_or(0, |slash| slash + 1));

@@ -1,5 +1,8 @@
-//! The playback speed and the diagram's axis. Both fit the run as it was opened, and stay when its
-//! latency changes, so that a slower network looks slower.
+//! Chooses the playback speed and the time axis of the diagram.
+//!
+//! Both are fitted to the run as it was opened, which is called the *baseline*. They stay the same
+//! when the user changes the latency, so that a slower network really looks slower. They follow the
+//! latency only once the run would be too slow or too fast to watch.
 
 use super::State;
 use crate::edit::setup::{has_opening_speed, opening_run};
@@ -9,21 +12,22 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_scene::spacetime::{Extent, Window};
 use quorumscope_session::playback::{PlaybackCommand, default_speed, exact_speed};
 
-/// A run looks at most this many times slower or faster. Beyond that, speed and axis follow it.
+/// The largest factor by which a run may look slower or faster. Beyond this factor, the speed and
+/// the axis follow the run.
 const MAX_STRETCH: f64 = 3.0;
-/// The speed does not change by less than this fraction.
+/// The smallest relative change that is made to the speed.
 const MIN_CHANGE: f64 = 0.05;
 
-/// The run that the speed and the axis were fitted to.
+/// The baseline: the measurements of the run to which the speed and the axis were fitted.
 #[derive(Clone, Copy)]
 pub(crate) struct FittedRun {
     /// The speed that the page calls 1×.
     pub(crate) speed: f64,
     /// The run's [`exact_speed`].
     exact: f64,
-    /// Its mean latency, in microseconds.
+    /// The run's mean latency, in microseconds.
     latency: f64,
-    /// Its number of nodes and its extent, once the diagram has shown it.
+    /// The run's number of nodes and its extent, once the diagram has shown the run.
     drawn: Option<(u16, Extent)>,
 }
 
@@ -41,25 +45,26 @@ impl FittedRun {
         }
     }
 
-    /// Whether a run has this latency.
+    /// Returns whether `scenario` has the same mean latency as the baseline.
     pub(crate) fn fits(self, scenario: &Scenario) -> bool {
         (mean_latency(scenario) - self.latency).abs() < 1.0
     }
 
-    /// How many times longer a message of this run looks in the diagram.
+    /// Returns how many times longer than in the baseline a message of `scenario` looks in the
+    /// diagram.
     fn stretch(self, scenario: &Scenario) -> f64 {
         (mean_latency(scenario) / self.latency).clamp(1.0 / MAX_STRETCH, MAX_STRETCH)
     }
 
-    /// The extent that puts a run on the axis that it had before its latency changed. That is
-    /// estimated if the diagram has not shown it.
+    /// Returns the extent that puts a run on the axis that it had before its latency changed. That
+    /// axis is estimated if the diagram never showed it.
     pub(crate) fn keep_axis(&mut self, extent: Extent, scenario: &Scenario) -> Extent {
         let nodes = scenario.total_nodes();
         let stretch = self.stretch(scenario);
         if self.fits(scenario) {
             self.drawn = Some((nodes, extent));
         }
-        match self.drawn.filter(|it| it.0 == nodes) {
+        match self.drawn.filter(|drawn| drawn.0 == nodes) {
             Some((_, usual)) => {
                 extent.sized_like(usual, mean_latency(scenario) / self.latency / stretch)
             }
@@ -67,7 +72,8 @@ impl FittedRun {
         }
     }
 
-    /// The speed for a run with another latency, if 1× would be too slow or too fast to follow.
+    /// Returns the speed for a run with another latency, if 1× would be too slow or too fast to
+    /// follow.
     fn adjusted_speed(self, scenario: &Scenario) -> Option<f64> {
         let ratio = exact_speed(scenario) / self.exact;
         // Where timers set a far higher speed, messages may slow down until they set the pace.
@@ -77,14 +83,14 @@ impl FittedRun {
         (!self.fits(scenario) && (speed / self.speed - 1.0).abs() > MIN_CHANGE).then_some(speed)
     }
 
-    /// The text that [`Self::read`] reads.
+    /// Serialises the baseline as the text that [`Self::read`] parses.
     pub(crate) fn write(self) -> String {
         format!("{} {} {}", self.speed, self.exact, self.latency)
     }
 
     pub(crate) fn read(text: &str) -> Option<Self> {
         let mut words = text.split(' ');
-        let mut next = || words.next()?.parse().ok().filter(|it| *it > 0.0);
+        let mut next = || words.next()?.parse().ok().filter(|number| *number > 0.0);
         Some(Self {
             speed: next()?,
             exact: next()?,
@@ -94,12 +100,13 @@ impl FittedRun {
     }
 }
 
-/// Fits the speed and the axis to this run.
+/// Makes the run on the stage the baseline, and fits the speed and the axis to it.
 pub(crate) fn fit_speed(state: &mut State) {
     set_baseline(state, FittedRun::of(&state.track.scenario));
 }
 
-/// Sets the axis for this run, and the speed unless the user or the URL has set one.
+/// Replaces the baseline, and fits the axis to it. Also sets the speed, unless the user or the URL
+/// has set one.
 pub(crate) fn set_baseline(state: &mut State, baseline: FittedRun) {
     let scenario = &state.track.scenario;
     let window = &mut state.ui.bottom.window;
@@ -115,7 +122,7 @@ pub(crate) fn set_baseline(state: &mut State, baseline: FittedRun) {
     state.playback.apply(PlaybackCommand::FitSpeed(speed));
 }
 
-/// Whether the page has changed the speed because of the latency.
+/// Returns whether the page has changed the speed because of the latency.
 pub(crate) fn is_speed_adjusted(state: &State) -> bool {
     let baseline = state.track.baseline;
     !state.playback.is_speed_chosen()
@@ -134,7 +141,7 @@ pub(crate) fn apply_opening_speed(state: &mut State) {
             .is_some_and(|preset| has_opening_speed(scenario.spec.name, preset.name)),
         None => scenario.unannotated() == opening_run(scenario.spec),
     };
-    // A slider that only passes through the opening run changes nothing.
+    // A slider that only passes through the opening run must not change the speed.
     let baseline = state.track.baseline;
     let applies = is_opening_run && state.ui.place.study.is_none() && baseline.fits(scenario);
     if let Some(speed) = opening.speed

@@ -1,4 +1,7 @@
-//! The run, playback and notice that the page starts with.
+//! Opens the first run of the page, from what the address asks for.
+//!
+//! A `Startup` can play before the player has loaded, and `State::new` later takes it over. It
+//! decides whether playback starts by itself, and words the notice about an invalid address.
 
 use super::Environment;
 use crate::address::RequestedRun;
@@ -15,15 +18,15 @@ use quorumscope_session::session::Session;
 pub struct Startup {
     /// The run.
     pub session: Session,
-    /// Its clock.
+    /// The playback clock of the run.
     pub playback: Playback,
     /// What the address says about the run.
     pub requested: RequestedRun,
-    /// What it says about the page.
+    /// What the address says about the page.
     pub options: Options,
-    /// What limits playback until the player has loaded.
+    /// The limits on playback until the player has loaded.
     pub limits: Limits,
-    /// The address parser failed to load.
+    /// Whether the address parser failed to load.
     pub parser_failed: bool,
     /// The notice about invalid parts of the address.
     pub notice: Option<Notice>,
@@ -32,7 +35,8 @@ pub struct Startup {
 }
 
 impl Startup {
-    /// Opens the run that was read from an address, or else the default run with the error.
+    /// Opens the run that was read from an address. If reading failed, opens the default run with a
+    /// notice of the error.
     #[must_use]
     pub fn of(
         mut options: Options,
@@ -50,7 +54,7 @@ impl Startup {
                 (bare, Some(cannot_open(&problem)))
             }
         };
-        // A figure would tell outdated notes as its steps.
+        // A figure gets no outdated notes back, because it would tell them as its steps.
         if options.figure.is_none() {
             requested.restore_notes();
         }
@@ -76,11 +80,12 @@ impl Startup {
         } else if asks_for_pause && !options.shows_sliders() {
             PlaybackCommand::Pause(Pause::User)
         } else {
-            // A frame's sliders replay even after such a pause: one that shows no effect seems broken.
+            // A frame with sliders uses a pause after which a slider still replays the run. A
+            // slider that shows no effect would seem broken.
             PlaybackCommand::Pause(Pause::Moment)
         });
         // Only the player can show the author's notes, so playback waits at the first note until
-        // that has loaded.
+        // the player has loaded.
         let note = requested
             .scenario
             .note_times()
@@ -123,13 +128,14 @@ fn cannot_open(problem: &Problem) -> Notice {
     }
 }
 
+/// Returns a notice that lists the parameters of the address that were ignored, if there are any.
 fn ignored_notice(errors: &[String], requested: &RequestedRun) -> Option<Notice> {
     let notices = requested
         .notices
         .iter()
         .map(|problem| format!("{problem}."));
     let mut all: Vec<String> = errors.iter().cloned().chain(notices).collect();
-    for question in all.iter_mut().filter(|it| it.ends_with("?.")) {
+    for question in all.iter_mut().filter(|question| question.ends_with("?.")) {
         question.pop();
     }
     (!all.is_empty()).then(|| {

@@ -1,4 +1,4 @@
-//! A page without a browser, for pictures with captions and for the frames of a film.
+//! Runs a page without a browser, to draw pictures with captions and the frames of a film.
 //!
 //! Captions depend on the page's features and on its pace, so these pictures use a whole `State` in
 //! order to match the page. A stage without a caption needs only the session's `Instant`.
@@ -17,13 +17,15 @@ use quorumscope_scene::theme::Theme;
 use std::cell::Cell;
 use std::rc::Rc;
 
-/// How much of a frame's time each look at the clock uses up, in milliseconds.
+/// The time that passes with each reading of the headless clock, in milliseconds.
 pub(super) const TICK_MS: f64 = 0.1;
 
-/// No browser. Its clock moves only when it is read, so the work of a frame is the same everywhere.
+/// An environment without a browser. Its clock moves only when it is read, so a frame does the same
+/// work on every machine.
 #[derive(Default)]
 pub(super) struct Headless {
-    /// By how many milliseconds. At 0 it stands still, and no work is left for a later frame.
+    /// The milliseconds by which each reading moves the clock. At 0 the clock stands still, and no
+    /// work is left for a later frame.
     pub(super) tick: f64,
     pub(super) now: Cell<f64>,
 }
@@ -55,8 +57,8 @@ impl Environment for Headless {
     }
 }
 
-/// A paused page at the start of a run, with the speed and the viewpoint of `shown`. `normal_speed`
-/// is that of its 1×.
+/// Returns a paused page at the start of a run, with the speed and the viewpoint of `shown`.
+/// `normal_speed` is the speed that the page calls 1×.
 pub(super) fn page(
     scenario: &Scenario,
     shown: &LinkView,
@@ -87,7 +89,7 @@ pub(super) fn page(
     state
 }
 
-/// Moves such a page to an instant.
+/// Moves a headless page to an instant, and rebuilds its view.
 pub(super) async fn seek(state: &mut State, at: Time) {
     state.track.session.set_min_end(at);
     state.navigate(&Navigation::PauseAt(at));
@@ -96,7 +98,7 @@ pub(super) async fn seek(state: &mut State, at: Time) {
     state.refresh();
 }
 
-/// Finishes a seek without frames, each of which would read all messages in flight.
+/// Finishes a seek without running frames, each of which would read all messages in flight.
 pub(super) async fn finish_seek(state: &mut State) {
     while state.track.session.busy() {
         pause().await;
@@ -104,7 +106,7 @@ pub(super) async fn finish_seek(state: &mut State) {
     }
 }
 
-/// Whether the view has reached the present instant, with the verdict of each run.
+/// Returns whether the view has reached the current instant, and has the verdict of each run.
 #[must_use]
 pub fn is_view_final(state: &State) -> bool {
     state.track.features.outcomes.are_final()

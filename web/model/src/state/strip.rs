@@ -1,4 +1,11 @@
-//! Draws the account of a run as a strip of captioned stills.
+//! Draws the account of a run as a strip of captioned stills, like a comic strip.
+//!
+//! An *account* explains a run in a few steps that lead to its point. Each step becomes one
+//! *still*: a picture of the stage at that instant, with the step's sentence below it. A page
+//! without a browser seeks to each instant and draws the stage.
+//!
+//! The layout depends on the room available, and on whether the run is a *job*, whose stage is a
+//! wide diagram of its data flow.
 
 use super::features::captions::Captions;
 use super::{State, still};
@@ -24,32 +31,34 @@ use quorumscope_session::staging::Staging;
 use quorumscope_session::visibility::Fact;
 use quorumscope_systems::Presentation;
 
-/// The width of a page of notes in the units of a scene, and in pixels.
+/// The width of a page of lecture notes, in scene units and in pixels.
 const NOTES: (f32, f32) = (680.0, 720.0);
-/// The greatest height of a stage on such a page.
+/// The maximum height of a stage on a page of notes.
 const NOTES_STAGE: f32 = 280.0;
 /// The room between two stills, and around a caption.
 const GAP: f32 = 6.0;
 /// The height of the title.
 const TITLE: f32 = 24.0;
-/// The size of a caption's text, and the height of its lines.
+/// The size of a caption's text. `LINE` is the height of its lines.
 const TEXT: f32 = 12.0;
 const LINE: f32 = 15.0;
-/// A longer caption is cut short.
+/// The maximum number of lines in a caption. A longer caption is cut short.
 const MAX_LINES: usize = 5;
-/// The most stills of a job in a given size. More would leave no room for its data flow.
+/// The maximum number of stills of a job in an image of a given size. More would leave no room for
+/// the data flow.
 const JOB_STILLS: usize = 4;
-/// The most stills of a job on a page of notes. The last shows the end of its last phase.
+/// The maximum number of stills of a job on a page of notes. The last still shows the end of the
+/// last phase.
 const JOB_STILLS_IN_NOTES: usize = 5;
-/// The stills of a run whose account is hidden.
+/// The number of stills of a run whose account is hidden.
 const PLAIN_STILLS: u64 = 4;
 
-/// One instant of a strip.
+/// The content of one still of a strip.
 #[derive(Clone, Debug)]
 pub(crate) struct StripPanel {
-    /// The instant that it shows.
+    /// The instant that the still shows.
     pub(crate) at: Time,
-    /// The time of what it tells.
+    /// The time of the event that the caption tells.
     pub(crate) moment: Time,
     pub(crate) caption: String,
     spotlight: Spotlight,
@@ -68,7 +77,7 @@ pub struct Strip {
     state: State,
 }
 
-/// A step's sentence, after its title if it has one.
+/// Returns a step's sentence, preceded by its title if it has one.
 pub(super) fn titled(step: &AccountStep) -> String {
     match &step.title {
         Some(title) => format!("{title}: {}", step.sentence),
@@ -77,7 +86,8 @@ pub(super) fn titled(step: &AccountStep) -> String {
 }
 
 impl Strip {
-    /// That of a run with the viewpoint of `shown`, in [slices](quorumscope_engine::replay::slices).
+    /// Prepares the strip of a run with the viewpoint of `shown`, in
+    /// [slices](quorumscope_engine::replay::slices).
     pub async fn of(scenario: &Scenario, shown: &LinkView, hides_faults: bool) -> Self {
         let mut strip = Self {
             account: as_played(scenario).await,
@@ -89,8 +99,8 @@ impl Strip {
         strip
     }
 
-    /// Replaces the account by what the page may tell at even intervals. Even the instants of its
-    /// steps would give its faults away. An author's notes stay.
+    /// Replaces the account with the captions that the page may show at even intervals. Even the
+    /// instants of the account's steps would give the faults away. An author's notes stay.
     async fn conceal(&mut self, scenario: &Scenario) {
         self.state.install(0, &Captions);
         let end = self.account.point.at;
@@ -101,7 +111,8 @@ impl Strip {
             let view = &self.state.view;
             let caption = view.caption.as_deref().map_or("", |line| &line.text);
             let sentence = view.with_operations(caption);
-            // A caption that still stands tells nothing about the later picture.
+            // Leave out a caption that has not changed, because it says nothing about the later
+            // picture.
             let mut told = steps.iter().rev().map(|step: &AccountStep| &step.sentence);
             let is_new = told.find(|told| !told.is_empty()) != Some(&sentence);
             steps.push(AccountStep::new(
@@ -126,8 +137,8 @@ impl Strip {
         matches!(schematic, Some(Schematic::Job(_)))
     }
 
-    /// One still for each step. Where there is room for only `most`, the further steps of a
-    /// phase give way, and then the last phases.
+    /// Returns one still for each step. If there are more than `most`, the further steps of a phase
+    /// are dropped first, and then the last phases.
     pub(crate) fn stills(&self, most: usize) -> Vec<StripPanel> {
         let Account {
             lead,
@@ -141,7 +152,8 @@ impl Strip {
         };
         let mut stills = Vec::new();
         for (index, (step, shown)) in lead.iter().zip(paced(lead, point.at, delay)).enumerate() {
-            // A job's data flow shows what a phase has produced, and other stages its messages.
+            // A job's data flow shows what a phase has produced, so its still is taken at the end
+            // of the phase. Other stages show the phase's messages.
             let next = lead.get(index + 1).unwrap_or(point);
             let is_product = self.is_job() && is_phase(step) && !next.is_cause;
             let (at, moment) = if is_product {
@@ -178,7 +190,7 @@ impl Strip {
         Vec::from_iter(stills.into_iter().map(|(_, still)| still).chain([last]))
     }
 
-    /// The strip as an SVG image: for a page of notes, unless it has a size.
+    /// Draws the strip as an SVG image. Without a `size`, the image fits a page of notes.
     pub async fn svg(mut self, title: &str, size: Option<Size>) -> String {
         hooks::install_figures();
         let StripSheet {
@@ -189,7 +201,8 @@ impl Strip {
         let (width, pixels) =
             size.map_or(NOTES, |size| (figure::room(size).0, size.pixels().0 as f32));
         let each = (width - GAP) / columns as f32 - GAP;
-        // A demo's conclusion is about the whole run, and has times of its own.
+        // A demo's conclusion gets no time, because it is about the whole run and states times of
+        // its own.
         let is_demo = Presentation::of(&self.state.view.scenario).plays_whole();
         let captions = Vec::from_iter((1..).zip(&stills).map(|(number, still)| {
             let is_dated = !is_demo || number < stills.len();
@@ -208,7 +221,7 @@ impl Strip {
         let is_cramped = is_cramped(&Layout::of(stage, &self.state.view.present));
         if is_cramped {
             self.state.track.session.set_staging(Staging::Small);
-            // In so little room, they would cover the messages.
+            // In so little room, the callouts would cover the messages.
             self.state.track.session.set_callouts(Callouts::Off);
         }
         let mut heading = Scene::default();
@@ -239,6 +252,7 @@ impl Strip {
         figure::image_of_width(&scenes, (width, y), pixels, title)
     }
 
+    /// Chooses the stills and the number of columns for an image of this size.
     fn sheet(&self, size: Option<Size>) -> StripSheet {
         let is_slide = size == Some(Size::Slide);
         if !self.is_job() {
@@ -254,8 +268,8 @@ impl Strip {
                 has_headlines: true,
             };
         }
-        // The words of a job need the width of a page. Where the height is given, each needs the
-        // room for its row more than the counters of the headline do.
+        // The words of a job need the width of a page. If the height is fixed, the headline with
+        // its counters is left out, to make room for each word's row.
         StripSheet {
             stills: match size {
                 None => self.stills(JOB_STILLS_IN_NOTES),
@@ -267,7 +281,8 @@ impl Strip {
         }
     }
 
-    /// Whether each DataNode has room for its lane, in a single column of all the stills of a job.
+    /// Returns whether each DataNode has room for its lane, if all the stills of a job stand in a
+    /// single column.
     fn has_lanes_in(&self, size: Size) -> bool {
         let (w, h) = figure::room(size);
         let each = (h - TITLE) / JOB_STILLS as f32 - LINE - 3.0 * GAP;
@@ -275,7 +290,7 @@ impl Strip {
         layout.schematic.is_some()
     }
 
-    /// The present instant in a frame, above a caption of this height.
+    /// Draws the current instant in a frame, above a caption of the height `below`.
     fn draw(
         &self,
         still: &StripPanel,
@@ -317,7 +332,7 @@ impl Strip {
     }
 }
 
-/// Whether a ring of cards leaves no room for the messages between two of them.
+/// Returns whether a ring of cards leaves no room for the messages between two of the cards.
 fn is_cramped(layout: &Layout) -> bool {
     const MIN_LANE: f32 = 20.0;
     let cards = &layout.cards;
@@ -329,7 +344,7 @@ fn is_cramped(layout: &Layout) -> bool {
     is_ring && is_mesh && cards.iter().enumerate().any(is_tight)
 }
 
-/// A still's number and caption, and perhaps its time.
+/// Returns a still's number and caption, followed by its time if `is_dated` is true.
 fn caption(number: usize, still: &StripPanel, is_dated: bool) -> String {
     let time = duration(Span(still.moment.0)).replace(' ', "\u{a0}");
     if is_dated {
@@ -339,6 +354,7 @@ fn caption(number: usize, still: &StripPanel, is_dated: bool) -> String {
     }
 }
 
+/// Wraps a caption to `width`, and cuts it short after `MAX_LINES` lines.
 fn lines(caption: &str, width: f32) -> Vec<String> {
     let mut lines = wrap(caption, TEXT, false, width - 2.0 * GAP);
     if lines.len() > MAX_LINES {

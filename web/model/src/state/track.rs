@@ -1,6 +1,12 @@
-//! The main run, with the snapshot, the marks and the highlights that all of its pictures share.
+//! Holds the main run, together with the data that all of its pictures share.
 //!
-//! Playback, the selection and the panels are elsewhere, because a comparison run shares them.
+//! The `Session` moves the run. The `Track` keeps what is derived from the session: the snapshot of
+//! the current instant, the marks of the timeline and the diagram, the highlights, and the state of
+//! each feature. It compares the session's version with its own to see when the snapshot must be
+//! rebuilt.
+//!
+//! Playback, the selection and the panels are stored elsewhere, because a comparison run shares
+//! them.
 
 use super::features::Features;
 use crate::edit::variation::Variation;
@@ -21,18 +27,19 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_session::target::Target;
 use std::rc::Rc;
 
-/// A run on the page.
+/// A run on the page, with everything that is derived from it.
 pub struct Track {
     pub session: Session,
     /// The scenario, with all injected actions.
     pub scenario: Rc<Scenario>,
-    /// The scenario that is shown: in an exercise, without its script.
+    /// The scenario that may be shown. In an exercise, it lacks the script.
     pub(crate) visible_scenario: Rc<Scenario>,
-    /// The run that its notes were written for: as it was opened, or applied in the editor.
+    /// The scenario for which the notes were written: the scenario as it was opened, or as it was
+    /// applied in the editor.
     pub(crate) annotated: Rc<Scenario>,
     /// The preset that the scenario equals, if any.
     pub(crate) preset: Option<&'static Preset>,
-    /// What the playback speed and the axis of the diagram were fitted to.
+    /// The run to which the playback speed and the axis of the diagram were fitted.
     pub(crate) baseline: FittedRun,
     /// Whether a lesson evaluates the run, in which case playback continues through the final
     /// steady state.
@@ -45,12 +52,12 @@ pub struct Track {
     /// The session version that the DOM shows.
     rendered_version: (u64, u64),
     pub(crate) marks: Marks,
-    /// The highlights of the hovered target, or else of the selected one.
+    /// The highlights of the hovered target, or otherwise of the selected target.
     pub(crate) focus: Focus,
     /// The last message from each node that the viewpoint node has received.
     pub(crate) last_received: Option<Rc<[Option<LastReceived>]>>,
     pub(super) features: Features,
-    /// How the run was shown after each change.
+    /// How the run was shown after each change, indexed by the depth of the undo history.
     pub(super) kept: Vec<Kept>,
 }
 
@@ -85,7 +92,7 @@ impl Track {
         }
     }
 
-    /// After a change of the run, simulates ahead while `more` allows, and adopts the new scenario.
+    /// Adopts the new scenario after a change of the run, and simulates ahead while `more` allows.
     pub(crate) fn on_run_changed(&mut self, more: &mut dyn FnMut() -> bool) {
         self.features.on_run_changed();
         self.session.precompute(more);
@@ -93,7 +100,7 @@ impl Track {
         self.visible_scenario = visible_scenario(&self.session, &self.scenario);
     }
 
-    /// Keeps how this run is shown, for an undo or a redo that returns to it.
+    /// Records how this run is shown, for an undo or a redo that returns to it.
     pub(crate) fn keep_for_undo(&mut self, comparison: Option<&Variation>) {
         let depth = self.session.last_change().depth;
         let baseline = self.baseline;
@@ -108,7 +115,7 @@ impl Track {
         self.kept[depth] = kept(comparison.cloned());
     }
 
-    /// Whether the DOM is outdated.
+    /// Returns whether the DOM shows an older version of the run.
     pub(crate) fn is_stale(&self) -> bool {
         self.rendered_version != self.session.version()
     }
@@ -151,6 +158,7 @@ impl Track {
         }
     }
 
+    /// Rebuilds the snapshot and the marks from the session.
     fn update_present(&mut self, recent: Span) {
         self.sync_bindings();
         self.present_version = self.session.version();
@@ -160,7 +168,7 @@ impl Track {
         self.marks.witnessed.extend(self.session.final_violations());
     }
 
-    /// When the run's final steady state of repeated messages begins, once that is known.
+    /// Returns when the run's final steady state of repeated messages begins, once that is known.
     pub(crate) fn steady_since(&self) -> Option<Time> {
         self.session
             .steady_since(&self.marks)
@@ -172,7 +180,7 @@ impl Track {
         self.focus = self.selection(target);
     }
 
-    /// The highlights of the selection, ignoring the hover.
+    /// Returns the highlights of the target `selected`, ignoring the hover.
     pub(crate) fn selection(&self, selected: Option<Target>) -> Focus {
         let flights = &self.present.flights;
         let reader = self.session.reader();
@@ -191,7 +199,7 @@ impl Track {
     }
 }
 
-/// The scenario without its script if the faults are hidden.
+/// Returns the scenario that may be shown, which lacks its script if the faults are secret.
 fn visible_scenario(session: &Session, scenario: &Rc<Scenario>) -> Rc<Scenario> {
     if session.concealment() == Concealment::Secret {
         Rc::new(unscripted(scenario.as_ref().clone()))

@@ -1,4 +1,8 @@
-//! Builds the `View` that components render. `View::restricted` then blanks what is hidden.
+//! Builds the `View`, which is the only data that components render.
+//!
+//! `State::refresh` first lets the controllers update their results, and then copies plain values
+//! from the state and from each feature. `View::restricted` finally blanks whatever must stay
+//! hidden.
 
 use super::features::{accounts, clicker};
 use super::follow;
@@ -19,7 +23,7 @@ use quorumscope_session::timeline::Timeline;
 use std::rc::Rc;
 
 impl State {
-    /// Rebuilds the view.
+    /// Rebuilds the view from the current state.
     pub fn refresh(&mut self) {
         self.track.keep_for_undo(self.ui.comparison.as_ref());
         notes::sync_notes(self);
@@ -103,7 +107,7 @@ impl State {
             .update_knowledge(self.ui.visibility().viewpoint());
     }
 
-    /// The axis of the run's story, which ends where only repeats are left.
+    /// Returns the timeline of the run, which ends where only repeats are left.
     pub(crate) fn timeline(&self) -> Timeline {
         let track = &self.track;
         let end = track.steady_since().unwrap_or(track.session.horizon().0);
@@ -111,7 +115,8 @@ impl State {
         track.marks.timeline(end, notes.collect())
     }
 
-    /// The timeline's markers.
+    /// Returns the markers on the timeline, including those of the notes and of the outcome's
+    /// causes.
     fn ticks(&self, timeline: &Timeline, explanation: Option<&Explanation>) -> Rc<[Tick]> {
         let notes = self
             .narration
@@ -119,7 +124,7 @@ impl State {
             .all
             .iter()
             .map(|note| (note.at, TickKind::Note));
-        // Which markers touch depends on the axis that they are drawn on.
+        // Whether two markers touch depends on the axis on which they are drawn.
         let axis = shown_timeline(timeline, self.ui.visibility(), self.track.present.now);
         let ticks = self.track.marks.ticks(&axis).into_iter().chain(notes);
         let causes = explanation
@@ -133,7 +138,7 @@ impl State {
         ticks.chain(causes).collect()
     }
 
-    /// The playback state.
+    /// Returns the playback state for the view.
     pub(super) fn clock(&self) -> Clock {
         Clock {
             is_adjusted: speed::is_speed_adjusted(self),
@@ -146,14 +151,18 @@ impl State {
     }
 }
 
+/// Returns the part of the playback state that needs only the run and its clock.
 fn clock(track: &Track, playback: &Playback) -> Clock {
     let session = &track.session;
     let steady = track.steady_since();
     let (horizon, complete) = session.horizon();
-    // Without its event, a link to the first instant would play from there.
+    // After a step within the first instant, record the event. Without it, a link to that instant
+    // would play from there.
     let is_at_start = playback.has_stepped() && session.now() == Time::ZERO;
     let first = is_at_start.then(|| session.reader().with_world(World::events));
-    let within = session.position_within().or(first.filter(|it| *it > 0));
+    let within = session
+        .position_within()
+        .or(first.filter(|events| *events > 0));
     Clock {
         playing: playback.is_playing(),
         pace: playback.pace(),
@@ -176,7 +185,7 @@ fn clock(track: &Track, playback: &Playback) -> Clock {
     }
 }
 
-/// The view before the first refresh.
+/// Returns the view that is shown before the first refresh.
 pub(crate) fn initial(track: &Track, playback: &Playback, ui: &Ui) -> View {
     View {
         version: 0,

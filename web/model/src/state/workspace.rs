@@ -1,5 +1,11 @@
-//! Each place owns its runs. The visitor has one workspace, and each step of a lesson another; only
-//! one is on the stage. No run passes from one to another, so what a step hides stays in it.
+//! Gives each place on the page its own runs.
+//!
+//! A *workspace* is a run together with its undo history, its comparison and its view. The visitor
+//! has one workspace, and each step of a lesson has another. Only one is on the stage at a time,
+//! and its parts are then stored directly in `State`.
+//!
+//! Moving to another place swaps whole workspaces. No run ever passes from one workspace to
+//! another, so whatever a step hides stays in that step.
 
 use super::editing::EditState;
 use super::editing::switch_system;
@@ -29,7 +35,8 @@ use quorumscope_session::session::Session;
 use std::mem::{replace, take};
 use std::rc::Rc;
 
-/// How many pages of the course are remembered, and how many of the latest with their workspace.
+/// The number of course pages that are remembered. Only the latest `MAX_WORKSPACES` of them keep
+/// their workspace.
 const MAX_VISITS: usize = 100;
 const MAX_WORKSPACES: usize = 6;
 
@@ -52,16 +59,16 @@ pub(super) struct Workspace {
 /// Whose workspace is on the stage.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub(super) enum Owner {
-    /// The visitor's, in Explore and on the pages of the course that have no run.
+    /// The visitor's workspace, used in Explore and on the pages of the course that have no run.
     #[default]
     Visitor,
-    /// The open step's.
+    /// The workspace of the open step.
     Step,
-    /// The stage waits for a lesson, or for the system of the visitor's run.
+    /// The stage is vacant. It waits for a lesson, or for the system of the visitor's run.
     Nobody,
 }
 
-/// A page of the course, as it was left.
+/// A page of the course, as the visitor left it.
 pub(super) struct Visit {
     pub(super) study: Study,
     pub(super) workspace: Option<Box<Workspace>>,
@@ -71,11 +78,11 @@ pub(super) struct Visit {
 #[derive(Default)]
 pub(super) struct Workspaces {
     pub(super) owner: Owner,
-    /// The visitor's. After a reload, only its bookmark is left.
+    /// The visitor's workspace. After a reload, only its bookmark is left.
     own: Option<Box<Workspace>>,
     /// The side panel that was open in Explore.
     own_panel: Option<Panel>,
-    /// The latest is last.
+    /// The course pages that were visited, with the latest last.
     pub(super) visits: Vec<Visit>,
     /// The action that opens a page once a download has ended. Any later move cancels it.
     pub(super) wanted: Option<CourseAction>,
@@ -101,7 +108,7 @@ pub(super) fn leave_page(state: &mut State) {
         state.workspaces.own_panel = Some(state.ui.side.panel);
         return;
     };
-    // The tests of a lab end when their inbox is dropped.
+    // Stop the tests of a lab, which end when their inbox is dropped.
     if study.phase == Phase::Testing {
         state.lesson.stop();
     }
@@ -122,7 +129,7 @@ pub(super) fn leave_page(state: &mut State) {
     }
 }
 
-/// Sets the visitor's workspace aside for that of a step.
+/// Sets the visitor's workspace aside, to make room for the workspace of a step.
 pub(super) fn yield_stage(state: &mut State) {
     if state.workspaces.owner == Owner::Visitor {
         state.workspaces.own = Some(clear_stage(state));
@@ -130,7 +137,8 @@ pub(super) fn yield_stage(state: &mut State) {
     (state.workspaces.owner, state.ui.comparison) = (Owner::Step, None);
 }
 
-/// Puts the visitor's workspace on the stage, if that is vacant.
+/// Puts the visitor's workspace on the stage, if the stage is vacant. After a reload, the run is
+/// reopened from its bookmark.
 pub(super) fn show_own_run(state: &mut State) {
     if state.workspaces.owner != Owner::Nobody {
         return;
@@ -190,7 +198,7 @@ pub(super) fn conceal(state: &mut State, concealment: Concealment) {
     state.ui.mode.concealment = concealment;
 }
 
-/// Replaces the main run, and drops what was derived from it.
+/// Replaces the main run, drops what was derived from it, and returns the previous run.
 fn replace_track(state: &mut State, track: Track) -> Track {
     state.ui.mode.concealment = track.session.concealment();
     state.compared.clear();
@@ -198,8 +206,8 @@ fn replace_track(state: &mut State, track: Track) -> Track {
     replace(&mut state.track, track)
 }
 
-/// Takes the workspace off the stage, for the caller to put another one there. Each of its
-/// parts is left as on a new page, so that the next one inherits nothing.
+/// Takes the workspace off the stage, so that the caller can put another one there. Each part of
+/// the state is reset as on a new page, so that the next workspace inherits nothing.
 fn clear_stage(state: &mut State) -> Box<Workspace> {
     state.workspaces.owner = Owner::Nobody;
     let mut track = replace_track(state, Track::of(new_session(state, &Scenario::default())));

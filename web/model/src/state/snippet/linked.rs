@@ -1,4 +1,8 @@
-//! A figure as a linked picture: an SVG file, and the address of the live figure.
+//! Makes a figure into a linked picture, which is an SVG file together with the address of the live
+//! figure.
+//!
+//! Markdown uses this form. The module also names the picture files, and recognises files that it
+//! has written before.
 
 use super::picture::Still;
 use super::{SIZE, Snippet, split_page};
@@ -9,34 +13,34 @@ use quorumscope_engine::registry;
 use quorumscope_scene::sentence_band::sentence_band;
 use quorumscope_scene::svg::themed::{self, FILE_MARK, inert};
 
-/// The forms of a figure whose still is drawn.
+/// All the forms of a figure whose still has been drawn.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Drawn {
-    /// Its sentence.
+    /// The figure's sentence.
     pub sentence: String,
-    /// The title of its run.
+    /// The title of the figure's run.
     pub title: String,
     /// The address of the live figure.
     pub link: String,
-    /// The picture file, which holds the sentence too.
+    /// The contents of the picture file, which includes the sentence.
     pub svg: String,
-    /// The name of its preset, or else of its system.
+    /// The name of the run's preset, or otherwise of its system.
     pub run: &'static str,
-    /// A name for that file, without its extension.
+    /// A name for the picture file, without its extension.
     pub name: String,
-    /// Whether the site's folder `figures` has the same picture under that name.
+    /// Whether the site's folder `figures` has the same picture under `name`.
     pub is_in_gallery: bool,
     /// The height of the upper part of the picture, without the sentence.
     pub drawing_height: u16,
-    /// What [`Snippet::html`] returns.
+    /// The HTML that [`Snippet::html`] returns.
     pub html: String,
     /// The live figure as an iframe.
     pub iframe: String,
 }
 
 impl Drawn {
-    /// The line of Markdown, with the picture file at this address.
+    /// Returns the figure as a line of Markdown. `picture` is the address of the picture file.
     #[must_use]
     pub fn line(&self, picture: &str) -> String {
         linked_picture(&self.sentence, picture, &self.link)
@@ -44,7 +48,7 @@ impl Drawn {
 }
 
 impl Snippet {
-    /// All forms of the figure, with the arguments of [`Self::html`].
+    /// Draws the figure in all its forms. The arguments are those of [`Self::html`].
     pub async fn draw(&self, page: &str, language: &str) -> Drawn {
         let still = Still::of(self).await;
         let (folder, file) = split_page(page);
@@ -69,12 +73,15 @@ impl Snippet {
         }
     }
 
+    /// Returns the address of the live figure.
     fn live_link(&self, page: &str, language: &str) -> String {
         let mut all = self.attributes(language);
-        // An English figure takes the language of the notes around it.
+        // Leave out `lang=en` unless the author chose it, so that an English figure takes the
+        // language of the notes around it.
         all.retain(|(name, value)| *name != "lang" || value != "en" || self.language.is_some());
         let pairs = all.into_iter().map(|(name, value)| match name {
-            // Its names and ranges need no escapes, and read better without.
+            // The names and ranges of the controls need no escapes, and are easier to read without
+            // them.
             "figure" => format!("{name}={value}"),
             "then" => format!("{name}={}", encoded_positions(&value)),
             _ => format!("{name}={}", encoded(&value)),
@@ -82,7 +89,8 @@ impl Snippet {
         self.address(page, pairs)
     }
 
-    /// Whether its picture is that of its preset's point.
+    /// Returns whether the figure has the same picture as its preset's point, which the site's
+    /// gallery shows.
     fn is_in_gallery(&self) -> bool {
         let system = self.scenario.spec.name;
         let point = self
@@ -92,8 +100,10 @@ impl Snippet {
         shown.is_some_and(|shown| shown.picture_parameters() == self.picture_parameters())
     }
 
-    /// The parameters that decide its picture. Of the controls, a chart depends on their ranges, and
-    /// the room for any picture on their number.
+    /// Returns the parameters that determine the figure's picture.
+    ///
+    /// The controls matter only in two cases. A chart's axes depend on their ranges, and the room
+    /// for any picture depends on their number.
     fn picture_parameters(&self) -> Vec<(&'static str, String)> {
         let mut all = self.attributes("");
         let has_own_axes = matches!(self.panel, BottomPanel::Chart(_));
@@ -107,7 +117,8 @@ impl Snippet {
             .map_or(self.scenario.spec.name, |preset| preset.name)
     }
 
-    /// Different figures get different names, so that an author can save them into one folder.
+    /// Returns the name of the picture file. Different figures get different names, so that an
+    /// author can save them into one folder.
     fn file_name(&self, link: &str) -> String {
         let run = self.run_name();
         if self.is_in_gallery() {
@@ -118,12 +129,12 @@ impl Snippet {
     }
 }
 
-/// A picture file that [`Snippet::draw`] has once written.
+/// A picture file that [`Snippet::draw`] wrote earlier.
 #[derive(Clone, Copy, Debug)]
 pub struct StoredPicture<'a>(&'a str);
 
 impl<'a> StoredPicture<'a> {
-    /// Recognizes one; `None` for any other file.
+    /// Recognises a picture file by its contents. Returns `None` for any other file.
     #[must_use]
     pub fn of(bytes: &'a [u8]) -> Option<Self> {
         let text = std::str::from_utf8(bytes).ok()?;
@@ -131,13 +142,13 @@ impl<'a> StoredPicture<'a> {
         root.contains(FILE_MARK).then_some(Self(text))
     }
 
-    /// Whether its words are English.
+    /// Returns whether the picture's text is English.
     #[must_use]
     pub fn is_english(self) -> bool {
         self.0.contains(" xml:lang='en'")
     }
 
-    /// Whether this is its sentence.
+    /// Returns whether the picture has this sentence.
     #[must_use]
     pub fn has_sentence(self, sentence: &str) -> bool {
         self.0

@@ -1,4 +1,7 @@
-//! The still of a figure, drawn by a page without a browser.
+//! Draws the still of a figure, which is its static picture.
+//!
+//! The still is drawn by a real `State` without a browser, moved to the figure's key instant. It
+//! therefore uses the same drawing code as the live figure.
 
 use super::{SIZE, Snippet};
 use crate::action::{External, Navigation};
@@ -26,23 +29,24 @@ use quorumscope_scene::{Scene, chart};
 use quorumscope_systems::comparison::title_alone;
 use std::rc::Rc;
 
-/// The widths that it is drawn for: a column of text, and a phone.
+/// The widths for which the still is drawn, in CSS pixels: a column of text, and a phone.
 const WIDTHS: [f32; 2] = [SIZE.0 as f32, 360.0];
-/// The height of the phase bar.
+/// The height of the phase bar, in CSS pixels.
 const PHASES: f32 = 36.0;
 
 /// The picture of a figure at one instant.
 pub(super) struct Still {
-    /// Its drawings, the widest first.
+    /// The drawing for each width, the widest first.
     pub(super) drawings: Vec<Drawing>,
     pub(super) sentence: String,
-    /// What it shows, for a reader who cannot see it.
+    /// A description of the picture, for a reader who cannot see it.
     pub(super) description: String,
     /// The title of the run.
     pub(super) title: String,
 }
 
 impl Still {
+    /// Draws the still of a figure at its key instant.
     pub(super) async fn of(snippet: &Snippet) -> Self {
         if let Some(kind) = snippet.table() {
             return Self::of_table(snippet, kind).await;
@@ -86,6 +90,8 @@ impl Still {
         }
     }
 
+    /// Draws the still of a figure that shows a table. Waits until the table's code has been
+    /// installed.
     async fn of_table(snippet: &Snippet, kind: TableKind) -> Self {
         let table = loop {
             match hooks::installed(kind) {
@@ -113,7 +119,7 @@ impl Still {
     }
 }
 
-/// A page that has come to rest at an instant, with the figure's panel open.
+/// Returns a page that has come to rest at the key instant, with the figure's panel open.
 async fn page_at(snippet: &Snippet, instant: &KeyInstant) -> State {
     let environment = Rc::new(Headless {
         tick: TICK_MS,
@@ -144,7 +150,8 @@ async fn page_at(snippet: &Snippet, instant: &KeyInstant) -> State {
         state.install(2, &Twinning);
     }
     finish_seek(&mut state).await;
-    // The frame after the last of the work fits the diagram and the chart to its result.
+    // Wait for two idle frames, because the frame after the last work fits the diagram and the
+    // chart to its result.
     let mut idle_frames = 0;
     while idle_frames < 2 {
         drop(update(&mut state, External::Frame(0.0).into()));
@@ -159,7 +166,7 @@ async fn page_at(snippet: &Snippet, instant: &KeyInstant) -> State {
     state
 }
 
-/// The scenes of the picture, each with its distance from the top.
+/// Returns the scenes of the picture, each with its distance from the top.
 fn draw(state: &State, instant: &KeyInstant, (width, height): (f32, f32)) -> Vec<(Scene, f32)> {
     let view = &state.view;
     if state.ui.bottom.panel == BottomPanel::SpaceTime {

@@ -1,4 +1,4 @@
-//! The snippet of every system, and of an author's words.
+//! Tests the HTML snippet of every system, and snippets with an author's own text.
 
 use super::*;
 use quorumscope_engine::registry;
@@ -26,7 +26,7 @@ fn image(html: &str) -> String {
     query_of(&format!("?svg={data}")).remove(0).1
 }
 
-/// The names of the tags that open in some markup.
+/// Returns the names of the opening tags in some markup.
 fn tags(markup: &str) -> Vec<&str> {
     let opened = markup.split('<').skip(1);
     let opened = opened.filter(|tag| !tag.starts_with('/'));

@@ -1,4 +1,4 @@
-//! The second run of a snippet.
+//! Resolves the twin of an exported figure, which is the second run shown beside the first.
 
 use crate::address;
 use crate::address::share::encoded;
@@ -7,20 +7,21 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_export::link::{is_parameter, query_of};
 use std::rc::Rc;
 
-/// A twin, and how a link names it.
+/// A twin, together with the parameters that name it in a link.
 #[derive(Clone, Debug)]
 pub(super) struct NamedTwin {
     /// The value of the parameter `twin`.
     pub(super) value: String,
     pub(super) run: Rc<TwinRun>,
-    /// The parameter that shows it in the full page.
+    /// The parameter that shows the twin in the full page.
     pub(super) beside: Option<String>,
-    /// The first run as its link has typed it. A preset takes over these parameters, and a packed
-    /// run would lose them.
+    /// The first run's parameters, as typed in its link. A twin that is a preset takes over these
+    /// parameters, which a packed run would lose.
     pub(super) typed_first: Option<String>,
 }
 
 impl NamedTwin {
+    /// Derives the twin that `value` names from the run `first`, which was opened by `link`.
     pub(super) fn of(value: &str, first: &Scenario, link: &str) -> Result<Self, String> {
         let pairs = query_of(link).into_iter();
         let typed = pairs.filter(|(name, _)| is_parameter(&name.to_ascii_lowercase()));
