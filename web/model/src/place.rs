@@ -1,4 +1,7 @@
-//! Where the visitor is. The address, the window's title and shared links are functions of it.
+//! Describes where in the page the visitor is: exploring, in a lesson, or in a tool such as the
+//! scenario editor.
+//!
+//! The address, the window's title and shared links are all derived from this [`Place`].
 
 use crate::study::{CoursePage, Section, Study};
 use crate::ui::{Dialog, EditorStart};
@@ -22,14 +25,14 @@ pub(crate) const TOOLS: [(Dialog, &str, &str); 4] = [
     (Dialog::Checker, "checker", text!("Mark student work")),
 ];
 
-/// Where the visitor is.
+/// The part of the page that the visitor has open.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Place {
     /// The open list, lesson or lab; `None` while the visitor explores.
     pub study: Option<Study>,
-    /// The dialog in front of it.
+    /// The dialog that is open in front of the page, if any.
     pub dialog: Option<Dialog>,
-    /// The number of the game's case.
+    /// The number of the case in the game "Find the traitor".
     pub case: u32,
 }
 
@@ -41,13 +44,14 @@ impl Place {
         case: 1,
     };
 
-    /// Its tab in the header.
+    /// Returns the header tab to which this place belongs.
     #[must_use]
     pub fn section(&self) -> Section {
         self.study.as_ref().map_or(Section::Explore, Study::section)
     }
 
-    /// The parameter and the title of the open dialog, if that is one of the [`TOOLS`].
+    /// Returns the link parameter and the title of the open dialog, if the dialog is one of the
+    /// [`TOOLS`].
     fn tool(&self) -> Option<(&'static str, &'static str)> {
         let open = std::mem::discriminant(&self.dialog?);
         let tool = TOOLS
@@ -56,16 +60,17 @@ impl Place {
         Some((tool.1, tool.2))
     }
 
-    /// The parameter that opens its tool; empty without one.
+    /// Returns the link parameter that opens the current tool, or an empty string if no tool is
+    /// open.
     pub(crate) fn tool_query(&self) -> String {
         match self.tool() {
             Some((name, _)) if self.dialog == Some(Dialog::Game) => format!("{name}={}", self.case),
-            tool => tool.map_or("", |it| it.0).into(),
+            tool => tool.map_or("", |tool| tool.0).into(),
         }
     }
 
-    /// What tells it from other places but for its tool: the page of the course, or else the
-    /// system of the run on the stage.
+    /// Returns a name that tells this place from others, ignoring any open tool: the page of the
+    /// course, or else the system of the run on the stage.
     pub(crate) fn name(&self, run: &Scenario) -> String {
         match &self.study {
             Some(study) => format!("{} {}", study.curriculum.id, study.page_query),
@@ -73,7 +78,8 @@ impl Place {
         }
     }
 
-    /// The window's title with this run on the stage; empty for the page's own.
+    /// Returns the window's title while `run` is on the stage. An empty string stands for the
+    /// page's default title.
     pub(crate) fn title(&self, run: &Scenario) -> String {
         match (self.tool(), &self.study) {
             (Some((_, title)), _) => t(title).into(),

@@ -1,6 +1,11 @@
-//! The cards of the plain layout: two rows, which tell how the run's first decision comes about.
+//! Builds the cards of the plain layout, a simplified stage that some lesson steps use.
 //!
-//! They are true only of the runs that `Step::has_cards` admits.
+//! Each node is a [`Card`] in one of two rows, and shows only what leads to the run's first
+//! decision: its votes, its timer and the request that it executes. Messages about later decisions
+//! are left out. The page lays out the cards, and [`picture`] draws the links and messages between
+//! them.
+//!
+//! The cards are accurate only for the runs that `Step::has_cards` admits.
 
 pub mod picture;
 
@@ -23,48 +28,50 @@ use quorumscope_session::names::Names;
 use quorumscope_session::present::{Actor, Present, RunReader};
 use quorumscope_session::session::Session;
 
-/// The first decision is looked for among this many events.
+/// How many events from the start of the run are searched for the first decision.
 const MAX_EVENTS: usize = 5_000;
 
-/// A run of which only what a screen draws can be read. A screen hides no faults.
+/// A handle to a run that exposes only what the plain layout draws. The plain layout hides no
+/// faults.
 pub struct PlainRun(pub(crate) RunReader);
 
 impl PlainRun {
-    /// The run of a session.
+    /// Returns the run of a session.
     #[must_use]
     pub fn of(session: &Session) -> Self {
         Self(session.reader())
     }
 
-    /// Its [`cards`].
+    /// Returns the run's [`cards`].
     #[must_use]
     pub fn cards(&self, present: &Present, details: &[Detail], has_begun: bool) -> [Vec<Card>; 2] {
         self.0
-            .with_world(|it| cards(it, present, details, has_begun))
+            .with_world(|world| cards(world, present, details, has_begun))
     }
 
-    /// Its [`flights`].
+    /// Returns the run's [`flights`].
     #[must_use]
     pub fn flights(&self, present: &Present, now: Time) -> Vec<Flight> {
-        self.0.with_world(|it| flights(it, present, now.0))
+        self.0.with_world(|world| flights(world, present, now.0))
     }
 
-    /// The request of the client with this index.
+    /// Returns the first request of the client with this index.
     #[must_use]
     pub fn request(&self, client: usize, present: &Present) -> PlainRequest {
         self.0
-            .with_world(|it| PlainRequest::of_client(client, it, present))
+            .with_world(|world| PlainRequest::of_client(client, world, present))
     }
 }
 
-/// The second run of a screen, which follows the clock of the first.
+/// The second run of a step in the plain layout, which follows the clock of the first run.
 #[derive(Default)]
 pub struct SecondRun(Option<(Shared<Scenario>, Session)>);
 
 impl SecondRun {
-    /// The run of a scenario at an instant.
+    /// Returns the run of `scenario` at `now`. The session is reused while the scenario stays the
+    /// same.
     pub fn at(&mut self, scenario: &Shared<Scenario>, now: Time) -> (PlainRun, Present) {
-        self.0.take_if(|it| it.0 != *scenario);
+        self.0.take_if(|opened| opened.0 != *scenario);
         let open = || (scenario.clone(), Session::open(scenario));
         let (_, session) = self.0.get_or_insert_with(open);
         session.seek(now);
@@ -76,15 +83,15 @@ impl SecondRun {
 /// A request, as it is shown.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PlainRequest {
-    /// Its display name.
+    /// The request's display name.
     pub name: String,
-    /// Its colour.
+    /// The request's colour.
     pub hue: Hue,
 }
 
 impl PlainRequest {
     fn named(name: String, present: &Present) -> Self {
-        let hue = request_at(&name, present).map_or(Hue::SLATE, |it| it.1);
+        let hue = request_at(&name, present).map_or(Hue::SLATE, |found| found.1);
         Self { name, hue }
     }
 
@@ -92,14 +99,14 @@ impl PlainRequest {
         Self::named(Operations::of(world).compact(&op.to_string()), present)
     }
 
-    /// The first request of the client with this index.
+    /// Returns the first request of the client with this index.
     #[must_use]
     pub fn of_client(index: usize, world: &dyn World, present: &Present) -> Self {
         let client = NodeId((present.servers() + index) as u16);
         Self::of(Op::plain(client, 1, false), world, present)
     }
 
-    /// Whether its shape is round, so that two requests differ in more than colour.
+    /// Returns whether the request is drawn round, so that two requests differ in more than colour.
     #[must_use]
     pub fn is_round(&self) -> bool {
         self.hue == Hue::ORANGE
@@ -109,7 +116,7 @@ impl PlainRequest {
 /// The votes that a server holds for the request that it has voted for.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Votes {
-    /// That request; `None` before any proposal.
+    /// The request that the votes are for, or `None` before any proposal.
     pub request: Option<PlainRequest>,
     /// The voters in order of arrival, up to a quorum, and whether each is Byzantine.
     pub voters: Vec<(NodeId, bool)>,
@@ -117,24 +124,26 @@ pub struct Votes {
     pub needed: usize,
 }
 
-/// For how long a timer has run, and its length. Both are zero until it is set.
+/// How long a timer has run, and its length. Both are zero until the timer is set.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Timer {
-    /// The milliseconds until now, or until it was stopped.
+    /// The milliseconds that have passed until now, or until the timer was stopped.
     pub passed_ms: f64,
-    /// The milliseconds after which it expires.
+    /// The milliseconds after which the timer expires.
     pub length_ms: f64,
 }
 
 impl Timer {
+    /// Returns the state of the first timer that `node` has set, if any.
     fn of(node: NodeId, world: &dyn World, present: &Present) -> Option<Self> {
         let mut own = past(world).filter(|event| event.node == node);
         let (name, from, until) = own.find_map(|event| match event.kind {
             EventKind::TimerSet { timer, until } => Some((timer, event.at, until)),
             _ => None,
         })?;
-        let stop =
-            own.find(|it| matches!(it.kind, EventKind::TimerCancelled { timer } if timer == name));
+        let stop = own.find(
+            |event| matches!(event.kind, EventKind::TimerCancelled { timer } if timer == name),
+        );
         let end = stop.map_or(present.now, |event| event.at).min(until);
         Some(Self {
             passed_ms: end.since(from).ms(),
@@ -142,10 +151,11 @@ impl Timer {
         })
     }
 
-    /// The time that has passed, such as `400 of 1000 ms`; `None` until it is set.
+    /// Formats the time that has passed, such as `400 of 1000 ms`. Returns `None` until the timer
+    /// is set.
     #[must_use]
     pub fn text(&self) -> Option<String> {
-        let [passed, length] = [self.passed_ms, self.length_ms].map(|it| it as u64);
+        let [passed, length] = [self.passed_ms, self.length_ms].map(|ms| ms as u64);
         (length > 0).then(|| t!("{passed} of {length} ms", passed, length))
     }
 }
@@ -155,26 +165,26 @@ impl Timer {
 pub struct Card {
     /// The node.
     pub node: NodeId,
-    /// Its name.
+    /// The node's name.
     pub name: String,
-    /// Its role in the run, such as `leader`; may be empty.
+    /// The node's role in the run, such as `leader`. May be empty.
     pub role: &'static str,
-    /// Whether it is Byzantine.
+    /// Whether the node is Byzantine.
     pub is_traitor: bool,
-    /// Whether it is down.
+    /// Whether the node is down.
     pub is_down: bool,
-    /// Its votes, if they are shown.
+    /// The votes that the node holds, if they are shown.
     pub votes: Option<Votes>,
-    /// Its first timer, if that is shown.
+    /// The node's first timer, if it is shown.
     pub timer: Option<Timer>,
-    /// The request that it executed first.
+    /// The request that the node executed first.
     pub executed: Option<PlainRequest>,
-    /// Its state while it has executed nothing; may be empty.
+    /// The node's state while it has executed nothing, such as `waiting`. May be empty.
     pub state: &'static str,
 }
 
 impl Card {
-    /// All that it shows, for a screen reader.
+    /// Describes everything on the card, for a screen reader.
     #[must_use]
     pub fn spoken(&self, present: &Present) -> String {
         let mut parts = vec![self.name.clone(), self.role.into(), self.state.into()];
@@ -195,7 +205,8 @@ impl Card {
         }
         parts.extend(self.timer.and_then(|timer| timer.text()));
         let executed = self.executed.as_ref();
-        parts.extend(executed.map(|it| t!("has recorded {request}", request = it.name)));
+        parts
+            .extend(executed.map(|executed| t!("has recorded {request}", request = executed.name)));
         parts.retain(|part| !part.is_empty());
         present.names().sentence(&parts.join(". "))
     }
@@ -206,7 +217,7 @@ fn past(world: &dyn World) -> impl Iterator<Item = &Event> {
     first.take_while(|event| event.id < world.events())
 }
 
-/// The sender and the label of the first proposal.
+/// Returns the sender and the label of the first proposal.
 fn first_proposal(world: &dyn World) -> Option<(NodeId, Label)> {
     let log = world.event_log();
     let values = world.scenario().spec.values?;
@@ -218,19 +229,21 @@ fn first_proposal(world: &dyn World) -> Option<(NodeId, Label)> {
     })
 }
 
+/// Returns the votes that `node` holds for the request that it first voted for, or else for the
+/// first request that it heard of.
 fn votes(node: NodeId, world: &dyn World, present: &Present) -> Option<Votes> {
     let scenario = world.scenario();
     let mut votes = Votes::default();
     let values = scenario.spec.values?;
     let voting = registry::system(scenario.spec.name).votings().first()?;
     votes.needed = scenario.quorums()?.quorum as usize;
-    let events = past(world).filter(|it| it.node == node);
+    let events = past(world).filter(|event| event.node == node);
     let held = Vec::from_iter(events.filter_map(|event| voting.held(world, event)));
-    let Some(first) = held.iter().find(|it| it.voter == node).or(held.first()) else {
+    let Some(first) = held.iter().find(|vote| vote.voter == node).or(held.first()) else {
         return Some(votes);
     };
     let mut count = VoteCount::default();
-    for vote in held.iter().filter(|it| it.label == first.label) {
+    for vote in held.iter().filter(|vote| vote.label == first.label) {
         count.add(vote.voter, vote.label.digest);
     }
     let (value, voters) = count.0.pop()?;
@@ -252,8 +265,8 @@ fn is_traitor(node: NodeId, scenario: &Scenario) -> bool {
         .any(|action| action.corrupts(node).is_some())
 }
 
-/// The nodes of the upper and of the lower row. Above are the clients that have names, or else the
-/// traitors, or else the first server. Below are the other servers.
+/// Returns the nodes of the upper and of the lower row. The upper row has the clients with names,
+/// or else the traitors, or else the first server. The lower row has the other servers.
 fn rows(scenario: &Scenario) -> [Vec<NodeId>; 2] {
     let clients = (scenario.servers()..scenario.total_nodes()).map(NodeId);
     let named = clients.filter(|client| scenario.membership.explicit_name(*client).is_some());
@@ -262,18 +275,19 @@ fn rows(scenario: &Scenario) -> [Vec<NodeId>; 2] {
         .clone()
         .filter(|server| is_traitor(*server, scenario));
     let candidates = [named.collect(), traitors.collect(), vec![NodeId(0)]];
-    let upper = candidates.into_iter().find(|it: &Vec<_>| !it.is_empty());
+    let upper = candidates.into_iter().find(|row: &Vec<_>| !row.is_empty());
     let upper = upper.unwrap_or_default();
     let lower = servers.filter(|server| !upper.contains(server)).collect();
     [upper, lower]
 }
 
-/// A node's name and its role. A traitor that `is_marked` has that word as the one or the other.
+/// Returns a node's name and role. If the node `is_marked` as a traitor, the word "traitor" appears
+/// in one of the two.
 fn titles(actor: &Actor, is_marked: bool, world: &dyn World) -> (String, &'static str) {
     let scenario = world.scenario();
     let summary = actor.summary;
     let is_named = scenario.membership.explicit_name(actor.id).is_some();
-    let has_led = || first_proposal(world).is_some_and(|it| it.0 == actor.id);
+    let has_led = || first_proposal(world).is_some_and(|proposal| proposal.0 == actor.id);
     let mut own = scenario
         .script
         .iter()
@@ -296,7 +310,8 @@ fn titles(actor: &Actor, is_marked: bool, world: &dyn World) -> (String, &'stati
     }
 }
 
-/// The two rows of cards. Before the run `has_begun`, they show no progress.
+/// Returns the upper and the lower row of cards, with the requested `details`. The cards show no
+/// progress before the run `has_begun`.
 #[must_use]
 pub fn cards(
     world: &dyn World,
@@ -316,7 +331,7 @@ pub fn cards(
             world,
         );
         let executed = world.executed(node);
-        let executed = executed.iter().find_map(|it| it.ops.first().copied());
+        let executed = executed.iter().find_map(|entry| entry.ops.first().copied());
         let executed = executed.filter(|_| has_begun && !is_traitor);
         let timer = (shows(Detail::Timer) && lower.contains(&node)).then(|| {
             Timer::of(node, world, present)
@@ -353,25 +368,26 @@ pub fn cards(
 /// A message in flight.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Flight {
-    /// Its sender and its recipient.
+    /// The message's sender and recipient.
     pub ends: [NodeId; 2],
-    /// The part of its way that it has covered, from 0 to 1.
+    /// The part of its way that the message has covered, from 0 to 1.
     pub progress: f32,
-    /// The request that it is about, if any.
+    /// The request that the message is about, if any.
     pub request: Option<PlainRequest>,
 }
 
-/// The messages in flight at `micros`, without routine ones and those about later decisions.
+/// Returns the messages in flight at `micros`, except routine messages and those about later
+/// decisions.
 #[must_use]
 pub fn flights(world: &dyn World, present: &Present, micros: u64) -> Vec<Flight> {
-    let first = first_proposal(world).map(|it| it.1.sequence);
+    let first = first_proposal(world).map(|proposal| proposal.1.sequence);
     let log = world.event_log();
     let values = present.spec.values;
     let mut shown = Vec::new();
     for (index, flight) in present.flights.iter().enumerate() {
-        let it = &flight.transit;
-        let states = values.and_then(|values| (values.stated)(log, it.kind, it.label));
-        let is_later = states.is_some() && Some(it.label.sequence) != first;
+        let transit = &flight.transit;
+        let states = values.and_then(|values| (values.stated)(log, transit.kind, transit.label));
+        let is_later = states.is_some() && Some(transit.label.sequence) != first;
         if is_later
             || present
                 .board
@@ -381,11 +397,11 @@ pub fn flights(world: &dyn World, present: &Present, micros: u64) -> Vec<Flight>
         {
             continue;
         }
-        let length = flight.arrives_at.since(it.sent).0.max(1);
-        let request = Operations::of(world).carried(it);
+        let length = flight.arrives_at.since(transit.sent).0.max(1);
+        let request = Operations::of(world).carried(transit);
         shown.push(Flight {
-            ends: [it.from, it.to],
-            progress: (micros.saturating_sub(it.sent.0) as f32 / length as f32).min(1.0),
+            ends: [transit.from, transit.to],
+            progress: (micros.saturating_sub(transit.sent.0) as f32 / length as f32).min(1.0),
             request: request.map(|op| PlainRequest::of(op, world, present)),
         });
     }

@@ -1,4 +1,12 @@
-//! The state of the open course, as plain values.
+//! Holds the state of the open course as plain values, and lists the learner's actions.
+//!
+//! A [`Study`] exists while a list of lessons, a lesson or a lab is open. It records the open page,
+//! the learner's progress, and the runs of the open step. A step passes through several [`Phase`]s:
+//! the learner answers, the run plays to the moment that shows the answer, and then the explanation
+//! appears.
+//!
+//! The page changes this state in response to a [`CourseAction`]. The submodules build links,
+//! navigate between pages, and decide whose work is open in a shared browser.
 
 mod links;
 mod route;
@@ -36,13 +44,14 @@ pub struct Study {
     /// The page's URL query: `chapter=one-service&step=2`.
     pub page_query: Rc<str>,
     /// The query and the fragment that open the page with its assignment. If the lessons do not fit
-    /// in a link, it lacks the `?`, and only names the page.
+    /// in a link, this text lacks the `?` and only names the page.
     pub link: Rc<str>,
-    /// The fragment with the lessons, which is empty if the site has them; `None` if it is too long.
+    /// The fragment that contains the lessons. Empty if the site has the lessons, and `None` if the
+    /// fragment would be too long.
     pub fragment: Option<Rc<str>>,
     /// Whether the step asks the learner to predict the run's outcome.
     pub predicts: bool,
-    /// The lessons. Of the built-in ones, only those that were opened have their text and runs.
+    /// The lessons. A built-in lesson has its text and runs only once it has been opened.
     pub curriculum: Shared<Curriculum>,
     /// The instructor's own lessons; `None` for the built-in course.
     pub own: Option<Rc<OwnLessons>>,
@@ -69,7 +78,7 @@ pub struct StepRuns {
     pub second: Option<Shared<Scenario>>,
     /// The captions of the two runs.
     pub labels: [Rc<str>; 2],
-    /// When the second run ends: the clock runs until then, even if the first is over.
+    /// When the second run ends. The clock runs until then, even if the first run is over.
     pub end: Time,
     /// The event of the second run that is highlighted.
     pub highlighted: Option<EventId>,
@@ -91,7 +100,7 @@ pub struct StepRuns {
     pub tested: usize,
     /// In a lab with a score, the stars of the program that the progress holds, once it is tested.
     pub recorded_stars: Option<u8>,
-    /// Whether the lab's editor holds another program than the stage.
+    /// Whether the program in the lab's editor differs from the program on the stage.
     pub is_edited: bool,
     /// The number that the learner has typed, or their accusation as progress stores it.
     pub typed: Rc<str>,
@@ -106,7 +115,7 @@ pub struct StepRuns {
 /// The state of a step in the plain layout.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ScreenState {
-    /// Whether it shows cards, and not the ordinary stage.
+    /// Whether the step shows cards instead of the ordinary stage.
     pub has_cards: bool,
     /// Whether a choice has led to the result that the step is about.
     pub is_solved: bool,
@@ -116,7 +125,8 @@ pub struct ScreenState {
 
 /// A shared value that is compared by identity.
 ///
-/// It is a trait object, so that the code that drops a lesson is loaded only with the course.
+/// The value is stored as a trait object, so that the code that drops a lesson is loaded only with
+/// the course.
 pub struct Shared<T>(Rc<dyn Borrow<T>>);
 
 impl<T: 'static> Shared<T> {
@@ -155,33 +165,34 @@ impl<T> fmt::Debug for Shared<T> {
 /// An instructor's own lesson or course, and where it came from.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OwnLessons {
-    /// Its files. An image that is not among them is fetched from beside `path`.
+    /// The files. An image that is not among them is fetched from beside `path`.
     pub bundle: Bundle,
-    /// The path of its main file from the page, if it was opened with `?lesson=`.
+    /// The path of the main file relative to the page, if the lessons were opened with `?lesson=`.
     pub path: Option<String>,
 }
 
 /// An instructor's own lessons after parsing, and the page to open.
 #[derive(Debug)]
 pub struct ParsedLessons {
-    /// Their files.
+    /// The lessons' files.
     pub own: Rc<OwnLessons>,
     /// What the files contain.
     pub curriculum: Curriculum,
-    /// A lesson by identifier or number; empty for the list, or for the only one.
+    /// The lesson to open, by identifier or number. Empty for the list of lessons, or if there is
+    /// only one lesson.
     pub lesson: String,
-    /// A step by its number; 0 for the beginning.
+    /// The number of the step to open, or 0 for the beginning.
     pub step: usize,
-    /// The link that led to them. If it was pasted, it differs from the window's address.
+    /// The link that led to the lessons. A pasted link differs from the window's address.
     pub link: Option<Rc<str>>,
 }
 
 /// A file that was dropped on the page, or chosen in the file picker.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DroppedFile {
-    /// Its name, without a folder.
+    /// The file's name, without a folder.
     pub name: String,
-    /// Its contents.
+    /// The file's contents.
     pub bytes: Vec<u8>,
 }
 
@@ -214,9 +225,9 @@ pub enum Section {
 pub enum Phase {
     /// The step is not answered yet.
     Open,
-    /// It is answered, and its runs have not finished in the background.
+    /// The step is answered, but its runs have not yet finished in the background.
     Evaluating(Answer),
-    /// It is answered, and the run plays to the moment that shows the answer.
+    /// The step is answered, and the run is playing to the moment that shows the answer.
     Running(Answer),
     /// The answer and its explanation are shown.
     Explained(Answer),
@@ -249,9 +260,9 @@ pub enum CourseAction {
     Open(CoursePage),
     /// Opens a built-in chapter by name or number, and a step by its number (0 for the beginning).
     Find(Rc<str>, usize),
-    /// Opens such a step, and plays its answer without asking for a prediction.
+    /// Opens a step as [`Self::Find`] does, and plays its answer without asking for a prediction.
     FindAnswer(Rc<str>, usize),
-    /// Opens the list of the short route, or else that of all chapters.
+    /// Opens the list of the short route if `true`, and otherwise the list of all chapters.
     ShowRoute(bool),
     /// Returns to where the visitor was in another section, or opens the list of the present one.
     GoTo(Section),
@@ -267,7 +278,7 @@ pub enum CourseAction {
     EditCopy(Rc<str>),
     /// Opens the lesson editor on an instructor's own lessons, with the images beside their files.
     EditOwn(Rc<OwnLessons>),
-    /// Tells with which draft the lesson editor was closed.
+    /// Reports the draft with which the lesson editor was closed.
     Edited(Rc<Bundle>),
     /// Opens the lessons that an address contains (`#l=`) or names (`?lesson=`).
     OpenLink(Rc<str>),
@@ -277,9 +288,9 @@ pub enum CourseAction {
     Choose(usize),
     /// In the plain layout, prepares the choice with this index.
     Prepare(usize),
-    /// Plays that choice, and then shows its result.
+    /// In the plain layout, plays the choice with this index, and then shows its result.
     Try(usize),
-    /// Leaves a screen for its run in the full page.
+    /// Leaves the plain layout, and shows the step's run in the full page.
     OpenFullPage,
     /// Enters a number.
     EnterNumber(Rc<str>),
@@ -297,11 +308,11 @@ pub enum CourseAction {
     TestSetup,
     /// Ends the tests of a lab, and shows the failing run if one is known.
     StopTests,
-    /// Tells whether the lab's editor holds another program than the stage.
+    /// Reports whether the program in the lab's editor differs from the program on the stage.
     SetEdited(bool),
     /// Saves the answer to the open step in the learner's own words, as it is typed.
     Write(Rc<str>),
-    /// Reports that answer to a host page or a learning management system.
+    /// Reports the written answer to a host page or a learning management system.
     FinishWriting,
     /// Sets the learner's name.
     SetName(Rc<str>),
@@ -339,7 +350,7 @@ pub enum CourseAction {
 }
 
 impl CoursePage {
-    /// The index of its lesson.
+    /// Returns the index of the page's lesson, or `None` for the list of lessons.
     #[must_use]
     pub const fn lesson(self) -> Option<usize> {
         match self {
@@ -350,7 +361,8 @@ impl CoursePage {
         }
     }
 
-    /// A lesson's step by its number; for 0, the page that the lesson opens with.
+    /// Returns the page of a lesson's step, counted from 1. For step 0, returns the page that the
+    /// lesson opens with.
     #[must_use]
     pub fn numbered(curriculum: &Curriculum, lesson: usize, step: usize) -> Self {
         let entry = curriculum.lessons.get(lesson);
@@ -363,7 +375,7 @@ impl CoursePage {
 }
 
 impl Study {
-    /// The list of some built-in lessons, without progress.
+    /// Creates a study of built-in lessons that shows their list and has no progress.
     pub(crate) fn new(curriculum: Shared<Curriculum>) -> Self {
         Self {
             page: CoursePage::Contents,
@@ -383,33 +395,34 @@ impl Study {
         }
     }
 
-    /// Where playback stops to show a result.
+    /// Returns where playback stops to show a result.
     #[must_use]
     pub(crate) const fn stop_at(&self) -> Option<Time> {
         self.runs.stop_at
     }
 
-    /// Where the run rests with its result: at the step's stop, or later if the learner has skipped
-    /// past that.
+    /// Returns where playback pauses with the result: at the step's stop, or later if the learner
+    /// has skipped past it.
     #[must_use]
     pub(crate) fn rests_at(&self) -> Option<Time> {
         Some(self.shown_outcome()?.stop.max(self.runs.shown_at))
     }
 
-    /// Whether the future is hidden, because it would answer the question.
+    /// Returns whether the run's future is hidden, because it would answer the question.
     #[must_use]
     pub const fn hides_future(&self) -> bool {
         self.predicts && !matches!(self.phase, Phase::Explained(_))
     }
 
-    /// Whether a chart is hidden until the learner answers. Only the step's start view is exempt.
+    /// Returns whether a chart is hidden until the learner answers. Only the step's start view is
+    /// exempt.
     #[must_use]
     pub fn hides_chart(&self, panel: BottomPanel) -> bool {
         let unanswered = matches!(self.phase, Phase::Open | Phase::Evaluating(_));
         self.predicts && unanswered && self.runs.start_view != Some(panel)
     }
 
-    /// The open step.
+    /// Returns the open step, unless another page or the name form is shown.
     #[must_use]
     pub fn step(&self) -> Option<&Rc<Step>> {
         let (CoursePage::Step(lesson, step), false) = (self.page, self.shows_name_form) else {
@@ -418,25 +431,25 @@ impl Study {
         self.curriculum.lessons.get(lesson)?.lesson.steps.get(step)
     }
 
-    /// Whether the program has passed its lab, but has been edited since.
+    /// Returns whether the program has passed its lab, but has been edited since.
     #[must_use]
     pub const fn is_pass_outdated(&self) -> bool {
         self.runs.is_edited && matches!(self.phase, Phase::Reached(_))
     }
 
-    /// Whether the built-in labs are open.
+    /// Returns whether the built-in labs are open.
     #[must_use]
     pub fn is_labs(&self) -> bool {
         self.own.is_none() && self.curriculum.id == labs::ID
     }
 
-    /// Whether the tour is open.
+    /// Returns whether the tour is open.
     #[must_use]
     pub fn is_tour(&self) -> bool {
         self.own.is_none() && self.curriculum.id == library::TOUR
     }
 
-    /// Its tab in the header.
+    /// Returns the header tab to which the open lessons belong.
     #[must_use]
     pub fn section(&self) -> Section {
         if self.is_labs() {
@@ -446,7 +459,7 @@ impl Study {
         }
     }
 
-    /// Whether a step has been edited since it was answered, and is therefore asked again.
+    /// Returns whether a step has been edited since it was answered, and is therefore asked again.
     #[must_use]
     pub fn is_asked_again(&self, step: &Step) -> bool {
         !matches!(step.task, Task::Read)
@@ -454,26 +467,26 @@ impl Study {
             && !fingerprint::kept_apart(&self.progress, &step.name).is_empty()
     }
 
-    /// Whether the learner works on an assignment.
+    /// Returns whether the learner is working on an assignment.
     #[must_use]
     pub fn is_assigned(&self) -> bool {
         self.ownership.assignment.is_some() && self.ownership.suspended.is_none()
     }
 
-    /// The keyword of the assignment; empty without one.
+    /// Returns the keyword of the assignment, or an empty string without an assignment.
     #[must_use]
     pub fn assigned_keyword(&self) -> &str {
         let assignment = self.ownership.assignment.as_ref();
         assignment.map_or("", |assignment| &assignment.keyword)
     }
 
-    /// Whether the URL sets an assignment, which hides the instructor's tools.
+    /// Returns whether the URL sets an assignment, which hides the instructor's tools.
     #[must_use]
     pub fn has_keyword(&self) -> bool {
         self.ownership.assignment.is_some()
     }
 
-    /// A copy of the current learner's progress, with its timestamps.
+    /// Returns a copy of the current learner's progress, with its timestamps.
     #[must_use]
     pub fn work(&self) -> Work {
         Work {
@@ -489,7 +502,8 @@ impl Study {
         self.ownership = Shared::new(ownership);
     }
 
-    /// Whether it is one lesson without a course file, which has no list of lessons.
+    /// Returns whether a single lesson without a course file is open. Such a lesson has no list of
+    /// lessons.
     #[must_use]
     pub fn is_single(&self) -> bool {
         let first = self.curriculum.lessons.first();
@@ -498,14 +512,16 @@ impl Study {
         own.is_some_and(|own| file == Some(&own.bundle.main))
     }
 
-    /// The events and intervals to highlight as evidence for the step's answer. Empty until the
-    /// answer is shown, or if the learner has changed the run and it has not been evaluated again.
+    /// Returns the events and intervals to highlight as evidence for the step's answer. The list is
+    /// empty until the answer is shown, and also if the learner has changed the run and it has not
+    /// been evaluated again.
     #[must_use]
     pub fn exhibits(&self) -> &[Exhibit] {
-        self.explained_outcome().map_or(&[], |it| &it.exhibits)
+        self.explained_outcome()
+            .map_or(&[], |outcome| &outcome.exhibits)
     }
 
-    /// The outcome of the runs on stage, once the answer is shown.
+    /// Returns the outcome of the runs on the stage, once the answer is shown.
     #[must_use]
     pub fn explained_outcome(&self) -> Option<&Outcome> {
         let is_explained = matches!(self.phase, Phase::Explained(_) | Phase::Reached(_));
@@ -514,14 +530,15 @@ impl Study {
             .filter(|_| is_explained && is_measured && !self.runs.is_edited)
     }
 
-    /// Whether the second run is the baseline before a change, and so is shown on the left.
+    /// Returns whether the second run is the baseline before a change, and so is shown on the left.
     #[must_use]
     pub fn is_second_before(&self) -> bool {
         self.step()
             .is_some_and(|step| step.beside().is_some_and(|run| step.runs[run].before))
     }
 
-    /// The outcome that the explanation is about: for a goal, that of the learner's run.
+    /// Returns the outcome that the explanation is about. For a goal, this is the outcome of the
+    /// learner's run.
     #[must_use]
     pub fn shown_outcome(&self) -> Option<&Outcome> {
         let runs = &self.runs;

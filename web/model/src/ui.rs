@@ -1,6 +1,6 @@
-//! UI types shared by the whole page.
+//! Defines the UI types that the whole page shares, such as dialogs, panels and notices.
 //!
-//! Depends only on the core, so every module may use it.
+//! This module depends only on the core, so every other module may use it.
 
 mod part;
 mod table_kind;
@@ -34,7 +34,7 @@ pub enum PageRegion {
     Bottom,
 }
 
-/// The dialogs.
+/// A dialog that the page can show.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Dialog {
     /// Share links and embed code.
@@ -63,12 +63,12 @@ pub enum Dialog {
     /// The "Break a rule" dialog, which shows counterexamples for a protocol with one rule
     /// disabled. It is loaded on demand.
     Counterexample {
-        /// Whether it opens on the search, and not on a stored counterexample.
+        /// Whether the dialog opens on the search, rather than on a stored counterexample.
         searches: bool,
     },
 }
 
-/// The highest number of a case of the game.
+/// The highest case number of the game *Find the traitor*.
 pub const MAX_CASE: u32 = 999_999;
 
 /// What the scenario editor shows when it opens.
@@ -80,23 +80,24 @@ pub enum EditorStart {
     Form,
     /// The source text.
     Source,
-    /// The file of [`Notice::rejected`], at its error.
+    /// The file in [`Notice::rejected`], at the position of its error.
     Rejected,
 }
 
-/// A parameter sweep as the user or a link asked for it; it may be invalid.
+/// A parameter sweep as the user or a link requested it. The request may be invalid.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SweepRequest {
     /// The scenario that is varied.
     pub scenario: Rc<Scenario>,
-    /// Its `vary`, `seeds`, `metrics`, `heat_map` and `title`.
+    /// The sweep's JSON document, with the fields `vary`, `seeds`, `metrics`, `heat_map` and
+    /// `title`.
     pub document: serde_json::Value,
-    /// The run that was last opened from it, and its caption.
+    /// The run that was last opened from the sweep, and its caption.
     pub opened: Option<(Rc<Scenario>, String)>,
 }
 
 impl SweepRequest {
-    /// A request from which no run has been opened.
+    /// Creates a request from which no run has been opened yet.
     #[must_use]
     pub fn new(scenario: Rc<Scenario>, document: serde_json::Value) -> Rc<Self> {
         Rc::new(Self {
@@ -107,16 +108,17 @@ impl SweepRequest {
     }
 }
 
-/// The supported languages: code and native name.
+/// The supported languages, each with its code and its native name.
 pub const LANGUAGES: [(&str, &str); 3] = [("en", "English"), ("de", "Deutsch"), ("es", "Español")];
 
-/// The storage key of the chosen language; the loader reads it.
+/// The storage key of the chosen language, which the loader reads.
 pub const LANGUAGE_KEY: &str = "quorumscope-language";
 
-/// The deciding event at which playback rests.
+/// Identifies the deciding event at which playback rests.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct RestPoint {
-    /// The index of the script action whose effect it decides; `None` for the whole run.
+    /// The index of the script action whose effect the event decides, or `None` if the event
+    /// decides the whole run.
     pub action: Option<usize>,
 }
 
@@ -166,18 +168,21 @@ pub struct Notice {
     pub offer_default: bool,
     /// Whether to offer a reload, because a part of the page did not arrive.
     pub offer_reload: bool,
-    /// Whether to offer encodings for the file that it is about.
+    /// Whether to offer other text encodings for the file that the notice is about.
     pub offers_encodings: bool,
-    /// Whether it reports that a lesson did not arrive, so that the next attempt closes it.
+    /// Whether the notice reports that a lesson did not arrive. If so, the next attempt closes the
+    /// notice.
     pub is_lesson_failure: bool,
-    /// Whether it says what an experiment has changed, and so belongs with their buttons.
+    /// Whether the notice says what an experiment has changed. If so, it is shown with the
+    /// experiments' buttons.
     pub is_of_experiment: bool,
-    /// The text of a scenario file that has an error, to offer the editor for it.
+    /// The text of a scenario file that has an error, so that the notice can offer the editor for
+    /// it.
     pub rejected: Option<Rc<str>>,
 }
 
 impl Notice {
-    /// A message that offers nothing.
+    /// Creates an informational notice that offers no action.
     #[must_use]
     pub fn info(text: String) -> Self {
         Self {
@@ -186,7 +191,7 @@ impl Notice {
         }
     }
 
-    /// An error that offers nothing.
+    /// Creates an error notice that offers no action.
     #[must_use]
     pub fn error(text: String) -> Self {
         Self {

@@ -1,5 +1,7 @@
-//! The answer to a lesson's step in words: a student's, of which a result code has only numbers, and
-//! the run's.
+//! Puts the answer to a lesson's step into words.
+//!
+//! The answer is either a student's, which a result code stores only as numbers, or the one that
+//! the run itself gives.
 
 use quorumscope_course::lesson::{self, Accusation, Evaluation, Step, Task};
 use quorumscope_course::progress::Progress;
@@ -12,7 +14,7 @@ use quorumscope_explain::narrator::{Level, Line, Narrator, Tone};
 use quorumscope_session::present::Present;
 use std::rc::Rc;
 
-/// The accused, or that one cannot tell.
+/// Lists the accused nodes, or returns "Cannot tell" if nobody is accused.
 #[must_use]
 pub fn accused_text(accused: &[NodeId], membership: &Membership) -> String {
     match accused {
@@ -23,7 +25,8 @@ pub fn accused_text(accused: &[NodeId], membership: &Membership) -> String {
     }
 }
 
-/// The accusation or the selected event in a student's progress. An event needs the step's run.
+/// Describes the accusation or the selected event in a student's progress. To describe an event,
+/// this executes the step's run.
 #[must_use]
 pub fn in_words(step: &Rc<Step>, progress: &Progress) -> Option<String> {
     let typed = progress.typed(&step.name)?;
@@ -58,7 +61,8 @@ pub fn in_words(step: &Rc<Step>, progress: &Progress) -> Option<String> {
     }
 }
 
-/// What a lesson's step has measured. Beside a second run, the caption is that of the first.
+/// Returns a caption with what a lesson's step has measured. If there is a second run, the caption
+/// covers only the first.
 pub(crate) fn measured(
     exhibits: &[lesson::Exhibit],
     has_second_run: bool,
@@ -73,7 +77,7 @@ pub(crate) fn measured(
     (!sentences.is_empty()).then(|| Line::summary(place, Tone::Step, sentences.join(" ")))
 }
 
-/// Whom the logs prove faulty, in a lesson's step that asks for an accusation.
+/// Returns a caption that says whom the logs prove faulty, for a step that asks for an accusation.
 pub(crate) fn proved(ruling: &lesson::Ruling, present: &Present) -> Line {
     let fields = Fields::new(&present.membership).nodes("who", &ruling.culprits);
     let template = match ruling.culprits.len() {

@@ -1,4 +1,9 @@
-//! Compares a run with and without its last change, as a sentence and a table of metrics.
+//! Compares two runs, such as a run before and after its last change, in a sentence and a table of
+//! metrics.
+//!
+//! Both runs are read from their event logs up to the same instant, so the comparison follows
+//! playback. The module also labels the two runs by what differs between their scenarios, and finds
+//! the first event at which they diverge.
 
 use crate::edit::rules;
 use quorumscope_engine::analysis::operations::Operations;
@@ -12,12 +17,12 @@ use quorumscope_engine::trace::{Event, EventId, EventKind};
 use quorumscope_engine::{t, text};
 use quorumscope_scene::text::capital;
 
-/// One of two compared runs.
+/// A run in a comparison of two.
 #[derive(Clone, Copy)]
 pub struct ComparedRun<'a> {
-    /// Its scenario.
+    /// The run's scenario.
     pub scenario: &'a Scenario,
-    /// Its event log.
+    /// The run's event log.
     pub event_log: &'a EventLog,
 }
 
@@ -104,7 +109,7 @@ pub fn names(older: &Scenario, newer: &Scenario) -> [String; 2] {
     }
 }
 
-/// One-word labels of two runs, for narrow layouts.
+/// Returns one-word labels for two runs, for narrow layouts.
 #[must_use]
 pub fn short_names(older: &Scenario, newer: &Scenario) -> [&'static str; 2] {
     let [without, with] = [text!("run" | "Without"), text!("run" | "With")];
@@ -119,7 +124,7 @@ pub fn short_names(older: &Scenario, newer: &Scenario) -> [&'static str; 2] {
     .map(t)
 }
 
-/// The fallback labels.
+/// Returns the labels to use if the change has no simple name.
 fn default_names() -> [String; 2] {
     [
         t!("Before the change").into(),
@@ -127,14 +132,14 @@ fn default_names() -> [String; 2] {
     ]
 }
 
-/// The actions in `ours` that `theirs` lacks.
+/// Returns the actions in `ours` that `theirs` lacks.
 fn extra_actions<'a>(ours: &'a Scenario, theirs: &Scenario) -> Vec<&'a FaultInjection> {
     let ours = ours.script.iter();
     ours.filter(|action| !theirs.script.contains(action))
         .collect()
 }
 
-/// A short noun phrase for the actions.
+/// Returns a short noun phrase for the actions.
 fn noun(actions: &[&FaultInjection]) -> &'static str {
     let first = actions.first().map_or("", |action| action.noun());
     if actions.iter().all(|action| action.noun() == first) {
@@ -169,7 +174,7 @@ fn names_by_setting(older: &Scenario, newer: &Scenario) -> [String; 2] {
     }
 }
 
-/// A setting's value in words.
+/// Formats a setting's value in words.
 fn format_setting(scenario: &Scenario, name: &str) -> String {
     let args = if scenario.settings.0.contains_key(name) {
         &scenario.settings
@@ -231,7 +236,8 @@ pub fn difference(older: ComparedRun<'_>, newer: ComparedRun<'_>, until: Time) -
     }
 }
 
-/// Whether both runs have the same system and membership, so that their events are comparable.
+/// Returns whether both runs have the same system and membership, so that their events are
+/// comparable.
 fn same_nodes([one, other]: [ComparedRun<'_>; 2]) -> bool {
     one.scenario.spec == other.scenario.spec
         && one
@@ -244,6 +250,7 @@ fn ms(micros: u64) -> String {
     format!("{} ms", decimal(micros as f64 / 1000.0, 1))
 }
 
+/// Computes a run's metrics up to `until`.
 fn outcome(run: &EventLog, until: Time) -> Outcome {
     let requests: Vec<&RequestRecord> = run
         .requests
@@ -272,7 +279,7 @@ fn outcome(run: &EventLog, until: Time) -> Outcome {
     }
 }
 
-/// The latencies of the requests that are answered by `until`, in microseconds.
+/// Returns the latencies of the requests that are answered by `until`, in microseconds.
 pub(crate) fn latencies(run: &EventLog, until: Time) -> Vec<u64> {
     let latency = |op: &RequestRecord| Some(response_time(op, until)?.since(op.at).0);
     run.requests.iter().flatten().filter_map(latency).collect()
@@ -282,12 +289,12 @@ pub(crate) fn mean(values: &[u64]) -> Option<u64> {
     values.iter().sum::<u64>().checked_div(values.len() as u64)
 }
 
-/// The mean latency of the requests that are answered by `until`, with its unit.
+/// Formats the mean latency of the requests that are answered by `until`, with its unit.
 pub(crate) fn mean_latency(run: &EventLog, until: Time) -> Option<String> {
     mean(&latencies(run, until)).map(ms)
 }
 
-/// The time of an operation's response, if it is no later than `until`.
+/// Returns the time of an operation's response, if that is no later than `until`.
 fn response_time(op: &RequestRecord, until: Time) -> Option<Time> {
     op.response.map(|(at, _)| at).filter(|at| *at <= until)
 }
@@ -347,7 +354,8 @@ fn compare_rounds(word: &str, [older, newer]: [&Outcome; 2]) -> String {
     }
 }
 
-/// The first event of the newer run that differs from the older.
+/// Returns the first event of the newer run that differs from the older run, if it occurs by
+/// `until`.
 fn first_divergence(
     older: ComparedRun<'_>,
     newer: ComparedRun<'_>,

@@ -1,4 +1,8 @@
-//! A critical path in words: its segments, and whom its quorums did not wait for.
+//! Puts a request's critical path into words.
+//!
+//! The critical path is the chain of messages, processing and waits that determined when a request
+//! was answered. This module labels and describes each segment of the chain. Where a segment
+//! completes a quorum, it also names the nodes that the quorum did not wait for.
 
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::protocol::{Kind, NodeId};
@@ -9,10 +13,10 @@ use quorumscope_engine::text::template::{capital, list};
 use quorumscope_export::critical_path::{CriticalPath, Segment, SegmentKind, SegmentSubject};
 use quorumscope_session::regions::title_of;
 
-/// A longer list of nodes ends in a count.
+/// The most nodes that a list names. A longer list ends with a count of the rest.
 const MAX_NAMED: usize = 4;
 
-/// The name of a kind of segment.
+/// Returns the name of a kind of segment.
 #[must_use]
 pub fn kind_title(kind: SegmentKind) -> &'static str {
     match kind {
@@ -23,7 +27,7 @@ pub fn kind_title(kind: SegmentKind) -> &'static str {
     }
 }
 
-/// A duration, rounded unless that would make it zero.
+/// Formats a duration, rounded unless rounding would make it zero.
 #[must_use]
 pub fn duration(span: Span) -> String {
     let rounded = span.rounded();
@@ -35,7 +39,7 @@ pub fn duration(span: Span) -> String {
 pub struct PathWords<'a> {
     /// The run's scenario.
     pub scenario: &'a Scenario,
-    /// Its kinds of message.
+    /// The run's kinds of message.
     pub kinds: &'a [Kind],
 }
 
@@ -62,6 +66,7 @@ impl PathWords<'_> {
         list(&names)
     }
 
+    /// Returns the name of a segment's message, work or timer, or an empty string if it has none.
     fn subject(self, segment: &Segment) -> String {
         match segment.subject {
             SegmentSubject::Message(transit, _) => {
@@ -75,7 +80,7 @@ impl PathWords<'_> {
         }
     }
 
-    /// A segment's label in the bar.
+    /// Returns a segment's label in the bar.
     #[must_use]
     pub fn title(self, segment: &Segment) -> String {
         let name = self.subject(segment);
@@ -86,7 +91,7 @@ impl PathWords<'_> {
         }
     }
 
-    /// Where a segment is: between regions, between nodes, or at a node.
+    /// Says where a segment takes place: between regions, between nodes, or at a node.
     #[must_use]
     pub fn place(self, segment: &Segment) -> String {
         let [from, to] = match segment.nodes.map(|node| self.region(node)) {
@@ -99,7 +104,7 @@ impl PathWords<'_> {
         format!("{from} → {to}")
     }
 
-    /// A segment in a sentence, and its quorum in another.
+    /// Describes a segment in one sentence, and its quorum, if any, in another.
     #[must_use]
     pub fn describe(self, segment: &Segment) -> String {
         let [sender, node] = segment.nodes.map(|node| self.node(node));
@@ -169,19 +174,23 @@ impl PathWords<'_> {
         })
     }
 
-    /// The longest segment, unless it is a message like the others, and whom the quorums left out.
+    /// Sums up a path by its longest segment and by the nodes that its quorums did not wait for. If
+    /// the path has a quorum, a longest segment that is merely a message is left out.
     #[must_use]
     pub fn summary(self, path: &CriticalPath) -> String {
         let quorums = self.quorums(path);
         let longest = path.segments.iter().max_by_key(|segment| segment.span());
-        let longest = longest.filter(|it| it.kind != SegmentKind::Network || quorums.is_none());
+        let longest =
+            longest.filter(|segment| segment.kind != SegmentKind::Network || quorums.is_none());
         let sentences = longest
-            .map(|it| self.describe(it))
+            .map(|segment| self.describe(segment))
             .into_iter()
             .chain(quorums);
         Vec::from_iter(sentences).join(" ")
     }
 
+    /// Says which nodes the path's quorums did not wait for. Returns `None` if the path has no
+    /// quorum.
     fn quorums(self, path: &CriticalPath) -> Option<String> {
         // The servers' last quorum says more than the client's.
         let all = path

@@ -1,4 +1,4 @@
-//! What the page makes of the core's narration: captions with their pace, and the event log's
+//! Adapts the core's narration to the page: the captions and their pacing, and the event log's
 //! filters and terms.
 
 pub(crate) mod beats;

@@ -1,4 +1,5 @@
-//! Captions between narrated events: messages in flight, or pending timeouts.
+//! Writes captions for the time between narrated events, about the messages in flight or the next
+//! timeout.
 
 use quorumscope_engine::declarations::overview::Occurs;
 use quorumscope_engine::model::spec::Spec;
@@ -9,7 +10,7 @@ use quorumscope_engine::trace::{EventKind, event_index};
 use quorumscope_explain::narrator::ms;
 use quorumscope_session::present::Present;
 
-/// A caption about the normal-case message type that has the most messages in flight.
+/// Returns a caption about the normal-case message type that has the most messages in flight.
 pub(crate) fn in_flight(present: &Present) -> Option<String> {
     let kinds = present.kinds.iter().zip(&present.in_flight_by_kind);
     let normal_path =
@@ -22,7 +23,7 @@ pub(crate) fn in_flight(present: &Present) -> Option<String> {
     ))
 }
 
-/// The timeout that causes the next message, if one does.
+/// Returns a caption about the timeout that causes the next message, if a timeout does.
 pub(crate) fn next_timeout(log: &EventLog, present: &Present) -> Option<String> {
     const DEPTH: usize = 200;
     let spec = present.spec;
@@ -65,7 +66,7 @@ pub(crate) fn next_timeout(log: &EventLog, present: &Present) -> Option<String> 
     Some(present.names().sentence(&text))
 }
 
-/// The mechanism by which a system replaces its leader.
+/// Names the mechanism by which a system replaces its leader.
 pub(crate) fn leader_change(spec: &Spec) -> Option<&'static str> {
     match spec.words.round? {
         "view" => Some(t!("a view change")),

@@ -12,7 +12,7 @@ const QUESTION: &str = text!(
         recipient get?"
 );
 
-/// Whether the user can still violate a property, according to the search so far.
+/// Says whether the user can still violate a property, according to the search so far.
 #[must_use]
 pub fn describe_search(outcome: SearchOutcome) -> String {
     let SearchOutcome {
@@ -56,7 +56,7 @@ pub fn describe_search(outcome: SearchOutcome) -> String {
     }
 }
 
-/// The prompt; `None` if no message awaits a choice.
+/// Returns the prompt that asks what the node should send, or `None` if no message awaits a choice.
 #[must_use]
 pub fn question(awaited: &[Awaited], scenario: &Scenario) -> Option<String> {
     let transit = awaited.first()?.transit;

@@ -1,4 +1,7 @@
-//! The reason for a run's outcome as a figure: its title, its picture and its sentences.
+//! Draws the reason for a run's outcome as an SVG figure.
+//!
+//! The figure has the outcome's title, an optional picture such as a table of votes, and the
+//! explaining paragraphs. These are laid out from top to bottom on a [`ReasonSheet`].
 
 mod pictures;
 
@@ -14,22 +17,22 @@ use quorumscope_scene::{Align, Ink, Mark, Scene, figure};
 use quorumscope_session::names::Names;
 
 const MARGIN: f32 = 14.0;
-/// The font size of all but the title, and the height of its lines.
+/// The font size of all text but the title. `LINE` is the height of a line of that text.
 const TEXT: f32 = 12.0;
 const LINE: f32 = 15.0;
 
-/// The figure as an SVG image.
+/// Returns the figure as an SVG image.
 ///
 /// # Errors
-/// Says so if the figure is too high for the size.
+/// Fails if the figure is too tall for `size`.
 pub fn svg(outcome: &Outcome, membership: &Membership, size: Size) -> Result<String, String> {
     fit(outcome, membership, None, size)
 }
 
-/// Like [`svg`], with the stage's names in its sentences.
+/// Returns the figure as [`svg`] does, but with the stage's names in its sentences.
 ///
 /// # Errors
-/// Says so if the figure is too high for the size.
+/// Fails if the figure is too tall for `size`.
 pub fn named_svg(outcome: &Outcome, names: Names<'_>, size: Size) -> Result<String, String> {
     fit(outcome, names.membership(), Some(names), size)
 }
@@ -61,7 +64,7 @@ fn fit(
     Err(t!("the reason is too long for this size").into())
 }
 
-/// The scene for a width, and its height.
+/// Draws the figure at the given width, and returns the scene and its height.
 fn draw(
     outcome: &Outcome,
     membership: &Membership,
@@ -119,7 +122,7 @@ impl ReasonSheet {
         }
     }
 
-    /// Writes lines of text around the height `middle`.
+    /// Writes lines of text, centred vertically on `middle`.
     fn lines(&mut self, lines: &[String], x: f32, middle: f32, ink: Ink, align: Align) {
         let first = middle - LINE * (lines.len() as f32 - 1.0) / 2.0;
         for (row, line) in lines.iter().enumerate() {

@@ -1,5 +1,9 @@
-//! Throughput against the number of servers: the saturated runs that measure it, its chart, and the
-//! size from which one system is ahead.
+//! Measures throughput against the number of servers, and finds the size from which one system is
+//! ahead of another.
+//!
+//! Each system runs a sweep over the cluster sizes in [`SIZES`], under the same [`Conditions`] and
+//! with enough clients to saturate the servers. The results form one [`Series`] per system, from
+//! which this module builds the chart and a concluding sentence.
 
 use crate::edit::setup::latency;
 use quorumscope_engine::base::problem::Problem;
@@ -16,21 +20,23 @@ use quorumscope_exploration::sweep::{Results, Status, Sweep};
 use quorumscope_systems::comparison::short_title;
 use serde_json::json;
 
-/// The numbers of servers, each 3f + 1. The work of a run grows with n², so few are large.
+/// The numbers of servers that are measured, each of the form 3f + 1. The work of a run grows with
+/// n², so few sizes are large.
 pub const SIZES: [u16; 9] = [4, 7, 10, 13, 16, 19, 25, 37, 64];
-/// The clients, each with one request in flight, and the requests of each. The first and the last
-/// of them are not measured.
+/// The number of clients, each with one request in flight. `REQUESTS` is the number of requests per
+/// client, of which the first and the last are not measured.
 const CLIENTS: u16 = 20;
 const REQUESTS: u16 = 4;
-/// The processing time, and the longest message delay, for a scenario in which processing is free.
+/// The processing time that is assumed for a scenario in which processing is free. `DELAY` is the
+/// longest message delay in that case.
 const PROCESSING: Span = Span(500);
 const DELAY: Span = Span(5_000);
-/// Every timeout and the time limit, so that no queue is taken for a failure.
+/// The length of every timeout and of the time limit, so that no queue is mistaken for a failure.
 const PATIENCE_MS: u64 = 3_600_000;
 /// The settings that would keep this load from saturating the servers, or limit their number.
 const RESET: [&str; 2] = ["batch", "audit"];
 
-/// What all systems are measured under.
+/// The conditions under which all systems are measured.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Conditions {
     processing: Span,
@@ -42,8 +48,10 @@ pub struct Conditions {
 }
 
 impl Conditions {
-    /// Those of a scenario. If processing is free there, no load saturates a server, so a time for
-    /// it is assumed, with a network that is fast enough for that time to matter.
+    /// Returns the conditions of a scenario.
+    ///
+    /// If processing is free in the scenario, no load can saturate a server. A processing time is
+    /// then assumed, together with a network that is fast enough for that time to matter.
     #[must_use]
     pub fn of(scenario: &Scenario) -> Self {
         let given = scenario.canonical();
@@ -61,7 +69,8 @@ impl Conditions {
         }
     }
 
-    /// The sweep of a run's system with its settings, before any result.
+    /// Prepares the sweep of a run's system with the run's settings. The returned results are still
+    /// empty.
     ///
     /// # Errors
     /// Fails if the system cannot run under these conditions.
@@ -88,7 +97,7 @@ impl Conditions {
             document["workload"]["request_bytes"] = bytes.into();
         }
         let vary =
-            json!([{ "field": "nodes", "values": SIZES.map(|it| it.to_string()).join(",") }]);
+            json!([{ "field": "nodes", "values": SIZES.map(|size| size.to_string()).join(",") }]);
         let request = json!({ "vary": vary, "seeds": 1, "metrics": [THROUGHPUT.name] });
         Results::new(
             &Sweep::new(&Scenario::from_value(&document)?, &request)?,
@@ -96,7 +105,7 @@ impl Conditions {
         )
     }
 
-    /// The load and the costs, in sentences.
+    /// Describes the load and the costs in a few sentences.
     #[must_use]
     pub fn description(&self) -> String {
         let number = |number: f64| numeral(&number.to_string());
@@ -143,35 +152,39 @@ impl Series {
         }
     }
 
-    /// The name of the system.
+    /// Returns the name of the system.
     #[must_use]
     pub const fn title(&self) -> &'static str {
         self.title
     }
 
-    /// Whether every size has had its run.
+    /// Returns whether every size has been run.
     #[must_use]
     pub const fn is_complete(&self) -> bool {
         self.rates.len() == SIZES.len()
     }
 
-    /// The responses per second with `n` servers.
+    /// Returns the responses per second with `n` servers, if they were measured.
     #[must_use]
     pub fn at(&self, n: u16) -> Option<f64> {
-        *self.rates.get(SIZES.iter().position(|it| *it == n)?)?
+        *self.rates.get(SIZES.iter().position(|size| *size == n)?)?
     }
 }
 
-/// The fastest system at each size at which all were measured.
+/// Returns the fastest system at each size at which all systems were measured.
 fn leaders(all: &[Series]) -> Vec<(u16, &Series)> {
     let leader = |n| {
-        let rates: Option<Vec<_>> = all.iter().map(|it| Some((it.at(n)?, it))).collect();
+        let rates: Option<Vec<_>> = all
+            .iter()
+            .map(|series| Some((series.at(n)?, series)))
+            .collect();
         Some((n, rates?.into_iter().max_by(|a, b| a.0.total_cmp(&b.0))?.1))
     };
     SIZES.into_iter().filter_map(leader).collect()
 }
 
-/// The last change of the lead: the size and the leader before it, and after it.
+/// Returns the last change of the lead, as the size and the fastest system before and after the
+/// change.
 fn crossover(all: &[Series]) -> Option<[(u16, &Series); 2]> {
     let leaders = leaders(all);
     let change = leaders
@@ -188,7 +201,7 @@ pub fn conclusion(all: &[Series], conditions: &Conditions) -> String {
     };
     let system = best.title;
     let [delay, processing] =
-        [conditions.delay, conditions.processing].map(|it| numeral(&it.ms().to_string()));
+        [conditions.delay, conditions.processing].map(|span| numeral(&span.ms().to_string()));
     let Some([(before, other), (n, _)]) = crossover(all) else {
         return t!(
             "With {delay} ms of latency, {processing} ms of processing and no batching, {system} is ahead \
@@ -199,7 +212,7 @@ pub fn conclusion(all: &[Series], conditions: &Conditions) -> String {
             most
         );
     };
-    let [ours, theirs] = [best, other].map(|it| decimal(it.at(most).unwrap_or(0.0), 1));
+    let [ours, theirs] = [best, other].map(|series| decimal(series.at(most).unwrap_or(0.0), 1));
     t!(
         "With {delay} ms of latency, {processing} ms of processing and no batching, {system} is ahead \
         from n = {n} on; at n = {before}, {other} still is. At n = {most}, they give {ours} and {theirs} \
@@ -216,7 +229,7 @@ pub fn conclusion(all: &[Series], conditions: &Conditions) -> String {
     )
 }
 
-/// The chart, with a mark at the crossover once all runs are done.
+/// Builds the chart, with a mark at the crossover once all runs are done.
 #[must_use]
 pub fn plot(all: &[Series]) -> Plot {
     let curve = |(series, style): (&Series, Look)| Curve {

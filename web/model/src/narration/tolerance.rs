@@ -4,10 +4,12 @@
 use quorumscope_engine::base::quorum::Quorums;
 use quorumscope_engine::scenario::Scenario;
 
-/// Whether its quorums are sized for Byzantine faults. Raft's are not, although its servers can lie.
+/// Returns whether the scenario's quorums are sized for Byzantine faults. Raft's are not, although
+/// its servers can lie.
 #[must_use]
 pub fn is_byzantine_tolerant(scenario: &Scenario) -> bool {
-    // Seven nodes tolerate two Byzantine faults or three crashes; in small clusters f is the same.
+    // Test with seven nodes, which tolerate two Byzantine faults or three crashes. In small
+    // clusters, f is the same for both.
     let seven = scenario.membership.with(0, 7);
     let count = scenario.spec.quorums;
     count.is_some_and(|count| count(&scenario.settings, &seven).f == Quorums::byzantine(7).f)

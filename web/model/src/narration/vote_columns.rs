@@ -1,4 +1,5 @@
-//! The columns of a table of votes. In a large cluster, voters who acted alike share one.
+//! Builds the columns of a table of votes. In a large cluster, voters who acted alike share a
+//! column.
 
 use quorumscope_engine::base::sorted::insertion_sort_by_key;
 use quorumscope_engine::model::protocol::NodeId;
@@ -6,23 +7,24 @@ use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::t;
 use quorumscope_explain::outcome::figure::VoteCounts;
 
-/// Voters with the same votes.
+/// A column, which stands for one or more voters with the same votes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Column {
     /// The voters, in ascending order.
     pub voters: Vec<NodeId>,
-    /// Whether they are Byzantine.
+    /// Whether the voters are Byzantine.
     pub is_traitor: bool,
-    /// Whether they are faulty in another way.
+    /// Whether the voters are faulty in another way.
     is_faulty: bool,
-    /// Whether the table marks them.
+    /// Whether the table marks the voters.
     pub is_marked: bool,
-    /// For each row, the values that each of them voted for.
+    /// For each row, the values that each of the voters voted for.
     pub cells: Vec<Vec<usize>>,
 }
 
 impl Column {
-    /// Its heading: a name, two names, a range of names, or else the first name and an ellipsis.
+    /// Returns the column's heading: a name, two names, a range of names, or else the first name
+    /// and an ellipsis.
     #[must_use]
     pub fn title(&self, membership: &Membership) -> String {
         let name = |node: &NodeId| membership.short(*node);
@@ -36,7 +38,8 @@ impl Column {
         }
     }
 
-    /// The note under its heading: whether its voters are traitors, and how many there are.
+    /// Returns the note below the heading, which says whether the voters are traitors, and how many
+    /// there are.
     #[must_use]
     pub fn note(&self) -> String {
         match (self.is_traitor, self.voters.len()) {
@@ -50,8 +53,8 @@ impl Column {
     }
 }
 
-/// A column for each voter, or for each group of equal ones if there are more than `max`. Marked
-/// columns come first, so that one frame holds them all.
+/// Returns a column for each voter, or for each group of equal voters if there are more than `max`
+/// voters. Marked columns come first, so that one frame can hold them all.
 #[must_use]
 pub fn columns(table: &VoteCounts, max: usize) -> Vec<Column> {
     let mut all: Vec<Column> = Vec::new();
@@ -74,7 +77,7 @@ pub fn columns(table: &VoteCounts, max: usize) -> Vec<Column> {
             _ => all.push(own),
         }
     }
-    insertion_sort_by_key(&mut all, |it| !it.is_marked);
+    insertion_sort_by_key(&mut all, |column| !column.is_marked);
     all
 }
 
@@ -114,10 +117,14 @@ mod tests {
             panic!("{outcome:?}");
         };
         let grouped = columns(table, 7);
-        let sizes = grouped.iter().map(|it| (it.voters.len(), it.is_traitor));
+        let sizes = grouped
+            .iter()
+            .map(|column| (column.voters.len(), column.is_traitor));
         assert_eq!(Vec::from_iter(sizes), [(6, true), (5, false), (5, false)]);
         assert_eq!(grouped[0].cells, [[0], [1]]);
-        let titles = grouped.iter().map(|it| it.title(&scenario.membership));
+        let titles = grouped
+            .iter()
+            .map(|column| column.title(&scenario.membership));
         assert_eq!(Vec::from_iter(titles), ["R0, …", "R1–R5", "R6–R10"]);
         assert_eq!(columns(table, 16).len(), 16);
     }

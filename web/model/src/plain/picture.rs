@@ -7,7 +7,8 @@ use quorumscope_scene::geometry::{Point, Rect, at};
 use quorumscope_scene::measure::width;
 use quorumscope_scene::{Ink, Scene, Seg};
 
-/// Messages on their way down carry their request's name if at most this many are in flight.
+/// Messages on their way to the lower row show their request's name if at most this many messages
+/// are in flight.
 const MAX_NAMED: usize = 6;
 const TEXT_SIZE: f32 = 14.0;
 
@@ -15,7 +16,8 @@ const TEXT_SIZE: f32 = 14.0;
 struct Curve([Point; 3]);
 
 impl Curve {
-    /// The way between two cards: between the rows, or else in an arc below their row.
+    /// Returns the path between two cards: across the gap between the rows, or else in an arc below
+    /// their shared row.
     fn between(from: Rect, to: Rect, height: f32) -> Self {
         let foot = |card: Rect| at(card.center().x, card.bottom());
         if from.y >= to.bottom() {
@@ -45,13 +47,13 @@ impl Curve {
     }
 }
 
-/// Draws the picture behind the `cards`, on a stage of this height. The cards of the lower row are
-/// joined too if they `confer`.
+/// Draws the picture behind the `cards`, on a stage of this height. If `confer` is set, the cards
+/// of the lower row are also joined to each other.
 #[must_use]
 pub fn draw(cards: &[(NodeId, Rect)], flights: &[Flight], height: f32, confer: bool) -> Scene {
     let mut scene = Scene::default();
     let mut messages = Scene::default();
-    let is_lower = |card: &Rect| cards.iter().any(|it| card.y >= it.1.bottom());
+    let is_lower = |card: &Rect| cards.iter().any(|other| card.y >= other.1.bottom());
     for (node, one) in cards {
         for (peer, other) in cards.iter().filter(|card| is_lower(&card.1)) {
             if !is_lower(one) || confer && node < peer {

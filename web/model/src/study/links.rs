@@ -1,4 +1,7 @@
-//! The links to a page of the course.
+//! Builds the links to a page of the course.
+//!
+//! A link's query names the lesson, the step and any assignment. For an instructor's own lessons,
+//! the fragment may also contain the lessons themselves.
 
 use super::{CoursePage, ROUTE, Study};
 use quorumscope_course::assignment::KEYWORD;
@@ -9,7 +12,7 @@ fn parameter(name: &str, value: &str) -> String {
 }
 
 impl Study {
-    /// Makes its links name its page.
+    /// Updates `page_query` and `link` to match the open page.
     pub(crate) fn update_links(&mut self) {
         self.page_query = self.page_parameters().join("&").into();
         let unlinked = || format!("{} {}", self.curriculum.id, self.page_query);
@@ -21,8 +24,8 @@ impl Study {
         self.link = link.unwrap_or_else(unlinked).into();
     }
 
-    /// The query and the fragment for others, without the student's name and id; `None` if the
-    /// lessons do not fit in a link.
+    /// Returns the query and the fragment for sharing with others, without the student's name and
+    /// ID. Returns `None` if the lessons do not fit in a link.
     #[must_use]
     pub fn shared_link(&self) -> Option<String> {
         let assignment = self.ownership.assignment.as_ref();
@@ -31,7 +34,7 @@ impl Study {
         Some(format!("?{}{}", pairs.join("&"), self.fragment.as_ref()?))
     }
 
-    /// The parameters that name the open page.
+    /// Returns the parameters that name the open page.
     fn page_parameters(&self) -> Vec<String> {
         let path = self.own.as_ref().and_then(|own| own.path.as_ref());
         let mut pairs = Vec::from_iter(path.map(|path| parameter("lesson", path)));

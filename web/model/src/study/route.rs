@@ -1,16 +1,20 @@
-//! Where a page of the course leads, on the short route and off it.
+//! Decides which page of the course comes next.
+//!
+//! A curriculum may have a "short route", which is a selection of its steps. A learner on the route
+//! moves between those steps only, while other learners go through all lessons in reading order.
 
 use super::{CoursePage, Study};
 use quorumscope_course::curriculum::Route;
 
 impl Study {
-    /// The short route, if the learner follows it.
+    /// Returns the short route, if the learner follows it.
     #[must_use]
     pub fn route(&self) -> Option<&Route> {
         self.curriculum.route.as_ref().filter(|_| self.is_on_route)
     }
 
-    /// The steps that the front page lists, in order, each by its lesson's index and its own.
+    /// Returns the steps that the front page lists, in order. Each step is given by its lesson's
+    /// index and its own.
     #[must_use]
     pub fn listed_steps(&self) -> Vec<(usize, usize)> {
         if let Some(route) = self.route() {
@@ -24,7 +28,7 @@ impl Study {
         lessons.into_iter().flat_map(steps_of).collect()
     }
 
-    /// Those of some steps that are not done.
+    /// Returns the `steps` that are not done yet.
     #[must_use]
     pub fn open_steps(&self, steps: &[(usize, usize)]) -> Vec<(usize, usize)> {
         let progress = &self.progress;
@@ -32,8 +36,8 @@ impl Study {
         steps.iter().copied().filter(is_open).collect()
     }
 
-    /// Where the front page leads: to the first open step after the latest answer, or else to one
-    /// that was skipped. `None` if all are done.
+    /// Returns the page that the front page leads to: the first open step after the latest answer,
+    /// or else a step that was skipped. Returns `None` if all steps are done.
     #[must_use]
     pub fn next_page(&self) -> Option<CoursePage> {
         let mut steps = self.listed_steps();
@@ -57,7 +61,7 @@ impl Study {
         &self.curriculum.lessons[lesson].lesson.steps[step].name
     }
 
-    /// The page after a step. The route ends on the key points of its last lesson.
+    /// Returns the page after a step. The route ends on the key points of its last lesson.
     #[must_use]
     pub fn after_step(&self, lesson: usize, step: usize) -> CoursePage {
         let next = self
@@ -70,7 +74,7 @@ impl Study {
         }
     }
 
-    /// The page after a lesson's key points, unless they end the course or the route.
+    /// Returns the page after a lesson's key points, unless they end the course or the route.
     #[must_use]
     pub fn after_lesson(&self, lesson: usize) -> Option<CoursePage> {
         if self
@@ -78,7 +82,7 @@ impl Study {
             .is_some_and(|route| route.passed(lesson, 0).is_some())
         {
             return Some(self.after_step(lesson, usize::MAX))
-                .filter(|it| it.lesson() != Some(lesson));
+                .filter(|page| page.lesson() != Some(lesson));
         }
         let next = self.curriculum.after(lesson)?;
         Some(CoursePage::numbered(&self.curriculum, next, 0))

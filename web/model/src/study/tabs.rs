@@ -1,4 +1,8 @@
-//! Three-way merge of the work done in two browser tabs.
+//! Merges the work that a learner has done in two browser tabs.
+//!
+//! All tabs share one storage, so another tab may have saved since this tab loaded the work. The
+//! merge is three-way: it compares this tab's work and the stored work with the version that this
+//! tab started from, and keeps the changes of both.
 
 use super::work::{Work, may_merge};
 use quorumscope_course::progress::Progress;
@@ -6,7 +10,7 @@ use quorumscope_course::progress::Progress;
 /// The maximum length of a free-text answer, in characters.
 pub(crate) const MAX_ANSWER_CHARS: usize = 4000;
 
-/// Two versions of an answer as one text that contains both.
+/// Joins two versions of an answer into one text that contains both.
 pub fn joined(first: &str, second: &str) -> String {
     match (first.contains(second), second.contains(first)) {
         (true, _) => first.into(),
@@ -15,13 +19,14 @@ pub fn joined(first: &str, second: &str) -> String {
     }
 }
 
-/// The learner's name and the assignment keyword, which together identify whose progress this is.
+/// Returns the learner's name and the assignment keyword, which together identify whose progress
+/// this is.
 pub fn owner(progress: &Progress) -> (&str, &str) {
     (&progress.who, &progress.course)
 }
 
-/// Whether `later` derives from `base`: the same learner continued it, added a name to it, or reset
-/// it.
+/// Returns whether `later` derives from `base`: the same learner continued it, added a name to it,
+/// or reset it.
 fn continues(base: &Progress, later: &Progress) -> bool {
     let has_all = (base.steps.iter()).all(|(name, _)| later.steps.contains_key(name));
     owner(base) == owner(later)
@@ -29,8 +34,10 @@ fn continues(base: &Progress, later: &Progress) -> bool {
         || may_merge(base, later) && has_all
 }
 
-/// Applies this tab's changes since `base` to the `stored` work. On a conflict the stored graded
-/// answer wins, and free-text answers are joined. `None` if the owners differ or a joined text is
+/// Applies this tab's changes since `base` to the `stored` work.
+///
+/// On a conflict, the stored graded answer wins, and free-text answers are joined. `is_text` says
+/// whether a step has a free-text answer. Returns `None` if the owners differ or a joined text is
 /// too long.
 pub fn merge(
     base: &Progress,

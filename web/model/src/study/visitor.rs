@@ -1,7 +1,8 @@
-//! Who is at the computer, and whether the open work may be shown to them.
+//! Tracks who is at the computer, and whether the open work may be shown to them.
 //!
-//! The browser's storage says whose work was open last, which is not who is here now. So work that
-//! has a [student](work::student) stays closed until that student signs in to the tab.
+//! Several students may share a browser. Its storage says whose work was open last, but that need
+//! not be the person who is here now. Work that belongs to a [student](work::student) therefore
+//! stays closed until that student signs in to the tab.
 
 use super::{Study, work};
 use quorumscope_course::assignment::Learner;
@@ -10,14 +11,14 @@ use quorumscope_course::progress::Progress;
 /// What somebody entered when they signed in. The default is a visitor who practises without a name.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Visitor {
-    /// The keyword of their assignment; may be empty.
+    /// The keyword of the visitor's assignment. May be empty.
     pub keyword: String,
     /// The visitor's name and ID, as in [`Progress::who`].
     pub who: String,
 }
 
 impl Visitor {
-    /// The owner of some progress.
+    /// Returns the owner of some progress.
     #[must_use]
     pub fn of(progress: &Progress) -> Self {
         Self {
@@ -26,7 +27,7 @@ impl Visitor {
         }
     }
 
-    /// The text for a history entry.
+    /// Serialises the visitor for an entry in the browser's history.
     pub(crate) fn write(&self) -> String {
         format!("{}\n{}", self.keyword, self.who)
     }
@@ -40,7 +41,7 @@ impl Visitor {
         })
     }
 
-    /// The visitor's [student](work::student), which is empty for practice.
+    /// Returns the visitor's [student](work::student) key, which is empty for practice.
     #[must_use]
     pub fn student(&self) -> String {
         work::student(&Progress {
@@ -52,7 +53,7 @@ impl Visitor {
 }
 
 impl Study {
-    /// The progress that this browser has stored, also while a result code is being viewed.
+    /// Returns the progress that this browser has stored, even while a result code is being viewed.
     #[must_use]
     pub fn stored_progress(&self) -> &Progress {
         match &self.ownership.suspended {
@@ -61,7 +62,8 @@ impl Study {
         }
     }
 
-    /// Whether the name on the progress was given since the link was opened, and not only stored.
+    /// Returns whether the name on the progress has been entered since the link was opened, and was
+    /// not merely found in storage.
     #[must_use]
     pub fn is_confirmed(&self) -> bool {
         let student = work::student(&self.progress);
@@ -70,9 +72,11 @@ impl Study {
         })
     }
 
-    /// Whether the stored work must not be shown or changed until the visitor says who they are.
-    /// Once students use a browser, that holds for work without a name too: a student who came
-    /// without their link would otherwise leave their answers to the next.
+    /// Returns whether the stored work must not be shown or changed until the visitor says who they
+    /// are.
+    ///
+    /// Once students use a browser, this also applies to work without a name. A student who came
+    /// without their link would otherwise leave their answers to the next visitor.
     #[must_use]
     pub fn is_locked(&self) -> bool {
         if self.ownership.is_from_lms || self.is_tour() {
@@ -85,7 +89,7 @@ impl Study {
         }
     }
 
-    /// Whether the form for the name and ID must be shown in place of the page.
+    /// Returns whether the form for the name and ID must be shown in place of the page.
     #[must_use]
     pub fn needs_name(&self) -> bool {
         let assignment = self.ownership.assignment.as_ref();
@@ -93,7 +97,8 @@ impl Study {
         self.ownership.suspended.is_none() && (is_unmet || self.is_locked())
     }
 
-    /// The names on the stored work of students who have no ID. Such work opens by its name.
+    /// Returns the names on the stored work of students who have no ID. Such work is opened by
+    /// name.
     pub fn names_without_id(&self) -> impl Iterator<Item = &str> {
         let others = self.ownership.others.iter().map(|other| &other.progress);
         std::iter::once(&*self.progress)

@@ -1,4 +1,9 @@
-//! Assignments set by links, and the rules for attributing and merging a learner's work.
+//! Defines assignments, and the rules for attributing and merging a learner's work.
+//!
+//! An instructor sets an assignment with a keyword in a link. A learner's [`Work`] is their
+//! progress under one name and keyword, and a browser may store the work of several learners. The
+//! functions here decide whose work a record is, who may open it, and how two records of one
+//! learner are merged.
 
 use super::visitor::Visitor;
 use quorumscope_course::assignment::{KEYWORD, Learner, MAX_KEYWORD, folded_id, lacks_seed};
@@ -44,7 +49,7 @@ pub struct Statements {
     pub named: Value,
     /// With the anonymous account.
     pub anonymous: Value,
-    /// Whether the name was given in this page, and not only stored.
+    /// Whether the name was entered in this page, and not merely found in storage.
     pub is_name_given: bool,
 }
 
@@ -66,7 +71,7 @@ pub struct Journal {
     pub times: BTreeMap<String, String>,
 }
 
-/// One learner's answers and their timestamps, under one assignment keyword.
+/// A learner's answers and their timestamps, under one assignment keyword.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Work {
     /// The answers.
@@ -76,7 +81,7 @@ pub struct Work {
 }
 
 impl Assignment {
-    /// The assignment that an address sets, if it has a keyword.
+    /// Returns the assignment that an address sets, if the address has a keyword.
     ///
     /// # Errors
     /// Refuses a keyword that does not fit into a result code.
@@ -98,19 +103,22 @@ impl Assignment {
         }))
     }
 
-    /// Whether `progress` has this assignment's keyword and a learner's name. If the assignment
-    /// link is for one student, the name must be that student's.
+    /// Returns whether `progress` has this assignment's keyword and a learner's name. If the
+    /// assignment link is for one student, the name must be that student's.
     #[must_use]
     pub fn is_met_by(&self, progress: &Progress) -> bool {
-        let is_addressed = self.student.iter().all(|it| it.who() == progress.who);
+        let is_addressed = self
+            .student
+            .iter()
+            .all(|student| student.who() == progress.who);
         let has_keyword =
             !progress.course.is_empty() && keywords_agree(&progress.course, &self.keyword);
         has_keyword && !progress.who.is_empty() && is_addressed
     }
 }
 
-/// The student who owns some work: their ID, or in an assignment without one, their name. It is
-/// empty for practice, which is anybody's.
+/// Returns a key for the student who owns some work: their ID, or their name if they have an
+/// assignment but no ID. The key is empty for practice, which belongs to nobody.
 #[must_use]
 pub fn student(progress: &Progress) -> String {
     match Learner::of(&progress.who) {
@@ -120,14 +128,15 @@ pub fn student(progress: &Progress) -> String {
     }
 }
 
-/// Whether the student of the `open` work may switch to `other` work: it is nobody's, or theirs.
+/// Returns whether the student of the `open` work may switch to the `other` work, which must be
+/// their own or nobody's.
 #[must_use]
 pub fn may_open(open: &Progress, other: &Progress) -> bool {
     [String::new(), student(open)].contains(&student(other))
 }
 
-/// Whether `who` may keep some work under their name: it is nobody's or theirs, or they have just
-/// given the same name with a mistyped ID.
+/// Returns whether `who` may keep some work under their name. The work must be nobody's or their
+/// own, or they must have just given the same name with a mistyped ID.
 #[must_use]
 pub fn may_claim(progress: &Progress, who: &str, is_confirmed: bool) -> bool {
     let [before, now] = [&*progress.who, who].map(Learner::of);
@@ -137,15 +146,16 @@ pub fn may_claim(progress: &Progress, who: &str, is_confirmed: bool) -> bool {
         || has_name && (is_confirmed || before.id.is_empty())
 }
 
-/// Whether two assignment keywords are compatible: equal ignoring case, or one of them empty.
+/// Returns whether two assignment keywords are compatible: equal ignoring case, or one of them
+/// empty.
 #[must_use]
 pub fn keywords_agree(one: &str, other: &str) -> bool {
-    let [one, other] = [one, other].map(|it| it.trim().to_lowercase());
+    let [one, other] = [one, other].map(|keyword| keyword.trim().to_lowercase());
     one.is_empty() || other.is_empty() || one == other
 }
 
-/// Whether `progress` belongs to the student `who` (compared by student id if it has one, otherwise
-/// by name) and has a compatible assignment keyword.
+/// Returns whether `progress` belongs to the student `who` and has a compatible assignment keyword.
+/// Students are compared by ID if the progress has one, and otherwise by name.
 #[must_use]
 pub fn belongs_to(progress: &Progress, who: &str, keyword: &str) -> bool {
     let one = Learner::of(&progress.who);
@@ -158,7 +168,7 @@ pub fn belongs_to(progress: &Progress, who: &str, keyword: &str) -> bool {
     same && keywords_agree(&progress.course, keyword)
 }
 
-/// Whether two progress records conflict in neither learner nor keyword.
+/// Returns whether two progress records conflict in neither learner nor keyword.
 #[must_use]
 pub fn may_merge(local: &Progress, imported: &Progress) -> bool {
     let unnamed = local.who.is_empty() || imported.who.is_empty();
@@ -166,14 +176,15 @@ pub fn may_merge(local: &Progress, imported: &Progress) -> bool {
         || unnamed && keywords_agree(&local.course, &imported.course)
 }
 
-/// Whether a step's goal was reached without the learner's current personal seed, which depends on
-/// the name and assignment keyword. Such a solution earns no point.
+/// Returns whether a step's goal was reached without the learner's current personal seed, which
+/// depends on the name and the assignment keyword. Such a solution earns no point.
 #[must_use]
 pub fn is_outdated(progress: &Progress, step: &Step) -> bool {
     step.has_personal_seed() && lacks_seed(progress, &step.name)
 }
 
-/// The goals for which [`is_outdated`] holds, including those of an earlier version of the course.
+/// Returns the goals for which [`is_outdated`] holds, including those of an earlier version of the
+/// course.
 #[must_use]
 pub fn outdated_goals(progress: &Progress, curriculum: &Curriculum) -> Vec<Rc<Step>> {
     let names = progress.steps.iter().map(|(name, _)| name);
@@ -198,7 +209,7 @@ pub fn rename(progress: &mut Progress, who: &str, keyword: &str, lessons: &Curri
     before.steps.len() - progress.steps.len()
 }
 
-/// The identifiers of the lessons that progress was made in, if none of them is in the curriculum.
+/// Lists the lessons in which `progress` was made, if none of them is in the curriculum.
 #[must_use]
 pub fn foreign_lessons(progress: &Progress, curriculum: &Curriculum) -> Option<String> {
     let names = progress.steps.iter().map(|(name, _)| name);
@@ -246,7 +257,8 @@ pub fn merge(progress: &mut Progress, mut imported: Progress, lessons: &Curricul
 }
 
 impl Journal {
-    /// The xAPI statement about a step of a lesson; `home` is the page's address on the web.
+    /// Returns the xAPI statement about a step of a lesson. `home` is the page's address on the
+    /// web.
     #[must_use]
     pub fn statement(
         &self,

@@ -1,8 +1,8 @@
-//! The parts of the page that an address can hide.
+//! Names the parts of the page that an address can hide with the parameter `hide`.
 
 use super::{BottomPanel, Panel};
 
-/// A value of the parameter `hide`.
+/// A part of the page, and a value of the parameter `hide`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Part {
     /// The header.
@@ -21,11 +21,11 @@ pub enum Part {
     Home,
     /// The side panel, with all its tabs.
     Side,
-    /// One tab of the side panel. Hiding the settings also hides the overview.
+    /// A single tab of the side panel. Hiding the settings also hides the overview.
     SideTab(Panel),
     /// The panel below the stage, with all its tabs.
     Bottom,
-    /// One tab of the panel below the stage. [`Part::CHARTS`] stands for all charts.
+    /// A single tab of the panel below the stage. [`Part::CHARTS`] stands for all charts.
     BottomTab(BottomPanel),
 }
 

@@ -1,11 +1,12 @@
-//! The tables that a figure can show in place of its run.
+//! Lists the tables that a figure can show instead of its run.
 
 use super::BottomPanel;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::{audit, t};
 use quorumscope_systems::bound_map::traitor_bound;
 
-/// A picture that is drawn from runs of its own.
+/// A kind of table. Each table is drawn from runs of its own, rather than from the run on the
+/// stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TableKind {
     /// The table of failure models.
@@ -26,7 +27,7 @@ impl TableKind {
         self.panel().name().unwrap_or_default()
     }
 
-    /// The kind with this name.
+    /// Returns the kind with this name.
     #[must_use]
     pub fn named(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|kind| kind.name() == name)
@@ -43,7 +44,7 @@ impl TableKind {
         })
     }
 
-    /// The panel that shows it.
+    /// Returns the panel that shows this table.
     #[must_use]
     pub const fn panel(self) -> BottomPanel {
         match self {
@@ -53,13 +54,13 @@ impl TableKind {
         }
     }
 
-    /// The kind that a panel shows, if it shows one.
+    /// Returns the kind of table that a panel shows, if any.
     #[must_use]
     pub fn of(panel: BottomPanel) -> Option<Self> {
         Self::ALL.into_iter().find(|kind| kind.panel() == panel)
     }
 
-    /// Says why a run's system does not have it, if it does not.
+    /// Returns why the scenario's system cannot have this table, or `None` if it can.
     #[must_use]
     pub fn refusal(self, scenario: &Scenario) -> Option<&'static str> {
         match self {

@@ -52,7 +52,7 @@ declare_views! {
                 BottomRequirement::Offered(BottomPanel::Table),
             ],
         },
-        /// One of the system's charts, by index. Once the system has loaded, the page shows the
+        /// The system's chart with this index. Once the system has loaded, the page shows the
         /// chart's own title.
         Chart(u8) => Declaration {
             name: Some("charts"),
@@ -212,7 +212,7 @@ declare_views! {
             is_tab: false,
             requires: &[SideRequirement::OutsideCourse],
         },
-        /// What chosen nodes suspect, know and can prove.
+        /// The audit, which shows what the chosen nodes suspect, know and can prove.
         Audit => Declaration {
             name: None,
             codes: &[],

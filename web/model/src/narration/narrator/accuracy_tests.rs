@@ -1,7 +1,7 @@
 //! Checks the narration of every preset against its events.
 //!
-//! Each sentence comes with its field values. These tests recompute them from the events alone, and
-//! allow no other number in the sentence.
+//! Each sentence comes with the values of its fields. These tests recompute the values from the
+//! events alone, and allow no other number in the sentence.
 
 mod event_fields;
 mod expected;
@@ -60,7 +60,7 @@ fn with_run(scenario: &Scenario, read: impl FnOnce(Narrator<'_>)) {
 #[test]
 #[ignore = "slow tier"]
 fn the_narration_of_every_preset_is_accurate() {
-    // No other slow test of this program would use the remaining cores.
+    // Use several threads, since no other slow test in this binary would use the remaining cores.
     const THREADS: usize = 4;
     std::thread::scope(|scope| {
         for first in 0..THREADS {

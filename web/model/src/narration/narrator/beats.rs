@@ -1,4 +1,11 @@
-//! The captions that tell a failure's story. Between its beats, the ordinary steps are told.
+//! Chooses the captions that tell the story of a failure during playback.
+//!
+//! A story follows one failure through several "beats", such as the fault, the wait, the detection
+//! and the recovery. During a beat, the caption is the beat's sentence. Between beats, the captions
+//! describe the protocol's ordinary steps, unless those would distract from the story.
+//!
+//! A story should not take too long to watch. When it does, or when the first fault is far off, a
+//! "shortcut" caption skips straight to the next beat.
 
 use super::steps::{Caption, LULL};
 use quorumscope_engine::base::time::{Span, Time};
@@ -11,20 +18,20 @@ use quorumscope_explain::outcome::story::{Beat, BeatRole, Story};
 use quorumscope_session::playback::Tempo;
 use quorumscope_session::present::Present;
 
-/// The class of a beat's topic.
+/// The class in the topic of a beat's caption.
 const BEAT: &str = "beat:";
 
-/// The topic of the ordinary steps for which a long story has no time.
+/// The topic of the caption that skips the ordinary steps of a long story.
 pub(crate) const SHORTCUT: Topic = (BEAT, "shortcut", 0);
-/// The wall time after which a story tells only its beats, and what each of those takes, in
-/// milliseconds.
+/// The wall time after which a story shows only its beats, in milliseconds. `BEAT_MS` is the wall
+/// time of one beat.
 const STORY_MS: f64 = 25_000.0;
 const BEAT_MS: f64 = 3_000.0;
-/// For how long a preset plays before it may skip to its first fault, in milliseconds.
+/// How long a preset plays before it may skip to its first fault, in milliseconds.
 const PRELUDE_MS: f64 = 6_000.0;
 
-/// The beats that captions tell. A traitor's attack is told by the phases, so its story begins with
-/// the wait for its first timeout.
+/// Returns the beats of a story that get captions. The phase captions already describe a traitor's
+/// attack, so the story of an attack begins with the wait for its first timeout.
 fn beats(story: &Story) -> &[Beat] {
     match story
         .beats
@@ -39,9 +46,9 @@ fn beats(story: &Story) -> &[Beat] {
 
 /// Where an instant lies among the stories of a run.
 pub(crate) struct StoryPosition<'a> {
-    /// The story that has begun last, and its beat that has.
+    /// The story that began most recently, and that story's most recent beat.
     latest: Option<(&'a Story, &'a Beat)>,
-    /// When the next beat begins, and whether it is of that story.
+    /// When the next beat begins, and whether it belongs to the same story as `latest`.
     next: (Time, bool),
     /// Whether any story has begun.
     has_begun: bool,
@@ -53,12 +60,12 @@ impl<'a> StoryPosition<'a> {
         let (begun, later) =
             stories.split_at(stories.partition_point(|story| story.start() <= now));
         let own = begun.last().map_or(&[][..], beats);
-        let (told, untold) = own.split_at(own.partition_point(|it| it.during.start <= now));
+        let (told, untold) = own.split_at(own.partition_point(|beat| beat.during.start <= now));
         let mut next = untold.iter().chain(later.iter().flat_map(beats));
         Self {
             latest: begun.last().zip(told.last()),
             next: (
-                next.next().map_or(Time::NEVER, |it| it.during.start),
+                next.next().map_or(Time::NEVER, |beat| beat.during.start),
                 !untold.is_empty(),
             ),
             has_begun: !begun.is_empty(),
@@ -66,19 +73,21 @@ impl<'a> StoryPosition<'a> {
         }
     }
 
-    /// The beat that the stage shows.
+    /// Returns the beat that is in progress, if any.
     fn beat(&self) -> Option<&'a Beat> {
-        Some(self.latest?.1).filter(|it| it.during.contains(&self.now))
+        Some(self.latest?.1).filter(|beat| beat.during.contains(&self.now))
     }
 
-    /// The same, unless the phases of an attack may go on meanwhile.
+    /// Returns the beat that is in progress, unless it is the wait in an attack, during which the
+    /// protocol's phases may go on.
     pub(crate) fn main_beat(&self) -> Option<&'a Beat> {
-        let is_attack = self.latest.is_some_and(|it| it.0.is_attack);
+        let is_attack = self.latest.is_some_and(|latest| latest.0.is_attack);
         self.beat()
-            .filter(|it| !is_attack || it.part != BeatRole::Wait)
+            .filter(|beat| !is_attack || beat.part != BeatRole::Wait)
     }
 
-    /// Whether the story under way has time only for its beats, after this much playback.
+    /// Returns whether the current story has time left only for its beats, after `played_ms` of
+    /// playback.
     pub(crate) fn is_overlong(&self, played_ms: f64) -> bool {
         let (next, goes_on) = self.next;
         let beats = self.latest.iter().flat_map(|(story, _)| &story.beats);
@@ -86,14 +95,15 @@ impl<'a> StoryPosition<'a> {
         goes_on && played_ms + BEAT_MS * later.count() as f64 > STORY_MS
     }
 
-    /// Whether the run has been seen working, and its first fault would come late at this speed.
+    /// Returns whether the run has played long enough to be seen working, and its first fault is
+    /// still far off at this `speed`.
     pub(crate) fn is_fault_far(&self, played_ms: f64, speed: f64) -> bool {
         let left_ms = self.next.0.since(self.now).0 as f64 / speed;
         !self.has_begun && self.next.0 < Time::NEVER && played_ms > PRELUDE_MS && left_ms > BEAT_MS
     }
 
-    /// The caption that leads straight to the next beat, in place of a `step` that `is_late`. The
-    /// `previous` caption is never cut short.
+    /// Returns a caption that skips to the next beat, to be shown instead of `step` if playback
+    /// `is_late`. The `previous` caption is never cut short.
     pub(crate) fn shortcut(
         &self,
         step: &Caption,
@@ -109,7 +119,8 @@ impl<'a> StoryPosition<'a> {
         is_due.then(|| skipping(step.line.last.0, self.now, next))
     }
 
-    /// The caption during playback. `ordinary` gives that of the present step.
+    /// Returns the caption during playback: a beat's caption, or else the caption of the present
+    /// step, which `ordinary` supplies.
     pub(crate) fn caption(&self, present: &Present, ordinary: impl FnOnce() -> Caption) -> Caption {
         let (next, goes_on) = self.next;
         if let Some(beat) = self.main_beat() {
@@ -121,6 +132,7 @@ impl<'a> StoryPosition<'a> {
         let Some((story, beat)) = self.latest else {
             return step;
         };
+        // During the wait in an attack, a phase's caption takes precedence over the beat.
         if self.beat().is_some() {
             let has_phase = step.topic.0 == present.spec.name;
             let mut wait = caption(beat, present);
@@ -131,13 +143,14 @@ impl<'a> StoryPosition<'a> {
         let is_crowded = present.membership.clients() > 1
             && !registry::system(present.spec.name).has_message_phases();
         let goes_to_beat = story.end() > next;
-        // What a timeout sets off is told by its own words, and by the next beat.
+        // The timeout's own caption and the next beat already say what the timeout sets off.
         let is_set_off = beat.part == BeatRole::Detection && goes_to_beat;
         // Other requests would distract from the nodes that a traitor has deceived.
         let is_aside = story.has_dissent && beat.part != BeatRole::Wait;
         let is_straight = is_crowded || is_set_off || is_aside;
         let is_old = step.line.at <= beat.during.start
             || step.topic == LULL && step.during.start <= beat.during.end;
+        // Keep the previous beat on the screen instead of a step that distracts or is out of date.
         if goes_on && (is_straight || is_old) {
             let end = if is_straight { next } else { step.during.end };
             return Caption {
@@ -152,8 +165,7 @@ impl<'a> StoryPosition<'a> {
     }
 }
 
-/// The caption that leads from a `place`, which is the latest event and the present instant, straight
-/// to the instant `end`.
+/// Returns the "Skipping ahead" caption, which lasts from `now` to `end`.
 pub(crate) fn skipping(last_event: EventId, now: Time, end: Time) -> Caption {
     Caption {
         line: Line::summary((last_event, now), Tone::Step, t!("Skipping ahead.").into()),
@@ -165,7 +177,7 @@ pub(crate) fn skipping(last_event: EventId, now: Time, end: Time) -> Caption {
     }
 }
 
-/// A beat as a line of narration.
+/// Converts a beat into a line of narration.
 pub(crate) fn line(beat: &Beat, present: &Present) -> Line {
     let tone = match beat.part {
         BeatRole::Fault | BeatRole::Return => Tone::Action,
@@ -184,7 +196,7 @@ pub(crate) fn line(beat: &Beat, present: &Present) -> Line {
 
 fn caption(beat: &Beat, present: &Present) -> Caption {
     let during = beat.during.clone();
-    // Each beat is news, however often its words have come before.
+    // The start time makes each beat a new topic, even if its words have been shown before.
     let topic: Topic = (BEAT, beat.part.title(), during.start.0);
     Caption {
         line: line(beat, present),

@@ -1,4 +1,4 @@
-//! Violations are ranked.
+//! Tests that violations are ranked by severity.
 
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::base::time::Time;

@@ -10,27 +10,28 @@ use quorumscope_engine::t;
 pub struct CellTerms(&'static Spec);
 
 impl CellTerms {
-    /// The terms of a system.
+    /// Returns the terms of a system.
     #[must_use]
     pub const fn of(spec: &'static Spec) -> Self {
         Self(spec)
     }
 
-    /// Whether the cells are a replicated log, whose entries a quorum decides.
+    /// Returns whether the cells form a replicated log, whose entries a quorum decides.
     #[must_use]
     pub const fn has_log(self) -> bool {
         self.0.quorums.is_some()
     }
 
-    /// Whether nodes vote on each proposal, so that a log entry advances by collecting votes.
+    /// Returns whether nodes vote on each proposal, so that a log entry advances by collecting
+    /// votes.
     #[must_use]
     pub fn has_votes(self) -> bool {
         let counted = |stage: &Stage| stage.description.contains("{votes");
         self.has_log() && self.0.stages.iter().any(counted)
     }
 
-    /// The system's name for a round, such as "view"; `None` if its cells hold stored data, which
-    /// has no round.
+    /// Returns the system's name for a round, such as "view". Returns `None` if the cells hold
+    /// stored data, which has no round.
     #[must_use]
     pub fn round(self) -> Option<&'static str> {
         let words = self.0.words;
@@ -39,7 +40,7 @@ impl CellTerms {
             .filter(|_| self.has_log() || words.slot.is_none())
     }
 
-    /// The label of a column in which correct nodes hold different values.
+    /// Returns the label of a column in which correct nodes hold different values.
     #[must_use]
     pub fn difference(self) -> &'static str {
         match (self.has_votes(), self.has_log()) {
@@ -49,7 +50,8 @@ impl CellTerms {
         }
     }
 
-    /// A hash for comparing a cell's value across replicas; `None` if it is not replicated.
+    /// Returns a hash for comparing a cell's value across replicas, or `None` if the value is not
+    /// replicated.
     ///
     /// Outside a log, a cell's digest is a version, a count or a timeout, and identifies no value.
     #[must_use]
@@ -62,8 +64,9 @@ impl CellTerms {
         Some(value.bytes().fold(0, mix))
     }
 
-    /// The translated name of a cell's `Stage`, such as "committed", unless it only repeats
-    /// `value`. Without a stage: "only votes" in a voting protocol, otherwise `None`.
+    /// Returns the translated name of a cell's `Stage`, such as "committed", unless the name only
+    /// repeats `value`. For a cell without a stage, returns "only votes" in a voting protocol, and
+    /// otherwise `None`.
     #[must_use]
     pub fn stage(self, stage: Option<&Stage>, value: &str) -> Option<&'static str> {
         let Some(stage) = stage else {
@@ -73,7 +76,8 @@ impl CellTerms {
         (word != value && t(stage.name) != value).then_some(word)
     }
 
-    /// The display name of a row of votes, which is named after a kind of message or a fact.
+    /// Returns the display name of a row of votes, which is named after a kind of message or a
+    /// fact.
     #[must_use]
     pub fn kind(self, name: &'static str) -> &'static str {
         let kind = self.0.kinds.iter().find(|kind| kind.name == name);
@@ -81,7 +85,7 @@ impl CellTerms {
     }
 }
 
-/// The translated name of a cell, if it has one. Keys are named as in operations.
+/// Returns the translated name of a cell, if it has one. Keys are named as in operations.
 #[must_use]
 pub fn name(spec: &Spec, cell: &LogSlot) -> Option<String> {
     let name = cell.name.as_deref()?;
@@ -93,7 +97,7 @@ pub fn name(spec: &Spec, cell: &LogSlot) -> Option<String> {
     })
 }
 
-/// The translated value of a cell, in the compact form.
+/// Returns the translated value of a cell, in its compact form.
 #[must_use]
 pub fn value(names: Operations<'_>, value: &str) -> String {
     names.compact(t(value))

@@ -1,4 +1,8 @@
-//! Filters the event log's lines by category, node and words.
+//! Filters the event log's lines by category, by node and by a text search.
+//!
+//! A [`Search`] splits both the query and each line into words and node names. Node names are
+//! reduced to one short form, so that a query for `R2` finds "replica 2" and "Replicas 1, 2 and 3".
+//! Numbers and node names must match exactly, while other terms may match part of a word.
 
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::primitives::membership::Membership;
@@ -38,7 +42,7 @@ impl Category {
         (text!("Violated properties"), Self::Violations),
     ];
 
-    /// The category of an event.
+    /// Returns the category of an event.
     #[must_use]
     pub const fn of(kind: &EventKind) -> Self {
         match kind {
@@ -66,7 +70,8 @@ impl Category {
 /// Template fields that hold counts, which a numeric search ignores.
 const COUNTS: [&str; 6] = ["votes", "by", "quorum", "prepares", "weak", "again"];
 
-/// Whether the event occurs at the node, or the node is its message's sender or sole recipient.
+/// Returns whether the event occurs at the node, or the node is the sender or sole recipient of the
+/// event's message.
 #[must_use]
 pub fn involves(event: &Event, node: NodeId) -> bool {
     let is_endpoint = match event.kind {
@@ -110,7 +115,7 @@ impl Search {
         self.terms.is_empty()
     }
 
-    /// Whether a line contains every search term.
+    /// Returns whether a line contains every search term.
     #[must_use]
     pub fn matches(&self, line: &Line) -> bool {
         let why = line.why.as_deref().unwrap_or_default();
@@ -157,7 +162,7 @@ impl Search {
         }
     }
 
-    /// Whether the search names a node, by its number or by its given name.
+    /// Returns whether the search names a node, by its number or by its given name.
     fn mentions(&self, node: NodeId) -> bool {
         let given = self
             .membership
@@ -169,7 +174,7 @@ impl Search {
         self.terms.contains(&numbered(node, &self.membership)) || given.is_some_and(typed)
     }
 
-    /// Whether a word must match exactly, as numbers and node names do.
+    /// Returns whether a word must match exactly, as numbers and node names must.
     fn needs_exact_match(&self, word: &str) -> bool {
         let prefix = word.trim_end_matches(|letter: char| letter.is_ascii_digit());
         let mut roles = self.membership.roles().iter();
@@ -178,7 +183,8 @@ impl Search {
     }
 }
 
-/// A node's short name in lower case, such as `r2`, ignoring a name that the scenario gives it.
+/// Returns a node's short name in lower case, such as `r2`, ignoring any name that the scenario
+/// gives the node.
 fn numbered(node: NodeId, membership: &Membership) -> String {
     membership.named(&[]).short(node).to_lowercase()
 }

@@ -1,4 +1,4 @@
-//! Similar events of several nodes become one line.
+//! Tests that similar events of several nodes are merged into one line of the event log.
 
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::base::time::Time;

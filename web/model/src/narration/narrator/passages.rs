@@ -1,4 +1,9 @@
-//! The passages of a demo as captions, at a pace that ends the run within about 20 seconds.
+//! Turns the passages of a demo into captions, at a pace that ends the run within about 20 seconds.
+//!
+//! A demo's run is divided into parts, each of which is either a passage with its own sentence or a
+//! beat of a failure's story. Each part gets wall time in proportion to its simulated length,
+//! within limits. If the total is too long, all parts are shortened alike, but each still leaves
+//! time to read its caption.
 
 use super::beats;
 use super::steps::Caption;
@@ -9,20 +14,21 @@ use quorumscope_explain::narrator::{Line, Tone};
 use quorumscope_session::playback::Tempo;
 use quorumscope_session::present::Present;
 
-/// The class of a passage's topic.
+/// The class in the topic of a passage's caption.
 pub(crate) const PASSAGE: &str = "passage:";
 /// The wall time that a new caption needs for each word, in milliseconds.
 pub(crate) const WORD_MS: f64 = 240.0;
-/// The most wall time of one passage, and of all, in milliseconds.
+/// The most wall time for one passage, in milliseconds. `TOTAL_MS` is the most for all parts
+/// together.
 const MAX_MS: f64 = 11_000.0;
 const TOTAL_MS: f64 = 18_000.0;
 /// The least and the most wall time of a beat, in milliseconds.
 const BEAT_MS: (f64, f64) = (1_500.0, 4_000.0);
-/// The wall time of what follows the work, in milliseconds.
+/// The wall time for the rest of the run after its work is done, in milliseconds.
 const IDLE_MS: f64 = 400.0;
 
-/// The caption of the present instant, and the wall time that is left for it. Playback ends at
-/// `end`.
+/// Returns the caption of the present instant, and the wall time in milliseconds that is left for
+/// it. Playback ends at `end`.
 pub(crate) fn caption(
     passages: &Passages,
     world: &dyn World,
@@ -59,7 +65,7 @@ pub(crate) fn caption(
         }
         Told::Beat(beat) => beats::line(beat, present),
     };
-    // The title of a caption is seen, and not read.
+    // A caption's title is taken in at a glance, so it needs no reading time.
     let reading = (WORD_MS * (line.words() - 1) as f64).max(BEAT_MS.0);
     let (span, ms) = if present.now < passages.done {
         (*from..to(index), reading.max(share * wall_ms(index)))

@@ -1,7 +1,13 @@
-//! Divides a run into the steps that captions name during playback.
+//! Divides a run into the steps that captions describe during playback.
 //!
-//! A step is a phase, or else an event. It lasts for a span of simulated time, so its caption cannot
-//! outlast its picture.
+//! A step is either a phase of the protocol or a single event. Each step covers a span of simulated
+//! time, so its caption cannot outlast what the stage shows. The time between two steps is a
+//! "lull", whose caption says what the run is waiting for.
+//!
+//! A run has far more events than anyone can read. [`Steps`] therefore scans ahead of the present
+//! and selects the events that get a caption. Each caption has a topic, which tells a new event
+//! from a repetition. Script actions, violations and the first event of each topic take precedence,
+//! and repetitions are shown only when there is room.
 
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::t;
@@ -24,16 +30,16 @@ pub(crate) const SKIP: Topic = ("skip:", "", 0);
 /// How many events are indexed ahead of the present.
 const LOOK_AHEAD: EventId = 10_000;
 
-/// What captions may tell, and how quickly they may change.
+/// What captions may reveal, and how quickly they may change.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Viewer {
     pub(crate) visibility: Visibility,
-    /// For how long a step is safe from a repeated one.
+    /// How long a step stays before a step with a repeated topic may replace it, in simulated time.
     pub(crate) dwell: Span,
 }
 
 impl Viewer {
-    /// A caption that lasts less than this would only flicker.
+    /// Returns the shortest span for a caption. A shorter caption would only flicker.
     const fn min_caption_span(&self) -> Span {
         Span(self.dwell.0 / 2)
     }
@@ -57,18 +63,19 @@ impl narrator::Viewer for Viewer {
 pub(crate) struct Caption {
     pub(crate) line: Line,
     pub(crate) topic: Topic,
-    /// When it holds.
+    /// The span of simulated time for which the caption applies.
     pub(crate) during: Range<Time>,
-    /// The instant that shows it best, with its messages halfway.
+    /// The instant that best illustrates the caption, when its messages are halfway.
     pub(crate) clearest: Time,
     pub(crate) tempo: Tempo,
-    /// Whether it only stays after it was read, until there is something new to tell.
+    /// Whether the caption has been read already, and only stays until there is something new to
+    /// say.
     pub(crate) is_sequel: bool,
 }
 
 impl Caption {
-    /// Adds why its phase is needed, if this is the caption of the run's first pass through a phase.
-    /// Returns whether it has.
+    /// Appends the reason for the caption's phase, if this is the run's first pass through that
+    /// phase. Returns whether a reason was added.
     pub(crate) fn add_reason(
         &mut self,
         narrator: Narrator<'_>,
@@ -92,24 +99,27 @@ impl Caption {
     }
 }
 
+/// An event that has been selected to get a caption.
 struct Step {
     event: EventId,
-    /// The time of its event. Its caption begins later if others of that moment come first.
+    /// The time of the event. The caption begins later if other steps of the same instant come
+    /// first.
     at: Time,
     topic: Topic,
-    /// Whether it is an action, or the first of its topic.
+    /// Whether the event is a script action, or the first event of its topic.
     is_new: bool,
-    /// Whether it is an action, a violation or a lie, or has a declared caption.
+    /// Whether the event is a script action, a violation or a lie, or has a declared caption.
     is_important: bool,
-    /// Whether it is told in place of a phase.
+    /// Whether the step's caption interrupts that of a phase.
     interrupts: bool,
-    /// The kind of its messages, and how many are in flight.
+    /// The kind of the step's messages, and how many of them are in flight.
     flying: Option<(u8, u64)>,
     during: Range<Time>,
 }
 
 impl Step {
-    /// Ends a message's step when its last copy arrives. What other events do stays in the picture.
+    /// Counts the step's messages in flight, and ends the step when the last copy arrives or is
+    /// lost. A step without messages does not end, because its effect stays in the picture.
     fn follow(&mut self, event: &Event) {
         let Some((own, count)) = &mut self.flying else {
             return;
@@ -119,8 +129,8 @@ impl Step {
                 *count += to.copies();
                 self.during.end = Time::NEVER;
             }
-            EventKind::Delivered(it) | EventKind::Dropped(it, _)
-                if (it.sent, it.kind) == (self.at, *own) =>
+            EventKind::Delivered(transit) | EventKind::Dropped(transit, _)
+                if (transit.sent, transit.kind) == (self.at, *own) =>
             {
                 *count = count.saturating_sub(1);
                 if *count == 0 {
@@ -136,7 +146,7 @@ impl Step {
 #[derive(Default)]
 pub(crate) struct Steps {
     viewer: Option<Viewer>,
-    /// When the stories of failures are told.
+    /// The spans of time in which the stories of failures are told.
     stories: Vec<Range<Time>>,
     delay: Span,
     indexed: Range<EventId>,
@@ -145,16 +155,18 @@ pub(crate) struct Steps {
 }
 
 impl Steps {
-    /// Leaves faults, losses and timers to these stories while they last.
+    /// Leaves faults, losses and timers to these stories while they last. The index is rebuilt if
+    /// the stories have changed.
     pub(crate) fn yield_to(&mut self, stories: &[Story]) {
         let told = stories.iter().filter(|story| !story.is_attack);
-        let spans = told.map(|it| it.start()..it.end() + Span(1));
+        let spans = told.map(|story| story.start()..story.end() + Span(1));
         if !spans.clone().eq(self.stories.iter().cloned()) {
             (self.stories, self.viewer) = (spans.collect(), None);
         }
     }
 
-    /// The caption of the present instant.
+    /// Returns the caption of the present instant: that of the latest step, else of the current
+    /// phase, else of a lull.
     pub(crate) fn caption(
         &mut self,
         narrator: Narrator<'_>,
@@ -173,11 +185,11 @@ impl Steps {
         self.update(narrator, &phases.stretches, viewer, present.events);
         let begun = self
             .all
-            .partition_point(|it| it.during.start <= now && it.event < present.events);
+            .partition_point(|step| step.during.start <= now && step.event < present.events);
         let next_step = self
             .all
             .get(begun)
-            .map_or(Time::NEVER, |it| it.during.start);
+            .map_or(Time::NEVER, |step| step.during.start);
         let caption = |topic, line, during: Range<Time>| Caption {
             line,
             topic,
@@ -186,7 +198,7 @@ impl Steps {
             tempo: Tempo::Step,
             is_sequel: false,
         };
-        // A caption bridges a short gap before the next.
+        // Extend a caption across a short gap before the next caption.
         let bridged = |end: Time, next: Time, gap| if next.since(end) < gap { next } else { end };
         let mut from = Time::ZERO;
         if let Some(step) = self.all[..begun].last() {
@@ -207,46 +219,55 @@ impl Steps {
             from = end.min(now);
         }
         let (earlier, later) = phases.stretches.split_at(phases.begun(present.position()));
-        let next = later.first().map_or(next_step, |it| it.from.min(next_step));
+        let next = later
+            .first()
+            .map_or(next_step, |upcoming| upcoming.from.min(next_step));
         let stretch = phases.current(present.position());
-        let end = |it: &Stretch| {
-            if it.is_final {
-                it.to.min(next)
+        let end = |stretch: &Stretch| {
+            if stretch.is_final {
+                stretch.to.min(next)
             } else {
-                bridged(it.to, next, viewer.min_caption_span())
+                bridged(stretch.to, next, viewer.min_caption_span())
             }
         };
-        let (during, (topic, text)) = match stretch.filter(|it| now < it.to.max(end(it))) {
-            Some(it) => (
-                it.from.max(from)..end(it),
-                narrator.phase_caption(world, it, &viewer),
-            ),
-            None => {
-                let during = earlier.last().map_or(from, |it| it.to.max(from))..next;
-                let step = self.all.get(begun).filter(|_| next == next_step);
-                let event = step.map(|it| it.event).or(later.first().map(|it| it.event));
-                let awaited = narrator.awaited(event, &during, &viewer);
-                // A round lasts until its timer fires, and so does the caption of its messages.
-                let round = self.all[..begun].last().filter(|last| {
-                    awaited.is_some_and(|timer| narrator.ends_round(timer, last.at))
-                });
-                let text = match round.and_then(|last| narrator.brief(last.event, &viewer)) {
-                    Some((_, line)) => line.text,
-                    None => narrator.lull(awaited),
-                };
-                (during, (LULL, text))
-            }
-        };
+        let (during, (topic, text)) =
+            match stretch.filter(|stretch| now < stretch.to.max(end(stretch))) {
+                Some(stretch) => (
+                    stretch.from.max(from)..end(stretch),
+                    narrator.phase_caption(world, stretch, &viewer),
+                ),
+                None => {
+                    let during = earlier
+                        .last()
+                        .map_or(from, |previous| previous.to.max(from))
+                        ..next;
+                    let step = self.all.get(begun).filter(|_| next == next_step);
+                    let event = step
+                        .map(|step| step.event)
+                        .or(later.first().map(|upcoming| upcoming.event));
+                    let awaited = narrator.awaited(event, &during, &viewer);
+                    // A round lasts until its timer fires, and so does the caption of its messages.
+                    let round = self.all[..begun].last().filter(|last| {
+                        awaited.is_some_and(|timer| narrator.ends_round(timer, last.at))
+                    });
+                    let text = match round.and_then(|last| narrator.brief(last.event, &viewer)) {
+                        Some((_, line)) => line.text,
+                        None => narrator.lull(awaited),
+                    };
+                    (during, (LULL, text))
+                }
+            };
         let place = (present.events.saturating_sub(1), during.start);
         caption(topic, Line::summary(place, Tone::Step, text), during)
     }
 
-    /// One caption for all that repeats before the next step that may be new.
+    /// Returns a single caption that covers all repeated steps, up to the next step that may be
+    /// new.
     pub(crate) fn skip(&self, present: &Present, phases: &Phases) -> Caption {
         let now = present.now;
-        let later = &self.all[self.all.partition_point(|it| it.during.start <= now)..];
-        let next = later.iter().find(|it| it.is_new).or(later.last());
-        let end = next.map_or(Time::NEVER, |it| it.during.start);
+        let later = &self.all[self.all.partition_point(|step| step.during.start <= now)..];
+        let next = later.iter().find(|step| step.is_new).or(later.last());
+        let end = next.map_or(Time::NEVER, |step| step.during.start);
         let place = (present.events.saturating_sub(1), now);
         Caption {
             line: Line::summary(place, Tone::Step, t!("Skipping ahead.").into()),
@@ -258,6 +279,8 @@ impl Steps {
         }
     }
 
+    /// Extends the index to [`LOOK_AHEAD`] events beyond the `present` event. Starts afresh if the
+    /// viewer or the log's first event has changed.
     fn update(
         &mut self,
         narrator: Narrator<'_>,
@@ -295,6 +318,7 @@ impl Steps {
         }
     }
 
+    /// Adds a step for an event, unless a phase or an earlier step leaves no room for its caption.
     fn add(
         &mut self,
         narrator: Narrator<'_>,
@@ -310,12 +334,12 @@ impl Steps {
         let at = event.at;
         let is_new = is_action || !self.topics.contains(&topic);
         let is_urgent = is_action || is_new && is_gravest(narrator, event);
-        // A phase has its own caption, and leaves no room for one just before it.
+        // A phase has its own caption, and leaves no room for another caption just before it.
         let near =
             stretches.partition_point(|stretch| stretch.from <= at + viewer.min_caption_span());
         let phase = stretches[..near].last().filter(|stretch| at < stretch.to);
-        let mut moment = self.all.iter().rev().take_while(|it| it.at == at);
-        if phase.is_some() && !is_urgent || moment.any(|it| it.topic == topic) {
+        let mut moment = self.all.iter().rev().take_while(|step| step.at == at);
+        if phase.is_some() && !is_urgent || moment.any(|step| step.topic == topic) {
             return;
         }
         let is_important = match narrator.template(topic) {
@@ -327,7 +351,8 @@ impl Steps {
                     || is_new && (topic == LIE || matches!(event.kind, EventKind::Violated { .. }))
             }
         };
-        // Of the events of one moment, up to three are told in turn, while its messages are in flight.
+        // Up to three events of one instant are told in turn, while that instant's messages are in
+        // flight.
         let turn = Span((self.delay.0 / 4).max(1));
         let is_late = |last: &Step| last.during.start > at + turn;
         let gives_way = |last: &mut Step| {
@@ -358,22 +383,22 @@ impl Steps {
                 EventKind::Sent { kind, .. } => Some((kind, 0)),
                 _ => None,
             },
-            during: from..phase.map_or(Time::NEVER, |it| it.from.max(from + turn)),
+            during: from..phase.map_or(Time::NEVER, |phase| phase.from.max(from + turn)),
         });
     }
 }
 
-/// Whether an event violates the gravest of the system's properties.
+/// Returns whether an event violates the most severe of the system's properties.
 fn is_gravest(narrator: Narrator<'_>, event: &Event) -> bool {
     let EventKind::Violated { property, .. } = event.kind else {
         return false;
     };
     let all = narrator.scenario.spec.properties;
     all.iter()
-        .all(|it| it.severity <= all[usize::from(property)].severity)
+        .all(|other| other.severity <= all[usize::from(property)].severity)
 }
 
-/// When the first stretch after an instant begins.
+/// Returns when the first stretch of a phase after `at` begins.
 fn next_stretch(phases: &Phases, at: Time) -> Time {
     let next = phases
         .stretches

@@ -38,7 +38,7 @@ fn each_run(mut read: impl FnMut(&str, Narrator<'_>, &Session)) {
     }
 }
 
-/// All texts of a run: narration, witnesses and log cells.
+/// Returns all texts of a run: narration, witnesses and log cells.
 fn texts(narrator: Narrator<'_>, session: &Session) -> BTreeSet<String> {
     let events = narrator.events();
     let names = narrator.operations();
@@ -75,7 +75,7 @@ fn has_identifier(text: &str) -> bool {
     })
 }
 
-/// The terms of consensus that must not appear in this system's texts.
+/// Returns the terms of consensus that must not appear in this system's texts.
 fn foreign_terms(system: &str) -> Vec<&'static str> {
     let mut words = vec![
         "view",
@@ -85,7 +85,7 @@ fn foreign_terms(system: &str) -> Vec<&'static str> {
         "proposal",
         "proposals",
     ];
-    // Not a system: a word.
+    // Not a system: these are ordinary words.
     words.extend(["vote", "votes", "primary", "replica", "replicas"]);
     let own = expected(system).consensus_terms;
     // A system may use the words of its own messages and stages.
@@ -97,13 +97,14 @@ fn foreign_terms(system: &str) -> Vec<&'static str> {
         .chain(spec.stages.iter().map(|stage| stage.name));
     let names: Vec<&str> = names.collect();
     words.retain(|word| {
-        !own.iter().any(|it| it == word.trim_end_matches('s'))
+        !own.iter().any(|term| term == word.trim_end_matches('s'))
             && !names.iter().any(|name| name.starts_with(&word[..4]))
     });
     words
 }
 
-/// The texts of a run that use the terms of another system. None may show an operation's identifier.
+/// Returns the texts of a run that use the terms of another system. Also asserts that no text shows
+/// an operation's identifier.
 fn foreign_texts(preset: &str, narrator: Narrator<'_>, session: &Session) -> Vec<String> {
     let system = narrator.scenario.spec.name;
     let foreign = foreign_terms(system);

@@ -1,4 +1,4 @@
-//! The narration of single events.
+//! Tests of the narration of single events.
 
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::EventKind;
@@ -6,7 +6,7 @@ use quorumscope_explain::narrator::*;
 use quorumscope_session::session::Session;
 use quorumscope_systems::presets;
 
-/// All lines of a whole run.
+/// Returns the text of all lines of a whole run.
 fn narrate_run(scenario: &Scenario, level: Level) -> Vec<String> {
     let mut session = Session::open(scenario);
     session.precompute(&mut || true);

@@ -1,4 +1,9 @@
-//! The steps of a proved account as captions. Each stays until the next begins.
+//! Shows the steps of an account as captions.
+//!
+//! An account explains a whole run in a few steps, each with a sentence, and ends with its "point",
+//! where playback pauses. Each step's caption stays until the next step begins. This module finds
+//! the step for an instant, and decides how much wall time the step gets, so that its sentence can
+//! be read.
 
 use super::beats;
 use super::passages::{PASSAGE, WORD_MS};
@@ -11,15 +16,17 @@ use quorumscope_session::playback::Tempo;
 use quorumscope_session::present::Present;
 use std::ops::Range;
 
-/// The name in the topic of such a caption.
+/// The name in the topic of an account's captions.
 pub(crate) const WRITTEN: &str = "written";
-/// The wall time of each message delay after a step's first, and the most of all, in milliseconds.
+/// The wall time for each message delay of a step after the first, in milliseconds. `MAX_SEQUEL_MS`
+/// is the most for all of them together.
 const DELAY_MS: f64 = 500.0;
 const MAX_SEQUEL_MS: f64 = 2_000.0;
 /// The least wall time in which a step's own messages travel, in milliseconds.
 const MIN_FLIGHT_MS: f64 = 1_500.0;
 
-/// The step of an instant, and when it is told. Of steps at one instant, each gets a microsecond.
+/// Returns the account's step at `now`, and the span in which that step is shown. Steps at the same
+/// instant get one microsecond each.
 fn step_at(account: &Account, now: Time) -> Option<(&AccountStep, Range<Time>)> {
     let mut from = account.lead.first()?.at;
     for (index, step) in account.lead.iter().enumerate() {
@@ -33,14 +40,14 @@ fn step_at(account: &Account, now: Time) -> Option<(&AccountStep, Range<Time>)> 
     None
 }
 
-/// A step as a line. It has the title of the first beat of a failure that begins `during` it, or else
-/// of the wait that it tells.
+/// Converts a step into a line of narration. The line takes its title from the first beat of a
+/// failure that begins `during` the step, or else from the wait in which the step lies.
 fn line_of(step: &AccountStep, during: &Range<Time>, stories: &[Story], present: &Present) -> Line {
     let failures = stories.iter().filter(|story| !story.is_attack);
     let mut all = failures.flat_map(|story| &story.beats);
     let is_new = |beat: &&Beat| match beat.part {
         BeatRole::Wait => false,
-        // A step cannot tell an action of the script that is yet to come.
+        // A step must not announce a script action that has not happened yet.
         BeatRole::Fault | BeatRole::Return => beat.during.start == step.at,
         _ => during.contains(&beat.during.start),
     };
@@ -57,13 +64,13 @@ fn line_of(step: &AccountStep, during: &Range<Time>, stories: &[Story], present:
     }
 }
 
-/// The line of a paused run, if it stands within a step.
+/// Returns the line for a paused run, if the present lies within a step.
 pub(crate) fn line(account: &Account, stories: &[Story], present: &Present) -> Option<Line> {
     let (step, during) = step_at(account, present.now)?;
     Some(line_of(step, &during, stories, present))
 }
 
-/// The line where playback rests.
+/// Returns the line of the account's conclusion, which is shown where playback pauses by itself.
 pub(crate) fn point(account: &Account, present: &Present) -> Line {
     let place = (present.events.saturating_sub(1), account.point.at);
     Line {
@@ -72,8 +79,10 @@ pub(crate) fn point(account: &Account, present: &Present) -> Line {
     }
 }
 
-/// The caption during playback, and the wall time that is left for it. The messages that a step
-/// names travel for one `delay` while it is read, and the rest of its time passes quickly.
+/// Returns the caption during playback, and the wall time in milliseconds that is left for it.
+///
+/// The messages that a step names travel for one `delay` while the caption is read. The rest of the
+/// step passes quickly.
 pub(crate) fn caption(
     account: &Account,
     stories: &[Story],

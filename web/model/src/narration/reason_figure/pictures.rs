@@ -1,4 +1,5 @@
-//! The three pictures of a reason: a table of votes, a roll call and a timeline.
+//! Draws the three pictures that can illustrate the reason for an outcome: a table of votes, a roll
+//! call and a timeline.
 
 use super::super::vote_columns::{Column, columns};
 use super::{LINE, ReasonSheet, TEXT, wrap};
@@ -11,9 +12,9 @@ use quorumscope_scene::geometry::{Rect, at, rect};
 use quorumscope_scene::measure::{abridged, width};
 use quorumscope_scene::{Align, Ink};
 
-/// The most voters with a column each.
+/// The most voters that get a column each.
 const MAX_COLUMNS: usize = 5;
-/// The height of a box with one line of text, and the distance to the next.
+/// The height of a box with one line of text. `GAP` is the distance between two boxes.
 const BOX: f32 = 19.0;
 const GAP: f32 = 4.0;
 
@@ -26,6 +27,7 @@ impl ReasonSheet {
         self.lines(&lines, middle.x, middle.y, ink, Align::Middle);
     }
 
+    /// Draws the heading of a column: the voter's name and a note, on a dark box for a traitor.
     fn voter(&mut self, area: Rect, column: &Column, membership: &Membership) {
         let note = column.note();
         let mut inks = [Ink::Ink, Ink::Muted];
@@ -38,7 +40,8 @@ impl ReasonSheet {
         self.centred(line(1.0), &note, inks[1]);
     }
 
-    /// One vote. The first value is a blue rectangle and the second an orange pill, as on the stage.
+    /// Draws a vote. As on the stage, the first value is a blue rectangle and the second an orange
+    /// pill.
     fn vote(&mut self, area: Rect, value: usize, text: &str) {
         let (radius, kind) = [(2.0, 2), (BOX / 2.0, 1)]
             .get(value)
@@ -49,6 +52,8 @@ impl ReasonSheet {
     }
 }
 
+/// Draws a table with a column for each voter or group of voters. A missing vote is a dashed box,
+/// and a dashed frame surrounds the marked columns.
 pub(super) fn votes(sheet: &mut ReasonSheet, table: &VoteCounts, membership: &Membership) {
     sheet.paragraph(&table.heading, Ink::Muted);
     let columns = columns(table, MAX_COLUMNS);
@@ -62,7 +67,7 @@ pub(super) fn votes(sheet: &mut ReasonSheet, table: &VoteCounts, membership: &Me
     }
     sheet.y = top + 2.0 * LINE + 3.0 * GAP;
     for (number, row) in table.rows.iter().enumerate() {
-        let [heading, result] = [&row.heading, &row.result].map(|it| wrap(it, side - GAP));
+        let [heading, result] = [&row.heading, &row.result].map(|text| wrap(text, side - GAP));
         let most = columns
             .iter()
             .map(|column| column.cells[number].len())
@@ -104,6 +109,8 @@ pub(super) fn votes(sheet: &mut ReasonSheet, table: &VoteCounts, membership: &Me
     }
 }
 
+/// Draws a row of boxes, one for each member and grouped by its state, with a line at the size of a
+/// quorum and a legend.
 pub(super) fn roll(sheet: &mut ReasonSheet, roll: &VoterRoll, membership: &Membership) {
     let presences = [
         (Presence::Correct, t!("correct, answering")),
@@ -167,6 +174,8 @@ fn threshold(sheet: &mut ReasonSheet, x: f32, top: f32, bottom: f32, title: Stri
     sheet.embolden();
 }
 
+/// Draws a bar for each span of time, and a line at the deadline. A bar that ends after the
+/// deadline has a warning colour.
 pub(super) fn timeline(sheet: &mut ReasonSheet, timeline: &DeadlineBars) {
     let bars = &timeline.bars;
     let deadline = timeline.deadline;

@@ -1,4 +1,5 @@
-//! The runs saturate the servers, and the sentence follows from them.
+//! Tests that the measured runs saturate the servers, and that the conclusion follows from their
+//! results.
 
 use super::*;
 use quorumscope_engine::declarations::comparable::family;
@@ -9,7 +10,8 @@ fn planned(document: &Value) -> Results {
     Conditions::of(&run).sweep(&run).unwrap()
 }
 
-/// The conclusion under the default conditions, after the words that state them.
+/// Returns the conclusion under the default conditions, without the opening words that state those
+/// conditions.
 fn by_default(all: &[Series]) -> String {
     let text = conclusion(all, &Conditions::of(&Scenario::default()));
     let conditions = "With 5 ms of latency, 0.5 ms of processing and no batching, ";

@@ -4,7 +4,7 @@
 //! at compile time. A table that existed at run time would put all titles and requirements into the
 //! first download part, which needs only the names.
 
-/// One row of the table of views.
+/// A row of the table of views.
 pub(super) struct Declaration<Requirement: 'static> {
     /// The view's name in the parameter `view`, or `None` if that parameter cannot open the view.
     pub(super) name: Option<&'static str>,
@@ -34,8 +34,8 @@ pub enum Content {
     /// An analysis of the run, which could give away the answer to an exercise. Below the stage,
     /// `hide=charts` hides it too.
     Analysis,
-    /// An analysis that simulates runs of its own. It is withheld like any analysis, and the next
-    /// visit does not reopen it.
+    /// An analysis that simulates runs of its own. The view is withheld like any analysis, and the
+    /// next visit does not reopen it.
     OwnRuns,
     /// Controls that change the run. A read-only page hides them, and embed code never names them.
     Editor,
@@ -56,7 +56,7 @@ macro_rules! declare_views {
         }
 
         impl $views {
-            /// One view for each row of the table. A view with an index has the index 0.
+            /// All views, in the order of their rows. A view with an index has the index 0.
             pub const ALL: &[Self] = &[$(Self::$variant $((<$index>::MIN))?,)*];
 
             /// Returns the view's row. Call this only at compile time, or all rows will be linked.

@@ -92,8 +92,8 @@ impl BottomPanel {
         }
     }
 
-    /// Returns the scenario's default view, or else the first view that is not `hidden`. Exercises
-    /// have no charts.
+    /// Returns the scenario's default view, or otherwise the first view that is not `hidden`.
+    /// Exercises have no charts.
     #[must_use]
     pub(crate) fn default_visible(scenario: &Scenario, hidden: &[Part], exercise: bool) -> Self {
         let has_charts = !hidden.contains(&Part::CHARTS) && !exercise;

@@ -5,7 +5,7 @@ use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::text::template::Arg;
 use quorumscope_engine::trace::{Event, EventKind, Recipients};
 
-/// Whether two sends have the same sender, kind, label and unicast recipient.
+/// Returns whether two sends have the same sender, kind, label and unicast recipient.
 pub(super) fn is_same_message(one: &Event, other: &Event) -> bool {
     let message_key = |event: &Event| match &event.kind {
         EventKind::Sent {
@@ -22,7 +22,7 @@ pub(super) fn is_same_message(one: &Event, other: &Event) -> bool {
     message_key(one).is_some() && message_key(one) == message_key(other)
 }
 
-/// The expected text of a clock adjustment's `by` or `back` field.
+/// Returns the expected text of a clock adjustment's `by` or `back` field.
 pub(super) fn clock_set(name: &str, claim: &Claim) -> String {
     match claim {
         Claim::SetClock { before, after, .. } if name == "by" => {
@@ -32,7 +32,8 @@ pub(super) fn clock_set(name: &str, claim: &Claim) -> String {
     }
 }
 
-/// The expected value of the template field `name`, for a `Claim` that carries no replicated value.
+/// Returns the expected value of the template field `name`, for a `Claim` that carries no
+/// replicated value.
 pub(super) fn claim_field(name: &str, claim: &Claim) -> Option<Arg> {
     let one = |node: NodeId| Some(Arg::Nodes(vec![node]));
     let number = |number: u64| Some(Arg::Number(number));

@@ -1,10 +1,13 @@
-//! The expected value of each field of a sentence, recomputed from the events alone.
+//! Recomputes the expected value of each field of a narrated sentence, from the events alone.
+//!
+//! The accuracy tests compare these values with the fields that the narrator filled in.
+//! [`expected_values`] is the entry point.
 
 use super::*;
 use quorumscope_engine::fault::NodeReference;
 use quorumscope_engine::text::template::Arg;
 
-/// The acceptable values of a template field, computed from the events alone.
+/// Returns the acceptable values of the template field `name`, for a line that covers `events`.
 pub(super) fn expected_values(narrator: &Narrator<'_>, events: &[&Event], name: &str) -> Vec<Arg> {
     let set = |nodes: BTreeSet<NodeId>| Arg::Nodes(nodes.into_iter().collect());
     let who = set(events.iter().map(|event| event.node).collect());
@@ -102,13 +105,13 @@ fn sender(event: &Event) -> NodeId {
     }
 }
 
-/// All nodes involved in an event.
+/// Returns all nodes involved in an event.
 fn ends(event: &Event) -> impl Iterator<Item = NodeId> {
     let ends = [event.node, sender(event)].into_iter();
     ends.chain(recipients(event))
 }
 
-/// The label of an event, and what it means.
+/// Returns the label of an event, together with what the label is about.
 fn label(narrator: &Narrator<'_>, event: &Event) -> Option<(About, Label)> {
     let of_message = |kind, label| Some((narrator.label_meaning(kind, label), label));
     match &event.kind {
@@ -127,7 +130,7 @@ fn label(narrator: &Narrator<'_>, event: &Event) -> Option<(About, Label)> {
     }
 }
 
-/// The vote threshold that a field names.
+/// Returns the vote threshold that a field names.
 fn vote_threshold(narrator: &Narrator<'_>, name: &str) -> u64 {
     let votes = narrator.scenario.votes();
     let count = match name {
@@ -138,13 +141,13 @@ fn vote_threshold(narrator: &Narrator<'_>, name: &str) -> u64 {
     count.into()
 }
 
-/// A slot's system-specific name, or else its number.
+/// Returns a slot's system-specific name, or else its number.
 fn slot_name(narrator: &Narrator<'_>, slot: u64) -> Arg {
     let name = (narrator.scenario.spec.slot_name)(slot);
     name.map_or(Arg::Number(slot), Arg::Text)
 }
 
-/// The expected value of a field for one event.
+/// Returns the expected value of a field for one event.
 fn event_field(narrator: &Narrator<'_>, event: &Event, name: &str) -> Option<Arg> {
     let text = |text: &str| Some(Arg::Text(text.into()));
     let number = |number: u64| Some(Arg::Number(number));
@@ -211,7 +214,7 @@ fn event_field(narrator: &Narrator<'_>, event: &Event, name: &str) -> Option<Arg
     }
 }
 
-/// The value of a field that describes the message of an event.
+/// Returns the value of a field that describes the message of an event.
 fn message_field(narrator: &Narrator<'_>, event: &Event, name: &str) -> Option<Arg> {
     let text = |text: &str| Some(Arg::Text(text.into()));
     let one = |node: NodeId| Some(Arg::Nodes(vec![node]));
@@ -236,7 +239,8 @@ fn message_field(narrator: &Narrator<'_>, event: &Event, name: &str) -> Option<A
     }
 }
 
-/// An event's operation: explicit, or derived from its client and its label's sequence number.
+/// Returns an event's operation, which is either explicit or derived from the client and the
+/// label's sequence number.
 fn operation(
     narrator: &Narrator<'_>,
     event: &Event,
@@ -255,7 +259,7 @@ fn operation(
     Some(format!("c{client}#{number}"))
 }
 
-/// The description of an event's label, without and with the digest.
+/// Returns the description of an event's label, both without and with the digest.
 fn about(narrator: &Narrator<'_>, event: &Event) -> Vec<Arg> {
     let Some((about, label)) = label(narrator, event) else {
         return Vec::new();
@@ -265,7 +269,7 @@ fn about(narrator: &Narrator<'_>, event: &Event) -> Vec<Arg> {
     texts.map(Arg::Text).to_vec()
 }
 
-/// The name of the value with this digest, taken from a message or an executed entry.
+/// Returns the name of the value with this digest, taken from a message or an executed entry.
 fn value(narrator: &Narrator<'_>, run: &EventLog, digest: u64) -> Option<String> {
     if let Some(own) = (narrator.scenario.spec.value_name)(digest) {
         return Some(own);
@@ -284,8 +288,8 @@ fn value(narrator: &Narrator<'_>, run: &EventLog, digest: u64) -> Option<String>
     }
 }
 
-/// The matching votes delivered to a replica, plus its own and, for "prepared", the primary's
-/// proposal.
+/// Counts the matching votes delivered to a replica, plus its own vote and, for "prepared", the
+/// primary's proposal.
 fn count_votes(narrator: &Narrator<'_>, event: &Event) -> u32 {
     let EventKind::Claimed(Claim::Reached { stage, label, .. }) = event.kind else {
         return 0;
@@ -301,7 +305,8 @@ fn count_votes(narrator: &Narrator<'_>, event: &Event) -> u32 {
         let votes = kinds.filter(|kind| kind.ends_with("vote"));
         return votes.map(voters).max().expect(name);
     }
-    // Any other stage names the message kind whose votes lead to it, or else its sentence does.
+    // For any other stage, the stage's name or else its sentence names the kind of message whose
+    // votes lead to it.
     let Some(kind) = kinds.clone().find(|kind| name.starts_with(kind)) else {
         let says = narrator.scenario.spec.stages[usize::from(stage)].description;
         let kind = kinds.find(|kind| says.contains(kind)).expect(name);
@@ -319,13 +324,15 @@ fn count_votes(narrator: &Narrator<'_>, event: &Event) -> u32 {
     voters.len() as u32
 }
 
-/// The node's own vote and those delivered to it. Once it has received another node's state, such as
-/// gossip, it may hold any vote that was sent.
+/// Counts the node's own vote and the votes delivered to it. Once the node has received another
+/// node's state, as in gossip, it may hold any vote that was sent.
 fn count_relayed_votes(narrator: &Narrator<'_>, event: &Event, kind: &str, vote: Label) -> u32 {
     let kind_of = |index: u8| &narrator.scenario.spec.kinds[usize::from(index)];
     let past = &narrator.events()[..event.id as usize];
-    let has_state = past.iter().any(|it| match it.kind {
-        EventKind::Delivered(it) => it.to == event.node && kind_of(it.kind).about == About::State,
+    let has_state = past.iter().any(|earlier| match earlier.kind {
+        EventKind::Delivered(transit) => {
+            transit.to == event.node && kind_of(transit.kind).about == About::State
+        }
         _ => false,
     });
     let sent = past.iter().filter(|event| match event.kind {
@@ -335,13 +342,14 @@ fn count_relayed_votes(narrator: &Narrator<'_>, event: &Event, kind: &str, vote:
         _ => false,
     });
     let known = sent
-        .filter(|it| has_state || it.node == event.node)
-        .map(|it| it.node);
+        .filter(|send| has_state || send.node == event.node)
+        .map(|send| send.node);
     let delivered = senders_delivered(narrator, event, kind, |label| label == vote);
     BTreeSet::from_iter(known.chain(delivered)).len() as u32
 }
 
-/// The number that a stage reports, checked against the trace.
+/// Checks the number of votes that a stage reports against the trace, and returns the expected
+/// number.
 fn expected_votes(narrator: &Narrator<'_>, event: &Event, votes: u32) -> Option<u64> {
     if narrator.scenario.spec.quorums.is_none() {
         return count_dropped_blocks(narrator, event);
@@ -353,7 +361,8 @@ fn expected_votes(narrator: &Narrator<'_>, event: &Event, votes: u32) -> Option<
     Some(votes.into())
 }
 
-/// The depth of a reorganization: from the miner's previous tip down to the lowest dropped block.
+/// Returns the depth of a reorganisation: from the miner's previous tip down to the lowest dropped
+/// block.
 fn count_dropped_blocks(narrator: &Narrator<'_>, event: &Event) -> Option<u64> {
     let step = |other: &Event| match other.kind {
         EventKind::Claimed(Claim::Reached {
@@ -374,7 +383,7 @@ fn count_dropped_blocks(narrator: &Narrator<'_>, event: &Event) -> Option<u64> {
     })
 }
 
-/// The number of replicas whose delivered replies match the accepted result.
+/// Counts the replicas whose delivered replies match the accepted result.
 fn count_matching_replies(narrator: &Narrator<'_>, event: &Event) -> u32 {
     let EventKind::Claimed(Claim::Answered { op, result, .. }) = event.kind else {
         return 0;
@@ -384,7 +393,8 @@ fn count_matching_replies(narrator: &Narrator<'_>, event: &Event) -> u32 {
     senders.len() as u32
 }
 
-/// The senders of the messages of a kind delivered to a node before an event.
+/// Returns the senders of the messages of a kind that were delivered to an event's node before the
+/// event.
 fn senders_delivered<'a>(
     narrator: &Narrator<'a>,
     event: &'a Event,
@@ -402,7 +412,8 @@ fn senders_delivered<'a>(
     })
 }
 
-/// The expected value of a script action's field, from its arguments or its target message.
+/// Returns the expected value of a script action's field, from the action's arguments or its target
+/// message.
 fn action_field(narrator: &Narrator<'_>, index: u32, name: &str) -> Vec<Arg> {
     let action = &narrator.scenario.script[index as usize];
     let number = action.args.number("message").map(i64::unsigned_abs);
@@ -462,7 +473,7 @@ fn action_field(narrator: &Narrator<'_>, index: u32, name: &str) -> Vec<Arg> {
     known.or(own).into_iter().collect()
 }
 
-/// The expected rendering of an action's argument.
+/// Returns the expected rendering of an action's argument.
 fn expected_arg(narrator: &Narrator<'_>, field: &str, value: &Value) -> Arg {
     let spec = narrator.scenario.spec;
     match value {
