@@ -1,5 +1,12 @@
-//! All that components, links and host pages may read: the state of the page as values, and the
-//! run through the accessors of `reading`.
+//! Defines the `View`, which is everything that components, links and host pages may read.
+//!
+//! A `View` is a snapshot of the page's state as plain values, and is rebuilt after each action
+//! that needs a render. The run's events are not copied into it. They are read on request, through
+//! the accessors in `reading`.
+//!
+//! Exercises and lessons hide some facts, such as the faults. `restricted` removes those facts from
+//! the fields, and the accessors check the same `Visibility`, so that a component cannot reveal
+//! them by accident.
 
 mod about;
 mod availability;
@@ -71,9 +78,10 @@ pub struct Clock {
     pub pace: Pace,
     /// Simulated milliseconds per real second.
     pub speed: f64,
-    /// The speed that fits the run as it was opened, which the page calls 1×.
+    /// The speed that fits the run as it was opened. The page calls this speed 1×.
     pub normal_speed: f64,
-    /// Whether the page has left that speed, because the latency has changed too much for it.
+    /// Whether the page has changed the speed from 1×, because the latency has changed too much for
+    /// that speed.
     pub is_adjusted: bool,
     /// Whether the user or the address has set the speed.
     pub is_chosen: bool,
@@ -81,10 +89,10 @@ pub struct Clock {
     pub rest: Option<crate::ui::RestPoint>,
     /// The instant just before the first failure so far, unless the user has chosen a moment.
     pub before_failure: Option<Time>,
-    /// Whether the user has paused at the present instant, or has gone to it.
+    /// Whether the user has paused at the current instant, or has gone to it.
     pub is_moment_chosen: bool,
-    /// The number of events so far, while the run is paused between two events of one instant,
-    /// or after a step within the first.
+    /// The number of events so far. Set only while the run is paused between two events of one
+    /// instant, or after a step within the first instant.
     pub within: Option<u64>,
     /// Events per real second.
     pub rate: f64,
@@ -107,7 +115,7 @@ pub struct Clock {
 /// Everything that components may show.
 #[derive(Clone, Debug)]
 pub struct View {
-    /// Changes whenever any other field does.
+    /// A counter that changes whenever any other field does.
     pub version: u64,
     /// The run's state at the playback position.
     pub present: Rc<Present>,
@@ -125,7 +133,7 @@ pub struct View {
     pub comparison: Option<ComparisonRun>,
     /// A second comparison run, if three systems are compared.
     pub third_run: Option<ComparisonRun>,
-    /// Until when both this run and the previous branch have been simulated.
+    /// The time up to which both this run and the previous branch have been simulated.
     pub common_horizon: Time,
     /// For an unfinished run, its estimated size and whether that fits in memory.
     pub forecast: Option<(Forecast, bool)>,
@@ -143,17 +151,18 @@ pub struct View {
     pub can_redo: bool,
     /// The current preset, if it is unmodified.
     pub preset: Option<&'static Preset>,
-    /// The link to this run, fragment only; empty if the run is too long for one, or a secret.
+    /// The fragment of the link to this run. Empty if the run is too long for a link, or is a
+    /// secret.
     pub link: Rc<str>,
-    /// The query and the fragment that open this place as a full page; empty if there are none.
+    /// The query and the fragment that open this place as a full page. Empty if there are none.
     pub place_link: Rc<str>,
     /// The sentence and the settings of a figure.
     pub figure: Option<Rc<figure::FigureView>>,
-    /// The trace hash at the run's end, once known. It identifies the run.
+    /// The trace hash at the run's end, which identifies the run, once it is known.
     pub final_hash: Option<u64>,
-    /// Whether the trace hash matches that in the link.
+    /// Whether the trace hash matches the hash in the link that opened the run.
     pub matches_link: bool,
-    /// Shared with the earlier views.
+    /// The cache of stage layouts, which is shared with the earlier views.
     pub(crate) layouts: Rc<LayoutCache>,
     /// The playback state.
     pub clock: Clock,
@@ -165,12 +174,12 @@ pub struct View {
     pub action_error: Option<Problem>,
     /// The rate-limited announcement for screen readers.
     pub announcement: Rc<str>,
-    /// The run's line for [`caption::choose`]: the latest event, or at rest the outcome, which has no
-    /// `members`.
+    /// The run's line for [`caption::choose`]. The line describes the latest event or, at a rest,
+    /// the outcome, in which case it has no `members`.
     pub caption: Option<Rc<Line>>,
     /// The author's notes, in order of time.
     pub notes: Rc<[Note]>,
-    /// The run that the scenario's notes were written for. It only decides which of them are exported.
+    /// The scenario for which the notes were written. Used only to decide which notes are exported.
     pub(crate) annotated: Rc<Scenario>,
     /// The moment of the note that is shown in place of the caption.
     pub note: Option<Time>,
@@ -178,15 +187,16 @@ pub struct View {
     pub caption_is_edit: bool,
     /// Whether playback rests on the deciding event.
     pub is_resting: bool,
-    /// Whether the caption of that rest is the point of a written account.
+    /// Whether the caption at the rest is the point of a written account.
     pub shows_written_point: bool,
-    /// Why the script action of the present instant has no effect, if it has none.
+    /// Why the script action at the current instant has no effect, if it has none.
     pub action_warning: Option<Rc<str>>,
-    /// The first violation of each property; empty in a node's local view.
+    /// The first violation of each property. Empty in a node's local view.
     pub violations: Rc<[Violation]>,
-    /// The outcome with its reason, at a violation and at the end.
+    /// The outcome with its reason. Set at a violation and at the end of the run.
     pub explanation: Option<Rc<Explanation>>,
-    /// Side by side, the outcome of each run that is over without a violation; the main run's is first.
+    /// In a comparison, the outcome of each run that has ended without a violation. The main run
+    /// comes first.
     pub compared_outcomes: [Option<Rc<Explanation>>; 3],
     /// The critical path of a response, while its panel is open.
     pub path: Option<Rc<critical_path::PathPanel>>,
@@ -196,33 +206,34 @@ pub struct View {
     pub details: Option<Rc<MessageDetails>>,
     /// What the viewpoint node last received from each peer.
     pub last_received: Option<Rc<[Option<LastReceived>]>>,
-    /// The chart that is open below the stage, as the run is now.
+    /// The plot of the chart that is open below the stage, for the current instant.
     pub plot: Option<Rc<Plot>>,
     /// The results so far of searching the possible choices of a Byzantine node that awaits the
     /// user's input.
     pub choice_outcomes: Option<SearchOutcome>,
 }
 
-/// The comparison run, at the main run's time.
+/// A comparison run, at the main run's time.
 #[derive(Clone, Debug)]
 pub struct ComparisonRun {
-    /// A short description of how it differs.
+    /// A short description of how this run differs from the main run.
     pub title: String,
-    /// Its state at the playback position.
+    /// The run's state at the playback position.
     pub present: Rc<Present>,
-    /// Its scenario.
+    /// The run's scenario.
     pub scenario: Rc<Scenario>,
     /// Indices of the main run's actions that were dropped or reduced, with reasons.
     pub omitted: Rc<[(usize, String)]>,
     /// Indices of the main run's actions that were adapted, with their replacements.
     pub adapted: Rc<[(usize, FaultInjection)]>,
-    /// The message delays of a request without faults: in the main run, and in this one.
+    /// The number of message delays that a request takes without faults, in the main run and in
+    /// this run.
     pub message_delays: [Option<usize>; 2],
-    /// Read access to its events.
+    /// Read access to the run's events.
     pub(crate) reader: RunReader,
-    /// The trace hash at its end, once that is known.
+    /// The trace hash at the run's end, once it is known.
     pub final_hash: Option<u64>,
-    /// The open chart for this run, if a lesson shows both.
+    /// The plot of the open chart for this run, if a lesson shows both runs.
     pub plot: Option<Rc<Plot>>,
 }
 
@@ -233,7 +244,7 @@ impl PartialEq for View {
 }
 
 impl View {
-    /// The times at both edges of the diagram, in microseconds.
+    /// Returns the times at the left and right edges of the diagram, in microseconds.
     #[must_use]
     pub fn diagram_range(&self) -> [f64; 2] {
         let scale = &self.diagram_scale;
@@ -241,7 +252,8 @@ impl View {
         [0.0, 1.0].map(|edge| window.time_at(edge, scale))
     }
 
-    /// The scenario and the format of an export; `None` if the format would reveal hidden faults.
+    /// Returns the scenario and the format for an export, or `None` if the format would reveal
+    /// hidden faults.
     #[must_use]
     pub fn export(&self, format: &'static str) -> Option<(Rc<Scenario>, &'static str)> {
         if self.ui.allows(Fact::Script) {
@@ -252,32 +264,35 @@ impl View {
         Some((self.whole_scenario(), format))
     }
 
-    /// The scenario with its hidden faults and the notes that fit it, for a picture that hides the
-    /// faults itself.
+    /// Returns the scenario including its hidden faults, with the notes that still fit it. This is
+    /// for a picture that hides the faults by itself.
     #[must_use]
     pub fn whole_scenario(&self) -> Rc<Scenario> {
         let run = if self.ui.allows(Fact::Script) {
             Rc::clone(&self.scenario)
         } else {
-            Rc::new(self.reader.with_world(|it| it.scenario().clone()))
+            Rc::new(self.reader.with_world(|world| world.scenario().clone()))
         };
         notes::for_others(run, &self.annotated)
     }
 
-    /// Whether the quorum stays a number even at the system's own size. It does in a frame whose
-    /// author has given it, so that the control of n never moves the control of the quorum.
+    /// Returns whether the quorum stays a fixed number, even if that is the system's own size.
+    ///
+    /// It does in a frame whose author has set the quorum, so that the control of n never moves the
+    /// control of the quorum.
     #[must_use]
     pub fn has_fixed_quorum(&self) -> bool {
         let authors = self.ui.side.original.as_ref().unwrap_or(&self.scenario);
         self.ui.mode.has_sliders && crate::edit::setup::has_fixed_quorum(authors)
     }
 
-    /// The runs beside the main one.
+    /// Returns the runs that are shown beside the main run.
     pub fn compared_runs(&self) -> impl Iterator<Item = &ComparisonRun> {
         self.comparison.iter().chain(&self.third_run)
     }
 
-    /// A view with the one of [`Self::compared_runs`] at this index as its main run, for exports.
+    /// Returns a view whose main run is the run at this index of [`Self::compared_runs`], for
+    /// exports.
     #[must_use]
     pub fn comparison_view(&self, index: usize) -> Option<Self> {
         let mut view = self.clone();
@@ -290,7 +305,7 @@ impl View {
         Some(view)
     }
 
-    /// The narrator for this run.
+    /// Returns the narrator for this run.
     #[must_use]
     pub fn narrator(&self) -> Narrator<'_> {
         Narrator {
@@ -314,13 +329,13 @@ impl View {
             .event_log(|run| read(Operations::new(&self.scenario, Some(run))))
     }
 
-    /// Whether the diagram shows logical timestamps.
+    /// Returns whether the diagram shows logical timestamps.
     #[must_use]
     pub(crate) fn shows_timestamps(&self) -> bool {
         self.ui.shows_timestamps(self.present.spec)
     }
 
-    /// The system's charts; none in an exercise, where they would reveal the faults.
+    /// Returns the system's charts. An exercise has none, because they would reveal the faults.
     #[must_use]
     pub fn charts(&self) -> &'static [&'static Chart] {
         if self.ui.allows(Fact::Faults) && !self.ui.mode.hidden.contains(&Part::CHARTS) {
@@ -330,7 +345,7 @@ impl View {
         }
     }
 
-    /// The chart that is open.
+    /// Returns the chart that is open below the stage.
     #[must_use]
     pub fn chart(&self) -> Option<&'static Chart> {
         let BottomPanel::Chart(index) = self.ui.bottom.panel else {
@@ -339,15 +354,15 @@ impl View {
         self.charts().get(usize::from(index)).copied()
     }
 
-    /// Whether the run has ended or only repeats itself from now on.
+    /// Returns whether the run has ended, or only repeats itself from now on.
     #[must_use]
     pub fn is_over(&self) -> bool {
         let now = self.present.now;
         self.present.ended || self.clock.repeats_from.is_some_and(|rest| now >= rest)
     }
 
-    /// The messages of user-controlled Byzantine nodes that await the user's choice; empty if the
-    /// run is read-only or ended before the user chose.
+    /// Returns the messages of user-controlled Byzantine nodes that await the user's choice. There
+    /// are none if the run is read-only, or has ended before the user chose.
     #[must_use]
     pub fn pending_choices(&self) -> &[Awaited] {
         let present = &self.present;
@@ -361,20 +376,21 @@ impl View {
         }
     }
 
-    /// Whether a suggested next step belongs above the open side panel: above the presets, or above
-    /// any panel where there is no overview to hold the experiments.
+    /// Returns whether a suggested next step belongs above the open side panel. It belongs above
+    /// the presets, or above any panel if there is no overview to hold the experiments.
     #[must_use]
     pub fn has_room_for_suggestion(&self) -> bool {
         let ui = &self.ui;
         ui.shown_panel()
-            .is_some_and(|it| it == Panel::Presets || !ui.offers(Panel::Overview))
+            .is_some_and(|panel| panel == Panel::Presets || !ui.offers(Panel::Overview))
             && ui.mode.abilities().fills_window
             && ui.place.study.is_none()
             && self.ui.allows(Fact::GlobalState)
             && !self.has_commentary()
     }
 
-    /// Whether *Undo* belongs beside the experiments: not if the change only opened a system.
+    /// Returns whether *Undo* belongs beside the experiments. It does not if the last change only
+    /// opened a system.
     #[must_use]
     pub fn can_undo_experiment(&self) -> bool {
         let system = self.scenario.spec.name;
@@ -390,7 +406,7 @@ impl View {
         self.can_undo && !self.preset.is_some_and(is_opening)
     }
 
-    /// Whether the buttons of the experiments are shown.
+    /// Returns whether the buttons of the experiments are shown.
     #[must_use]
     pub fn shows_experiments(&self) -> bool {
         let ui = &self.ui;
@@ -399,26 +415,27 @@ impl View {
             && ui.offers(Panel::Faults)
     }
 
-    /// The notice, if it stands with those buttons. A banner would cover the experiment's result.
+    /// Returns the notice, if it is shown with the experiments' buttons. A banner would cover the
+    /// experiment's result.
     #[must_use]
     pub fn experiment_line(&self) -> Option<&str> {
         let notice = self.notice.as_ref()?;
         (notice.is_of_experiment && self.shows_experiments()).then_some(&notice.text)
     }
 
-    /// The positions of the nodes on the stage.
+    /// Returns the positions of the nodes on the stage.
     #[must_use]
     pub fn layout(&self) -> Layout {
         Layout::clone(&self.layouts.get(self.ui.viewport.stage, &self.present))
     }
 
-    /// The stage in words.
+    /// Describes the stage in words.
     #[must_use]
     pub fn stage_description(&self) -> String {
         describe(&self.present, self.ui.visibility().viewpoint())
     }
 
-    /// A node's card, if built, restricted to what the viewpoint node can see.
+    /// Returns a node's card, if it has been built, restricted to what the viewpoint node can see.
     #[must_use]
     pub fn card(&self, node: NodeId) -> Option<Card> {
         if !self.ui.visibility().shows_node(node) {
@@ -431,7 +448,8 @@ impl View {
         Some(card)
     }
 
-    /// The selection as a fault target; an event resolves to its message or node.
+    /// Returns the selection as the target of a fault. A selected event resolves to its message or
+    /// its node.
     #[must_use]
     pub fn fault_target(&self) -> Option<Target> {
         let target = self.ui.selection.current?;
@@ -443,7 +461,7 @@ impl View {
         message.or(focus.node.map(Target::Node))
     }
 
-    /// The highlights of the selection, ignoring the hover.
+    /// Returns the highlights of the selection, ignoring the hover.
     #[must_use]
     pub fn selection(&self) -> Focus {
         let flights = &self.present.flights;
@@ -451,7 +469,7 @@ impl View {
             .event_log(|event_log| Focus::of(self.ui.selection.current, event_log, flights))
     }
 
-    /// A short label for a target.
+    /// Returns a short label for a target.
     #[must_use]
     pub fn target_label(&self, target: Target) -> String {
         match target {
@@ -482,7 +500,8 @@ impl View {
         }
     }
 
-    /// An event's time and sentence. One that was selected and is now hidden keeps only its time.
+    /// Returns an event's time and sentence. An event that was selected and is now hidden keeps
+    /// only its time.
     fn event_label(&self, id: EventId) -> Option<String> {
         let at = self.reader.event_log(|log| Some(log.event(id)?.at))?;
         let line = self.events(|events| events.narrate(events.get(id)?, Level::Paper));
@@ -492,7 +511,7 @@ impl View {
         Some(format!("{} ms{text}", decimal(at.ms(), 1)))
     }
 
-    /// A message's kind, label, sender and recipient.
+    /// Describes a message by its kind, sequence number, sender and recipient.
     #[must_use]
     pub fn message_label(&self, transit: &Transit) -> String {
         let kind = self.present.kinds.get(usize::from(transit.kind));
@@ -506,13 +525,13 @@ impl View {
         format!("{}{number}, {from} → {to}", capital(t(kind)))
     }
 
-    /// A node's short name, as drawn on the canvases.
+    /// Returns a node's short name, as drawn on the canvases.
     #[must_use]
     pub fn short_name(&self, node: NodeId) -> String {
         self.present.membership.short(node)
     }
 
-    /// A node's display name.
+    /// Returns a node's display name.
     #[must_use]
     pub fn name(&self, node: NodeId) -> String {
         let membership = &self.present.membership;
@@ -520,7 +539,7 @@ impl View {
         given.map_or_else(|| capital(&membership.name(node)), String::from)
     }
 
-    /// A slot's name in the system's terminology.
+    /// Returns a slot's name in the system's terminology.
     #[must_use]
     pub fn slot(&self, slot: u64) -> String {
         let name = self.present.spec.words.slot.unwrap_or(text!("slot"));
@@ -529,7 +548,8 @@ impl View {
 }
 
 impl View {
-    /// Whether the run is one that the user has written or changed, and may see in full.
+    /// Returns whether the page may warn about the scenario's inputs. It may for a run that the
+    /// user has written or changed, and may see in full.
     #[must_use]
     pub fn may_warn_of_inputs(&self) -> bool {
         let scenario = &self.scenario;

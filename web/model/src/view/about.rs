@@ -1,4 +1,5 @@
-//! The run's title, description and author's notes.
+//! Describes the run for the visitor: its title, its description, the preset that introduces it,
+//! and its author's notes.
 
 use super::View;
 use crate::edit::variation::Variation;
@@ -17,7 +18,8 @@ use quorumscope_systems::comparison::{paired_with, short_title, title_alone};
 use quorumscope_systems::presets;
 
 impl View {
-    /// The preset whose title and viewing hint open the overview, in place of the system's own.
+    /// Returns the preset whose title and viewing hint open the overview, instead of the system's
+    /// own introduction.
     #[must_use]
     pub fn introduced_preset(&self) -> Option<&'static Preset> {
         if !self.ui.allows(Fact::GlobalState) {
@@ -34,8 +36,10 @@ impl View {
             .or_else(of_presentation)
     }
 
-    /// The preset of the run's topic, if its title and task stand above the stage. They do in one
-    /// column, where the side panel would have them below the first screen.
+    /// Returns the preset of the run's topic, if its title and task stand above the stage.
+    ///
+    /// They stand there in the one-column layout, where the side panel would put them below the
+    /// first screen.
     #[must_use]
     pub fn topic_above_stage(&self) -> Option<&'static Preset> {
         let ui = &self.ui;
@@ -45,14 +49,14 @@ impl View {
             .filter(|_| is_shown && !self.has_commentary())
     }
 
-    /// Whether the run has begun, and is paused.
+    /// Returns whether the run has begun and is paused.
     #[must_use]
     pub fn is_still(&self) -> bool {
         !self.clock.playing && self.present.now.0 > 0
     }
 
-    /// Whether to say that nodes can be broken: once the first request has been answered, in a run
-    /// in which nothing has failed yet.
+    /// Returns whether to hint that nodes can be broken. The hint appears once the first request
+    /// has been answered, in a run in which nothing has failed yet.
     #[must_use]
     pub fn hints_at_breaking(&self) -> bool {
         let ui = &self.ui;
@@ -79,19 +83,19 @@ impl View {
             && is_whole()
     }
 
-    /// The title that the author gave the scenario.
+    /// Returns the title that the author gave the scenario, if any.
     #[must_use]
     pub fn given_title(&self) -> Option<String> {
         Some(self.scenario.title()).filter(|title| !title.is_empty())
     }
 
-    /// Whether the author's commentary is shown instead of the page's suggestions.
+    /// Returns whether the author's commentary is shown instead of the page's suggestions.
     #[must_use]
     pub fn has_commentary(&self) -> bool {
         self.ui.place.study.is_none() && !self.scenario.commentary.is_empty()
     }
 
-    /// The notes that are shown now, all of one moment.
+    /// Returns the notes that are shown now. They all belong to the same moment.
     #[must_use]
     pub fn shown_notes(&self) -> &[Note] {
         let mut moments = self.notes.chunk_by(|one, next| one.at == next.at);
@@ -99,7 +103,8 @@ impl View {
         shown.unwrap_or_default()
     }
 
-    /// The title of what the stage shows: one run, or the two of a preset.
+    /// Returns the title of what the stage shows, which is either one run or the two runs of a
+    /// preset.
     #[must_use]
     pub fn title(&self) -> String {
         match self.preset.filter(|preset| self.shows_all_of(preset)) {
@@ -108,14 +113,14 @@ impl View {
         }
     }
 
-    /// Whether the stage has the second run of a preset, if that has one.
+    /// Returns false if the preset has a second run that the stage does not show.
     fn shows_all_of(&self, preset: &Preset) -> bool {
         paired_with(preset.name).is_none_or(|system| {
             matches!(self.ui.shown_comparison(), Some(Variation::System(other)) if **other == *system)
         })
     }
 
-    /// The title of the main run, for a picture without the runs beside it.
+    /// Returns the title of the main run, for a picture without the runs beside it.
     #[must_use]
     pub fn title_alone(&self) -> String {
         let of_preset = || Some(t(title_alone(self.preset?)?).into());
@@ -125,7 +130,8 @@ impl View {
         })
     }
 
-    /// The name of the main run's system, while another system runs beside it outside a lesson.
+    /// Returns the name of the main run's system, while another system runs beside it outside a
+    /// lesson.
     #[must_use]
     pub fn compared_system(&self) -> Option<&'static str> {
         let spec = self.present.spec;
@@ -133,7 +139,7 @@ impl View {
         (differs && self.ui.place.study.is_none()).then(|| short_title(spec))
     }
 
-    /// Whether the space-time diagram can give way to one of each compared run.
+    /// Returns whether the space-time diagram can be replaced by one diagram for each compared run.
     #[must_use]
     pub fn can_align(&self) -> bool {
         let ui = &self.ui;
@@ -143,13 +149,14 @@ impl View {
             && self.ui.allows(Fact::GlobalState)
     }
 
-    /// Whether it does: by the user's choice, or else for three runs.
+    /// Returns whether each compared run has its own diagram. Unless the user has chosen, that is
+    /// the case for three runs.
     #[must_use]
     pub fn is_aligned(&self) -> bool {
         self.can_align() && self.ui.bottom.aligned.unwrap_or(self.third_run.is_some())
     }
 
-    /// A summary of the cluster: `4 replicas, 1 Byzantine node`.
+    /// Returns a summary of the cluster, such as `4 replicas, 1 Byzantine node`.
     #[must_use]
     pub fn membership_summary(&self) -> String {
         self.membership_of(&self.scenario)
@@ -174,14 +181,14 @@ impl View {
         all.join(", ")
     }
 
-    /// The run's trace hash as its name, once its end is known.
+    /// Returns the run's name, which is made from its trace hash, once its end is known.
     #[must_use]
     pub fn run_id(&self) -> Option<String> {
         let end = self.final_hash?;
         Some(t!("run {name}", name = format!("{:08x}", end >> 32)))
     }
 
-    /// A short description of the run.
+    /// Returns a short description of the run, with its title, nodes, faults and seed.
     #[must_use]
     pub fn description(&self) -> String {
         let scenario = &self.scenario;

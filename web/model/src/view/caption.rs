@@ -1,8 +1,8 @@
-//! Chooses what stands below the stage.
+//! Chooses the text that stands below the stage.
 //!
-//! The reason for the verdict comes first, where it has no panel and no story is being told. Then
-//! comes the run's line, `View::caption`, unless a paused run has left it far behind. A run without a
-//! line has an opening.
+//! The first choice is the reason for the verdict, if that reason has no panel of its own and no
+//! story is being told. The second is the run's line, `View::caption`, unless a paused run has left
+//! that line far behind. A run that has no line yet gets an opening sentence.
 
 use super::View;
 use crate::narration::ongoing;
@@ -23,27 +23,27 @@ use quorumscope_systems::comparison::short_title;
 /// The text below the stage.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ShownCaption {
-    /// What it tells.
+    /// What kind of text this is.
     pub kind: CaptionKind,
-    /// The time of its event.
+    /// The time of the event that the caption describes.
     pub when: Option<String>,
-    /// The name of its beat or of its phase.
+    /// The name of the story's beat or of the protocol's phase.
     pub title: Option<&'static str>,
-    /// Its sentence.
+    /// The caption's sentence.
     pub text: String,
-    /// Why that has happened.
+    /// Why the event has happened.
     pub why: Option<String>,
-    /// Why the run stalls, or an action has no effect.
+    /// Why the run stalls, or why an action has no effect.
     pub effect: Option<String>,
-    /// Whether it tells a violation.
+    /// Whether the caption describes a violation.
     pub is_violation: bool,
-    /// Whether it offers to undo the edit that it tells.
+    /// Whether the caption offers to undo the edit that it describes.
     pub offers_undo: bool,
-    /// Whether it offers the whole reason, in a frame that has no room for that.
+    /// Whether the caption offers to show the whole reason, in a frame that has no room for it.
     pub offers_reason: bool,
 }
 
-/// What a caption tells.
+/// The kind of text in a caption.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum CaptionKind {
     /// What happens in the run.
@@ -51,7 +51,7 @@ pub enum CaptionKind {
     Narration,
     /// The reason for the verdict, at a rest.
     ReasonAtRest,
-    /// The same above the sliders of a frame.
+    /// The reason for the verdict, above the sliders of a frame.
     ReasonAboveSliders,
 }
 
@@ -61,8 +61,10 @@ pub fn choose(view: &View) -> ShownCaption {
     reason(view).unwrap_or_else(|| narration(view))
 }
 
-/// The first sentence of the reason for the verdict, where that has no panel. The caption must not
-/// grow, or the nodes and the settings would move under a finger.
+/// Returns the beginning of the reason for the verdict as a caption, if the reason has no panel.
+///
+/// The text is kept short. If the caption grew, the nodes and the settings would move under the
+/// visitor's finger.
 fn reason(view: &View) -> Option<ShownCaption> {
     let is_told = (view.caption.as_ref()).is_some_and(|line| line.beat.is_some());
     let outcome = view.outcome_in_caption().filter(|_| !is_told)?;
@@ -85,13 +87,14 @@ fn reason(view: &View) -> Option<ShownCaption> {
     })
 }
 
+/// Returns the caption that tells what happens in the run.
 fn narration(view: &View) -> ShownCaption {
     let current = current(view);
     let line = view.caption.as_deref().filter(|_| current.is_none());
     let is_violation = line.is_some_and(|line| line.tone == Tone::Violation);
     let is_beat = line.is_some_and(|line| line.beat.is_some());
 
-    // A beat tells of a stall by itself, and nothing distracts from a violation.
+    // A beat describes a stall by itself, and no warning should distract from a violation.
     let stall = view.stall().filter(|_| !is_beat);
     let warning = view.action_warning.as_deref().filter(|_| !is_violation);
     let effect = stall.as_deref().or(warning).map(String::from);
@@ -100,7 +103,7 @@ fn narration(view: &View) -> ShownCaption {
         .filter(|_| effect.is_none())
         .and_then(|line| line.why.clone());
 
-    // The words before the colon name the run, or else the beat, or else the phase.
+    // The words before the colon name the run, or otherwise the beat, or otherwise the phase.
     let (title, text) = match (line, current, subject(view)) {
         (Some(line), _, Some(subject)) => (None, format!("{subject}: {}", line.titled())),
         (Some(line), _, None) => (
@@ -129,6 +132,7 @@ fn offers_reason(view: &View) -> bool {
         && view.shown_explanation().is_none()
 }
 
+/// Returns the text for an instant that has no narration line.
 fn without_line(view: &View) -> String {
     if view.present.events == 0 {
         opening(view)
@@ -139,7 +143,8 @@ fn without_line(view: &View) -> String {
     }
 }
 
-/// The run that the caption describes, when two systems or a lesson's two runs are compared.
+/// Returns the name of the run that the caption describes, when two systems or a lesson's two runs
+/// are compared.
 fn subject(view: &View) -> Option<&str> {
     let other = view.comparison.as_ref()?;
     if let Some(study) = &view.ui.place.study {
@@ -149,8 +154,10 @@ fn subject(view: &View) -> Option<&str> {
     (other.present.spec != spec).then(|| short_title(spec))
 }
 
-/// The title of the exceptional phase that is under way, such as a view change. Other work goes on
-/// during such a phase, so only a line about its own messages carries its name.
+/// Returns the title of the exceptional phase that is under way, such as a view change.
+///
+/// Other work goes on during such a phase, so only a line about the phase's own messages carries
+/// its title.
 fn phase_title(view: &View, line: &Line) -> Option<&'static str> {
     let Tone::Kind(kind) = line.tone else {
         return None;
@@ -166,7 +173,7 @@ fn phase_title(view: &View, line: &Line) -> Option<&'static str> {
 
 /// Describes the current activity of a paused run, if the last narrated line is out of date.
 fn current(view: &View) -> Option<String> {
-    /// A line is out of date after this many message delays.
+    /// The number of message delays after which a line is out of date.
     const DELAYS: u64 = 4;
     let line = view.caption.as_deref()?;
     let present = &view.present;
@@ -184,7 +191,7 @@ fn current(view: &View) -> Option<String> {
     ongoing::in_flight(present).or_else(timeout)
 }
 
-/// The caption before the first event.
+/// Returns the caption that is shown before the first event.
 fn opening(view: &View) -> String {
     if view.is_over() {
         return t!("This run has no events.").into();
@@ -196,7 +203,8 @@ fn opening(view: &View) -> String {
         .iter()
         .find(|system| is_alone && system.name == scenario.spec.name)
     {
-        // The system's question need not fit a run on another subject.
+        // Prefer the preset's title, because the system's question may not fit a run on another
+        // subject.
         let preset = view
             .preset
             .filter(|preset| Some(preset.name) != registry::system(system.name).opening().preset);

@@ -1,4 +1,4 @@
-//! How the run differs from the one before the last change, and from those beside it.
+//! Compares the run with the run before the last change, and with the runs beside it.
 
 use super::{ComparisonRun, View};
 use crate::narration::comparison::{ComparedRun, Difference, difference, names, summarize};
@@ -7,14 +7,15 @@ use quorumscope_session::present::RunReader;
 use quorumscope_session::visibility::Fact;
 
 impl View {
-    /// The scenario that the last change, or its undoing, has replaced.
+    /// Returns the scenario that the last change, or its undoing, has replaced.
     #[must_use]
     pub fn previous_scenario(&self) -> Option<Scenario> {
         let previous = self.previous_run.as_ref()?;
         Some(previous.with_world(|world| world.scenario().clone()))
     }
 
-    /// What the runs without and with the last change are called, and how they differ.
+    /// Returns the names of the runs without and with the last change, and how the two differ.
+    /// Returns `None` if there is no previous run, or the outcome is hidden.
     #[must_use]
     pub fn effect_of_last_change(&self) -> Option<([String; 2], Difference)> {
         if !self.ui.allows(Fact::Outcome) {
@@ -34,7 +35,8 @@ impl View {
         }))
     }
 
-    /// Compares another run with the main one up to the present: in a sentence, and in detail.
+    /// Compares another run with the main run up to the current instant. Returns a summary sentence
+    /// and the details.
     #[must_use]
     pub fn compare_with(&self, other: &ComparisonRun) -> (String, Difference) {
         let now = self.present.now.max(other.present.now);
@@ -44,7 +46,7 @@ impl View {
         })
     }
 
-    /// Reads the main run and another.
+    /// Calls `read` with the main run and another run.
     fn beside<R>(
         &self,
         scenario: &Scenario,

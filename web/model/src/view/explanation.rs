@@ -1,4 +1,9 @@
-//! When the page explains a run's outcome.
+//! Decides when and where the page explains a run's outcome.
+//!
+//! The *verdict* says whether the properties held, and the *reason* says why. The reason can appear
+//! in a panel that replaces the view below the stage, or in the caption if that panel is not
+//! visible. It appears by itself only when it is worth the room, and otherwise when the user asks
+//! for it.
 
 use super::totals::verdict_of;
 use super::{ComparisonRun, Ui, View};
@@ -25,17 +30,18 @@ use std::rc::Rc;
 pub struct Explanation {
     /// The outcome, with its reason.
     pub outcome: Outcome,
-    /// The next step, if one fits.
+    /// The suggested next step, if one fits.
     pub next: Option<NextStep>,
 }
 
-/// Whether the reason takes the place of the panel below the stage.
+/// Whether the reason for the outcome replaces the panel below the stage.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum ReasonMode {
-    /// At a violation and at the end, unless the link or a lesson has chosen the panel.
+    /// The reason appears at a violation and at the end, unless the link or a lesson has chosen the
+    /// panel.
     #[default]
     Automatic,
-    /// The user has asked for it.
+    /// The user has asked for the reason.
     Asked,
     /// The user has chosen another panel for this run.
     Dismissed,
@@ -52,7 +58,8 @@ pub(crate) fn shown_bound(reader: &RunReader, ui: &Ui) -> Option<Bound> {
     })
 }
 
-/// A demo's bound on the number of nodes of a role, while some of them are out: only the others count.
+/// Returns a demo's bound on the number of nodes of a role, counting only the healthy nodes.
+/// Returns `None` unless some nodes of that role have failed.
 fn live_bound(world: &dyn World) -> Option<Bound> {
     let scenario = world.scenario();
     let bound_of = systems::bound;
@@ -66,26 +73,27 @@ fn live_bound(world: &dyn World) -> Option<Bound> {
         ..scenario.clone()
     })?;
     Some(Bound {
-        // The slider counts the nodes that are out too.
+        // The slider counts the failed nodes too, so add them to the threshold.
         threshold: live.threshold.map(|count| count + u32::from(out)),
         ..live
     })
 }
 
 impl View {
-    /// Whether the system has reasons with pictures of its own.
+    /// Returns whether the system has its own reasons, with their own pictures.
     #[must_use]
     pub(crate) fn has_own_reasons(&self) -> bool {
         registry::system(self.scenario.spec.name).explains_outcomes()
     }
 
-    /// Whether this run's outcome can be told: the page hides nothing and shows no second run.
+    /// Returns whether this run's outcome can be told, which requires that the page hides nothing
+    /// and shows no second run.
     #[must_use]
     pub fn can_explain(&self) -> bool {
         self.ui.allows(Fact::Outcome) && self.comparison.is_none()
     }
 
-    /// The verdict on the run, if it is shown alone.
+    /// Returns the verdict on the run, for when it is shown alone.
     #[must_use]
     pub fn verdict(&self) -> Verdict {
         let outcome = self
@@ -95,7 +103,7 @@ impl View {
         self.seen_run(None).verdict(outcome, self.is_over())
     }
 
-    /// The main run or `other`, as the visitor sees it.
+    /// Returns the main run, or the run `other`, as the visitor sees it.
     pub(super) fn seen_run<'a>(&'a self, other: Option<&'a ComparisonRun>) -> SeenRun<'a> {
         SeenRun {
             reader: other.map_or(&self.reader, |run| &run.reader),
@@ -106,13 +114,14 @@ impl View {
         }
     }
 
-    /// The system's bound, with the nodes that are absent now if they may be shown.
+    /// Returns the system's bound. The nodes that are absent now are taken into account if they may
+    /// be shown.
     #[must_use]
     pub fn bound(&self) -> Option<Bound> {
         shown_bound(&self.reader, &self.ui)
     }
 
-    /// Whether the time limit has ended a run that more time would help.
+    /// Returns whether the time limit has ended a run that more time would help.
     #[must_use]
     pub fn is_out_of_time(&self) -> bool {
         self.explanation
@@ -120,7 +129,8 @@ impl View {
             .is_some_and(|explanation| explanation.outcome.kind() == OutcomeKind::OutOfTime)
     }
 
-    /// The stall that has ended the run, in a sentence; only in the global view.
+    /// Returns a sentence about the stall that has ended the run. Only the global view has this
+    /// sentence.
     #[must_use]
     pub fn stall(&self) -> Option<String> {
         if !self.is_over() || self.is_out_of_time() {
@@ -130,14 +140,15 @@ impl View {
         Some(self.present.names().sentence(&stall.description()))
     }
 
-    /// Whether a verdict that names no violation is hidden, because it would suggest an answer.
+    /// Returns whether a verdict that names no violation is hidden, because it would suggest an
+    /// answer.
     #[must_use]
     pub fn withholds_verdict(&self) -> bool {
         self.ui.visibility().withholds_verdict()
     }
 
-    /// The phases and the verdict of each run on the stage, for exports; the main run's are first.
-    /// An exercise and a node's viewpoint have none.
+    /// Returns the phases and the verdict of each run on the stage, for exports. The main run comes
+    /// first. An exercise and a node's viewpoint have none.
     #[must_use]
     pub fn phase_bars(&self) -> Vec<PhaseBar> {
         if !self.ui.allows(Fact::GlobalState) {
@@ -156,16 +167,18 @@ impl View {
         runs.map(bar).collect()
     }
 
-    /// Whether the run has reached an outcome that can be told.
+    /// Returns whether the run has reached an outcome that can be told.
     #[must_use]
     pub fn has_outcome(&self) -> bool {
-        let is_unsafe =
-            FirstViolation::gravest(&self.present.properties, &|it| it.may_lead(&self.scenario))
-                .is_some();
+        let is_unsafe = FirstViolation::gravest(&self.present.properties, &|violation| {
+            violation.may_lead(&self.scenario)
+        })
+        .is_some();
         self.can_explain() && (is_unsafe || self.is_over() && self.pending_choices().is_empty())
     }
 
-    /// Whether the reason's panel appears without being asked for. Above sliders, the caption has the reason.
+    /// Returns whether the reason's panel appears without being asked for. In a frame with sliders,
+    /// the caption has the reason instead.
     #[must_use]
     pub(crate) fn shows_reason_unasked(&self) -> bool {
         let ui = &self.ui;
@@ -175,15 +188,17 @@ impl View {
             && ui.bottom.panel == BottomPanel::default_for(&self.scenario)
     }
 
-    /// Whether the reason was asked for, and the paused run does not have it yet.
+    /// Returns whether the user has asked for the reason, and the paused run does not have it yet.
     #[must_use]
     pub fn awaits_reason(&self) -> bool {
         let is_asked = self.ui.bottom.reason == ReasonMode::Asked;
         is_asked && self.explanation.is_none() && !self.clock.playing
     }
 
-    /// The outcome, if the caption tells it: above sliders while paused, and at a rest where no panel
-    /// in view does. A run that plays whole has its conclusion there instead.
+    /// Returns the outcome, if the caption should tell it.
+    ///
+    /// The caption tells the outcome above sliders while the run is paused, and at a rest if no
+    /// visible panel does. A run that plays whole has its conclusion there instead.
     #[must_use]
     pub fn outcome_in_caption(&self) -> Option<&Outcome> {
         let is_covered = self.shown_explanation().is_none()
@@ -195,13 +210,15 @@ impl View {
         Some(&self.explanation.as_ref().filter(|_| is_told)?.outcome)
     }
 
-    /// The explanation, if it is shown below the stage.
+    /// Returns the explanation, if it is shown below the stage.
     #[must_use]
     pub fn shown_explanation(&self) -> Option<&Explanation> {
         let explanation = self.explanation.as_deref()?;
-        // Words alone displace a diagram only after a failure or at a rest, and never a chart.
+        // A reason without a picture replaces a diagram only after a failure or at a rest, and
+        // never replaces a chart.
         let has_failed = self.is_over() && explanation.outcome.kind() < OutcomeKind::NotAttacked;
-        // Without a fault, the diagram shows what a setting has changed, and the reason does not.
+        // In a run without a fault, the diagram shows what a setting has changed, and the reason
+        // does not.
         let has_news = explanation.outcome.kind() != OutcomeKind::Normal || !self.is_resting;
         let is_worth_room = self.has_own_reasons() && has_news
             || (has_failed || self.is_resting && has_news)

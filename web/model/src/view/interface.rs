@@ -1,4 +1,8 @@
-//! The state of the user interface, by concern. None of it affects the run.
+//! Defines `Ui`, the state of the user interface, grouped by concern.
+//!
+//! `Ui` holds choices such as the selection, the open panels and the preferences. None of them
+//! affects the run: anything that does belongs in the scenario. `Ui` also answers what the page may
+//! show or offer in its current mode and place.
 
 use super::ReasonMode;
 use super::mode::Mode;
@@ -32,7 +36,7 @@ use quorumscope_session::visibility::{Fact, Visibility};
 use quorumscope_systems::bound_map::Cost;
 use std::rc::Rc;
 
-/// The state of the user interface; `address::link_view` says what of it a link restores.
+/// The state of the user interface. `address::link_view` defines which parts of it a link restores.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Ui {
     /// The restrictions that the URL sets.
@@ -60,32 +64,36 @@ pub struct Ui {
 }
 
 impl Ui {
-    /// Whether the stage and the panels stand in one column that scrolls, as on a phone.
+    /// Returns whether the stage and the panels stand in one scrolling column, as on a phone.
     #[must_use]
     pub fn is_column(&self) -> bool {
         self.viewport.narrow && self.mode.abilities().fills_window && self.place.study.is_none()
     }
 
-    /// Whether there is little room, as on a phone or in a frame.
+    /// Returns whether there is little room, as on a phone or in a frame.
     #[must_use]
     pub const fn is_tight(&self) -> bool {
         self.viewport.narrow || !self.mode.abilities().fills_window
     }
 
-    /// Whether nodes can be broken on the stage. In a frame, that comes with the settings.
+    /// Returns whether the visitor can break nodes on the stage. A frame allows this only if it
+    /// shows the settings.
     #[must_use]
     pub fn can_break(&self) -> bool {
         self.mode.offers_faults() && self.allows(Fact::GlobalState)
     }
 
-    /// Whether the page may write more into the script than the visitor asks for, or into its past.
-    /// A lesson's run is its author's, and an exercise would give away its faults.
+    /// Returns whether the run is the visitor's own, so that the page may add more to the script
+    /// than they ask for, or change its past.
+    ///
+    /// A lesson's run belongs to its author, and such changes would give away the faults of an
+    /// exercise.
     #[must_use]
     pub fn is_own_run(&self) -> bool {
         self.place.study.is_none() && self.allows(Fact::Faults)
     }
 
-    /// The open step's screen, which replaces the rest of the page.
+    /// Returns the open step's screen, which replaces the rest of the page.
     #[must_use]
     pub fn screen(&self) -> Option<&Screen> {
         let study = self.place.study.as_ref()?;
@@ -95,20 +103,21 @@ impl Ui {
             .filter(|_| study.runs.given.is_some())
     }
 
-    /// Whether the cards of the plain layout replace the stage.
+    /// Returns whether the cards of the plain layout replace the stage.
     #[must_use]
     pub fn shows_cards(&self) -> bool {
         (self.place.study.as_ref()).is_some_and(|study| study.runs.screen.has_cards)
     }
 
-    /// The side panel to show: the chosen one, or else the first that is offered.
+    /// Returns the side panel to show: the chosen panel, or otherwise the first that is offered.
     pub fn shown_panel(&self) -> Option<Panel> {
         let preferred = [self.side.panel, Panel::Lesson, Panel::Overview].into_iter();
         let mut all = preferred.chain(Panel::tabs());
         all.find(|panel| self.offers(*panel))
     }
 
-    /// The narration's level of detail: the user's, unless the open step needs more.
+    /// Returns the narration's level of detail, which is the user's choice unless the open step
+    /// needs more.
     #[must_use]
     pub fn level(&self) -> Level {
         let needed = self
@@ -119,7 +128,7 @@ impl Ui {
         needed.unwrap_or(Level::Summary).max(self.preferences.level)
     }
 
-    /// Takes the user's choice of a level, which overrides that of the open step.
+    /// Sets the user's choice of a level, which overrides the level of the open step.
     pub(crate) fn set_level(&mut self, level: Level) {
         self.preferences.level = level;
         if let Some(study) = &mut self.place.study {
@@ -133,7 +142,7 @@ impl Ui {
         self.side.expanded.extend(open.then_some(name));
     }
 
-    /// What may be shown of the run on the stage.
+    /// Returns what may be shown of the run on the stage.
     #[must_use]
     pub fn visibility(&self) -> Visibility {
         let own = Visibility::new(self.selection.viewpoint, self.mode.concealment);
@@ -145,13 +154,14 @@ impl Ui {
         }
     }
 
-    /// Whether this kind of knowledge may be shown.
+    /// Returns whether this kind of knowledge may be shown.
     #[must_use]
     pub fn allows(&self, fact: Fact) -> bool {
         self.visibility().allows(fact)
     }
 
-    /// How the comparison run differs, unless the course or hidden faults keep it off the stage.
+    /// Returns how the comparison run differs, unless the course or hidden faults keep that run off
+    /// the stage.
     #[must_use]
     pub fn shown_comparison(&self) -> Option<&Variation> {
         if self.place.study.is_some() || !self.allows(Fact::Faults) {
@@ -160,7 +170,7 @@ impl Ui {
         self.comparison.as_ref()
     }
 
-    /// A lesson's comparison run, unless the main run's faults are hidden.
+    /// Returns a lesson's comparison run, unless the main run's faults are hidden.
     #[must_use]
     pub fn second_run(&self) -> Option<&Shared<Scenario>> {
         if !self.allows(Fact::Faults) {
@@ -169,7 +179,7 @@ impl Ui {
         self.place.study.as_ref()?.runs.second.as_ref()
     }
 
-    /// The evidence that a lesson shows in its first run, and in the run beside it.
+    /// Returns the evidence that a lesson shows in its first run, and in the run beside it.
     #[must_use]
     pub fn exhibits(&self) -> [Vec<Exhibit<'_>>; 2] {
         let study = self.place.study.as_ref();
@@ -187,13 +197,14 @@ impl Ui {
         })
     }
 
-    /// Whether the diagram has logical timestamps; by default, in systems with scripted events.
+    /// Returns whether the diagram has logical timestamps. By default, it has them in systems with
+    /// scripted events.
     #[must_use]
     pub(crate) fn shows_timestamps(&self, spec: &Spec) -> bool {
         self.bottom.timestamps.unwrap_or(spec.uses.events)
     }
 
-    /// The node that charts are about, and whether they reveal global state.
+    /// Returns the node that charts are about, and whether they reveal global state.
     #[must_use]
     pub const fn pick(&self) -> Pick {
         let node = match self.selection.current {
@@ -206,17 +217,17 @@ impl Ui {
         }
     }
 
-    /// Whether the table of failure models may be shown. It holds the run's script, and tells what
-    /// becomes of it.
+    /// Returns whether the table of failure models may be shown. The table contains the run's
+    /// script, and reveals the outcome.
     #[must_use]
     pub fn allows_failure_table(&self) -> bool {
         [Fact::Script, Fact::Future, Fact::Chart]
             .iter()
-            .all(|it| self.allows(*it))
+            .all(|fact| self.allows(*fact))
     }
 
-    /// Whether the page may make and show runs other than the one on the stage. They could give away
-    /// the answer to a lesson's question or an assignment.
+    /// Returns whether the page may make and show runs other than the run on the stage. Other runs
+    /// could give away the answer to a lesson's question or an assignment.
     #[must_use]
     pub fn allows_other_runs(&self) -> bool {
         !self.mode.locked
@@ -225,7 +236,7 @@ impl Ui {
             && !self.place.study.as_ref().is_some_and(Study::is_assigned)
     }
 
-    /// Whether a dialog is available. Most would reveal the script of an exercise.
+    /// Returns whether a dialog is available. Most dialogs would reveal the script of an exercise.
     #[must_use]
     pub fn may_open(&self, dialog: Dialog) -> bool {
         if matches!(dialog, Dialog::LessonEditor | Dialog::Checker) {
@@ -247,7 +258,7 @@ impl Ui {
         match dialog {
             Dialog::Help | Dialog::Search => true,
             Dialog::Editor(_) if self.mode.locked => false,
-            // Neither takes the run along: one shares the step, and the other leaves it.
+            // Neither dialog reveals the run: one shares the step, and the other leaves it.
             Dialog::Share | Dialog::Systems if in_course => true,
             // An exercise offers the formats that hide its faults.
             Dialog::Files if !in_course => true,
@@ -319,21 +330,21 @@ impl Viewport {
     }
 }
 
-/// What is selected, in all views alike.
+/// The selection, which all views share.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Selection {
-    /// The selection.
+    /// The selected target.
     pub current: Option<Target>,
-    /// Earlier selections, the latest last.
+    /// Earlier selections, with the latest last.
     pub history: Vec<Target>,
-    /// What is under the pointer or has the keyboard focus.
+    /// The target that is under the pointer or has the keyboard focus.
     pub hovered: Option<Target>,
-    /// The node that the visitor has just broken or repaired. Its card and its tally would hide the
-    /// story, so they stay closed until it is chosen again.
+    /// The node that the visitor has just broken or repaired. The node's card and tally would hide
+    /// the story, so they stay closed until the node is chosen again.
     pub collapsed: Option<Target>,
     /// The symbol or text on the stage that is pointed at or was tapped, with its area.
     pub sign: Option<(Rect, Sign)>,
-    /// The servers that the open accusation names, one bit each; `None` before any choice.
+    /// The servers that the open accusation names, one bit each. `None` before any choice.
     pub accused: Option<u64>,
     /// The node whose local knowledge alone is shown.
     pub(crate) viewpoint: Option<NodeId>,
@@ -348,7 +359,8 @@ impl Selection {
         self.viewpoint = viewpoint;
     }
 
-    /// Pools the logs of these servers. A single one becomes the viewpoint.
+    /// Pools the logs of these servers for the audit. If there is only one server, it becomes the
+    /// viewpoint.
     pub fn pool(&mut self, witnesses: u64) {
         let first = NodeId(witnesses.trailing_zeros() as u16);
         self.witnesses = witnesses;
@@ -368,7 +380,7 @@ impl Selection {
     }
 }
 
-/// The side panel.
+/// The state of the side panel.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SideState {
     /// The open panel.
@@ -377,11 +389,11 @@ pub struct SideState {
     pub expanded: Vec<&'static str>,
     /// The last parameters of each latency model, restored when it is chosen again.
     pub latencies: Vec<Latency>,
-    /// In a frame with sliders: the scenario before their first change, which *Reset* restores.
+    /// The scenario before the first change by a frame's sliders, which *Reset* restores.
     pub original: Option<Rc<Scenario>>,
     /// Whether the user has chosen a scenario, even the default one, since choosing the system.
     pub scenario_chosen: bool,
-    /// The glossary term of which the run is the example, and the query that hands its figure to
+    /// The glossary term that the run illustrates, and the query that hands the term's figure to
     /// *Share*.
     pub term: Option<(&'static Term, Option<Rc<str>>)>,
     /// Whether the inspector has replaced the overview, which returns when nothing is selected.
@@ -389,19 +401,19 @@ pub struct SideState {
 }
 
 impl SideState {
-    /// That query, if the run is a figure's.
+    /// Returns the query that hands the term's figure to *Share*, if the run comes from a figure.
     #[must_use]
     pub fn handover(&self) -> Option<&Rc<str>> {
         self.term.as_ref()?.1.as_ref()
     }
 }
 
-/// The panel below the stage.
+/// The state of the panel below the stage.
 #[derive(Clone, Debug, PartialEq)]
 pub struct BottomState {
     /// The open panel.
     pub panel: BottomPanel,
-    /// Whether the reason for the outcome takes its place.
+    /// Whether the reason for the outcome replaces the panel.
     pub reason: ReasonMode,
     /// The diagram's time range.
     pub window: Window,
@@ -428,7 +440,7 @@ pub struct BottomState {
 }
 
 impl BottomState {
-    /// A panel with its default options.
+    /// Creates the state of a panel with its default options.
     pub const fn new(panel: BottomPanel, window: Window) -> Self {
         Self {
             panel,
@@ -453,7 +465,7 @@ impl BottomState {
     }
 }
 
-/// The timeline and the step buttons.
+/// The state of the timeline and the step buttons.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Timeline {
     /// The fraction of the timeline under the pointer.
@@ -479,15 +491,15 @@ impl Timeline {
     }
 }
 
-/// What has opened the menu.
+/// What has opened the context menu.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum MenuCause {
-    /// It was asked for. It takes the focus, and playback waits.
+    /// The user asked for the menu. The menu takes the focus, and playback waits.
     #[default]
     Asked,
-    /// A pointer has selected a node, perhaps only to watch it. The keys stay with playback.
+    /// A pointer has selected a node, perhaps only to watch it. The keys still control playback.
     Click,
-    /// A key has selected a node. It takes the focus.
+    /// A key has selected a node. The menu takes the focus.
     Key,
 }
 
@@ -502,7 +514,7 @@ pub struct FaultTools {
     pub picking: Option<&'static str>,
     /// The position of the open context menu.
     pub menu: Option<Point>,
-    /// What has opened it.
+    /// What has opened the context menu.
     pub menu_cause: MenuCause,
     /// The fault that is being dragged, and its position.
     pub dragged: Option<(&'static str, Point)>,
@@ -510,7 +522,7 @@ pub struct FaultTools {
     pub partitioning: bool,
     /// The line that is being drawn on the stage.
     pub stroke: Option<Stroke>,
-    /// A Byzantine node's held message, and what each recipient is to get.
+    /// A Byzantine node's held message, and the contents that each recipient will get.
     pub chosen_contents: Option<(MessageId, Vec<&'static str>)>,
 }
 
@@ -521,7 +533,7 @@ pub struct Dialogs {
     pub sweep: Option<Rc<SweepRequest>>,
     /// The glossary term that the search was opened at.
     pub term: Option<Shared<String>>,
-    /// The scenario editor's unapplied text; empty if there is none.
+    /// The scenario editor's unapplied text. Empty if there is none.
     pub draft: Rc<str>,
     /// The files that the lesson editor was last asked to open.
     pub lesson_to_edit: Option<Rc<Bundle>>,

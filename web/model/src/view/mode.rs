@@ -1,7 +1,9 @@
-//! What the address has made of the program: the page, a player or a figure, and what that offers.
+//! Defines how the program appears, as set by its address: as the full page, an embedded player or
+//! a figure.
 //!
-//! Only the code that assembles a layout or its features asks for the [`Appearance`]. All other code
-//! asks for one of its [`Abilities`], so a new appearance is one row of their table.
+//! Only the code that assembles a layout or its features asks for the [`Appearance`]. All other
+//! code asks for one of its [`Abilities`], so adding an appearance only means defining its
+//! abilities.
 
 use crate::ui::Part;
 use quorumscope_session::exercise::Concealment;
@@ -22,18 +24,19 @@ pub enum Appearance {
 /// What an appearance may do.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Abilities {
-    /// Its layout has the window: a side panel, or one long column on a phone. Otherwise a host page
-    /// has fixed its size and chosen its parts.
+    /// Whether the layout fills the window, with a side panel or as one long column on a phone.
+    /// Otherwise a host page has fixed its size and chosen its parts.
     pub fills_window: bool,
-    /// It can leave its run or lesson for another place.
+    /// Whether the visitor can leave the run or the lesson for another place.
     pub navigates: bool,
-    /// It starts and stops playback unasked.
+    /// Whether playback starts and stops without being asked to.
     pub autoplays: bool,
-    /// It has menus and gestures for the links and the layout, and not only for a node.
+    /// Whether there are menus and gestures for the links and the layout, and not only for a node.
     pub has_editors: bool,
-    /// The reader can go to any instant, and the captions, the outcome and the rests follow.
+    /// Whether the reader can go to any instant, with the captions, the outcome and the rests
+    /// following along.
     pub has_timeline: bool,
-    /// It remembers changes: in the address, and for *Undo*.
+    /// Whether changes are remembered, both in the address and for *Undo*.
     pub has_history: bool,
 }
 
@@ -57,8 +60,8 @@ impl Appearance {
 pub struct Mode {
     /// Whether this is the page, a player or a figure.
     pub appearance: Appearance,
-    /// Whether the main settings stand below the stage, as only those of a frame can. They take the
-    /// room of the reason's panel, so the caption has the reason.
+    /// Whether the main settings stand below the stage, which is possible only in a frame. They
+    /// take the room of the reason's panel, so the caption has the reason.
     pub has_sliders: bool,
     /// Whether the page is embedded without a side panel.
     pub hides_side: bool,
@@ -68,38 +71,40 @@ pub struct Mode {
     pub hidden: Rc<[Part]>,
     /// Whether the run is read-only.
     pub locked: bool,
-    /// How far the run on the stage hides its faults. Only [`Ui::visibility`] reads it.
+    /// How far the run on the stage hides its faults. Only [`Ui::visibility`] reads this field.
     pub(crate) concealment: Concealment,
     /// Whether the page was opened by its bare address, and not in a frame.
     pub is_bare: bool,
 }
 
 impl Mode {
-    /// What its appearance may do.
+    /// Returns what the program may do in its appearance.
     #[must_use]
     pub const fn abilities(&self) -> Abilities {
         self.appearance.abilities()
     }
 
-    /// Whether it is a player with the main settings.
+    /// Returns whether this is a player that shows the main settings.
     #[must_use]
     pub const fn is_slider_player(&self) -> bool {
         self.has_sliders && matches!(self.appearance, Appearance::Player)
     }
 
-    /// Whether it is a figure in which a diagram, a chart or a table takes the place of the stage.
+    /// Returns whether this is a figure in which a diagram, a chart or a table replaces the stage.
     #[must_use]
     pub fn is_figure_without_stage(&self) -> bool {
         self.appearance == Appearance::Figure && self.hidden.contains(&Part::Stage)
     }
 
-    /// Whether it has the menus, forms and gestures that edit the script, the links and the layout.
+    /// Returns whether the page has the menus, forms and gestures that edit the script, the links
+    /// and the layout.
     #[must_use]
     pub const fn offers_editors(&self) -> bool {
         !self.locked && self.abilities().has_editors
     }
 
-    /// Whether a node can be broken on the stage. In a frame, that comes with the settings.
+    /// Returns whether a node can be broken on the stage. A frame allows this only if it shows the
+    /// settings.
     #[must_use]
     pub(crate) const fn offers_faults(&self) -> bool {
         !self.locked && (self.abilities().has_editors || self.has_sliders)

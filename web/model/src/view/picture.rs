@@ -1,4 +1,4 @@
-//! The picture of a figure in words.
+//! Describes the picture of a figure in words, as the alternative text of its image.
 
 use super::View;
 use crate::ui::BottomPanel;
@@ -9,7 +9,7 @@ use quorumscope_scene::description::{describe, headline};
 use quorumscope_session::present::Present;
 
 impl View {
-    /// What a run's stage shows, or else the panel that takes its place.
+    /// Describes a run's stage, or the panel that replaces the stage.
     pub(crate) fn describe_picture(
         &self,
         panel: BottomPanel,
@@ -36,7 +36,8 @@ impl View {
     }
 }
 
-/// The start of a description. A screen reader cannot skip within the text of an image.
+/// Shortens a description to its first sentences, because a screen reader cannot skip within the
+/// text of an image.
 fn first_sentences(text: &str) -> &str {
     const ENOUGH: usize = 250;
     let mut ends = text.match_indices(". ").map(|(stop, _)| stop + 1);

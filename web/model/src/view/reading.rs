@@ -1,9 +1,11 @@
-//! How components read the run behind a view.
+//! Gives components read access to the run behind a view, without revealing hidden facts.
 //!
 //! A run is too large to copy into each view, and code that reads it for one feature must stay in
-//! that feature's download. So components read on demand, but only here, where the visibility is
-//! applied for them. [`View::events`] leaves out hidden events, and [`View::world`] gives nothing
-//! while anything is hidden. What must work in spite of a restriction has an accessor of its own.
+//! that feature's download. Components therefore read the run on demand, but only through this
+//! module, which applies the visibility for them.
+//!
+//! [`View::events`] leaves out hidden events, and [`View::world`] returns nothing while anything is
+//! hidden. Whatever must work despite a restriction has an accessor of its own.
 
 use super::View;
 use crate::evidence::{Evidence, Standing};
@@ -38,13 +40,13 @@ impl<'a> Events<'a> {
         self.visibility.shows_event(event, self.view.present.events)
     }
 
-    /// The event with this number.
+    /// Returns the event with this id, unless it is hidden.
     #[must_use]
     pub fn get(self, id: EventId) -> Option<&'a Event> {
         self.log.event(id).filter(|event| self.shows(event))
     }
 
-    /// Those among the last `scanned` that have happened, newest first.
+    /// Returns the visible events among the last `scanned` that have happened, newest first.
     pub fn recent(self, scanned: usize) -> impl Iterator<Item = &'a Event> {
         let all = &self.log.events;
         let past = all[..event_index(all, self.view.present.events)].iter();
@@ -53,14 +55,16 @@ impl<'a> Events<'a> {
             .filter(move |event| self.shows(event))
     }
 
-    /// Those at or before an instant, which may lie ahead, newest first.
+    /// Returns the visible events at or before the instant `at`, newest first. The instant may lie
+    /// ahead.
     pub fn back_from(self, at: Time) -> impl Iterator<Item = &'a Event> {
         let all = &self.log.events;
         let earlier = all[..all.partition_point(|event| event.at <= at)].iter();
         earlier.rev().filter(move |event| self.shows(event))
     }
 
-    /// Those among the first `scanned` of an event's causal chain, which begins with itself.
+    /// Returns the visible events among the first `scanned` of an event's causal chain. The chain
+    /// begins with the event itself.
     #[must_use]
     pub fn causes(self, id: EventId, scanned: usize) -> Vec<EventId> {
         let chain = self.log.causal_chain(id).take(scanned);
@@ -70,11 +74,11 @@ impl<'a> Events<'a> {
             .collect()
     }
 
-    /// The deliveries of one kind of message that an event required together.
+    /// Returns the visible deliveries, all of one kind of message, that an event required together.
     #[must_use]
     pub fn votes(self, id: EventId) -> Vec<EventId> {
         let mut all = votes(self.log, id);
-        all.retain(|it| self.get(*it).is_some());
+        all.retain(|vote| self.get(*vote).is_some());
         all
     }
 
@@ -114,18 +118,21 @@ impl View {
         })
     }
 
-    /// Reads the world, unless any of it is hidden.
+    /// Reads the world. Returns `None` if any part of it is hidden.
     pub fn world<R>(&self, read: impl FnOnce(&dyn World) -> R) -> Option<R> {
         self.world_for(Fact::Outcome, read)
     }
 
-    /// Reads the world if this kind of fact may be shown. The caller must take no other kind from
-    /// it: its log also holds the events that were simulated ahead.
+    /// Reads the world if this kind of fact may be shown.
+    ///
+    /// The caller must not take any other kind of fact from the world, whose log also holds the
+    /// events that were simulated ahead.
     pub fn world_for<R>(&self, fact: Fact, read: impl FnOnce(&dyn World) -> R) -> Option<R> {
         self.ui.allows(fact).then(|| self.reader.with_world(read))
     }
 
-    /// Lists what belongs to the present state of single nodes, without that of hidden nodes.
+    /// Lists items from the current state of single nodes, and leaves out those whose `owner` is
+    /// hidden.
     pub fn of_shown_nodes<T>(
         &self,
         list: impl FnOnce(&dyn World) -> Vec<T>,
@@ -133,29 +140,29 @@ impl View {
     ) -> Vec<T> {
         let mut all = self.reader.with_world(list);
         let visibility = self.ui.visibility();
-        all.retain(|it| visibility.shows_node(owner(it)));
+        all.retain(|entry| visibility.shows_node(owner(entry)));
         all
     }
 
-    /// A node's detailed state, unless it is hidden.
+    /// Returns a node's detailed state, unless it is hidden.
     #[must_use]
     pub fn node_details(&self, node: NodeId) -> Option<NodeDetails> {
         let is_shown = self.ui.visibility().shows_node(node);
         is_shown.then(|| self.reader.node_details(node))
     }
 
-    /// Reads what a node has executed so far; nothing if its state is hidden.
+    /// Reads what a node has executed so far. The list is empty if the node's state is hidden.
     pub fn executed<R>(&self, node: NodeId, read: impl FnOnce(&[Executed]) -> R) -> R {
         self.reader.event_log(|log| {
             let all = match log.executed.get(node.index()) {
                 Some(all) if self.ui.visibility().shows_node(node) => all.as_slice(),
                 _ => &[],
             };
-            read(&all[..all.partition_point(|it| it.at <= self.present.now)])
+            read(&all[..all.partition_point(|executed| executed.at <= self.present.now)])
         })
     }
 
-    /// The kinds of message that the viewpoint node has sent or received, as a bit mask.
+    /// Returns the kinds of message that the viewpoint node has sent or received, as a bit mask.
     #[must_use]
     pub fn kinds_seen(&self) -> Option<u64> {
         let node = self.ui.visibility().viewpoint()?;
@@ -165,10 +172,10 @@ impl View {
         )
     }
 
-    /// The headline, whose figures are global state.
+    /// Returns the headline. Its figures are global state, and are left out while that is hidden.
     #[must_use]
     pub fn headline(&self) -> Headline {
-        let mut headline = self.reader.with_world(|it| it.visuals().headline());
+        let mut headline = self.reader.with_world(|world| world.visuals().headline());
         self.present.names().rename_headline(&mut headline);
         if !self.ui.allows(Fact::GlobalState) {
             headline.figures.clear();
@@ -176,7 +183,7 @@ impl View {
         headline
     }
 
-    /// The selected request, or else the latest.
+    /// Returns the selected request, or otherwise the latest request.
     #[must_use]
     pub fn focused_request(&self) -> Option<RequestRecord> {
         let focus = self.selection();
@@ -191,14 +198,14 @@ impl View {
         Some(request)
     }
 
-    /// What the logs of these servers prove. The auditor is not told the faults, so it cannot tell
-    /// them.
+    /// Returns what the logs of these servers prove. The auditor is not told the faults, so the
+    /// evidence cannot leak them.
     #[must_use]
     pub fn evidence(&self, chosen: Servers) -> Option<Evidence> {
-        self.reader.with_world(|it| Evidence::of(it, chosen))
+        self.reader.with_world(|world| Evidence::of(world, chosen))
     }
 
-    /// The standing of each node according to those logs.
+    /// Returns the standing of each node according to the logs of these servers.
     #[must_use]
     pub fn standings(&self, chosen: Servers) -> Vec<(NodeId, Standing)> {
         self.reader.with_world(|world| {
@@ -206,7 +213,7 @@ impl View {
         })
     }
 
-    /// The run as a screen shows it.
+    /// Returns the run as a screen in the plain layout shows it.
     #[must_use]
     pub fn plain_run(&self) -> PlainRun {
         PlainRun(self.reader.clone())
@@ -219,8 +226,8 @@ impl View {
             .event_log(|log| self.narrator().with_log(log).describe_action(action))
     }
 
-    /// The number of the last event, if it is at the present instant. It serves as a position, so
-    /// the event may be a hidden one.
+    /// Returns the id of the last event, if that event is at the current instant. The id serves as
+    /// a position, so the event may be hidden.
     #[must_use]
     pub fn position_in_instant(&self) -> Option<EventId> {
         let last = self.present.events.checked_sub(1)?;
@@ -228,20 +235,21 @@ impl View {
         (at == self.present.now).then_some(last)
     }
 
-    /// When the log begins, if its older events were dropped to save memory.
+    /// Returns when the log begins, if its older events were dropped to save memory.
     #[must_use]
     pub fn log_kept_since(&self) -> Option<Time> {
         self.reader
             .event_log(|log| Some(log.events.first().filter(|event| event.id > 0)?.at))
     }
 
-    /// The system as it is now. A program may have met more message kinds since the view was built.
+    /// Returns the system's current `Spec`. A user's program may have used more message kinds since
+    /// the view was built.
     #[must_use]
     pub fn latest_spec(&self) -> &'static Spec {
-        self.reader.with_world(|it| it.scenario().spec)
+        self.reader.with_world(|world| world.scenario().spec)
     }
 
-    /// Whether another view shows the same run, at any instant.
+    /// Returns whether another view shows the same run, at any instant.
     #[must_use]
     pub fn has_same_run(&self, other: &Self) -> bool {
         self.reader.ptr_eq(&other.reader)

@@ -1,7 +1,7 @@
-//! Blanks the fields of a view that may not be shown.
+//! Blanks the fields of a view that may not be shown, as in an exercise that hides its faults.
 //!
-//! The patterns name every field, without `..`, so a new field does not compile until someone has
-//! decided here what hides it.
+//! The patterns in this file name every field and never use `..`. A new field therefore does not
+//! compile until someone has decided here what hides it.
 
 use super::{Clock, ComparisonRun, View};
 use quorumscope_engine::base::time::Time;
@@ -10,27 +10,30 @@ use quorumscope_session::timeline::Timeline;
 use quorumscope_session::visibility::{Fact, Visibility};
 
 impl View {
-    /// This view without what its visibility hides. Components get no other.
+    /// Returns this view without what its visibility hides. Components only ever get a restricted
+    /// view.
     pub(crate) fn restricted(mut self) -> Self {
         #[rustfmt::skip]
         let Self {
             ui, present, link, preset, previous_run, shows_previous_run, common_horizon, comparison,
             third_run, choice_outcomes, phases, ticks, violations, timeline, clock, plot, path,
             explanation, compared_outcomes, action_warning,
-            // Private, and read through the accessors of `reading`.
+            // This field is private, and is read through the accessors of `reading`.
             reader: _,
-            // Private, and only compared with a run that is exported.
+            // This field is private, and is only compared with a run that is exported.
             annotated: _,
-            // Like `present`, these are built from what may be shown, since they cannot be blank.
+            // The following fields cannot be blank, so like `present` they are built from what may
+            // be shown.
             scenario: _, notes: _, note: _, place_link: _, caption: _, announcement: _,
             last_received: _,
-            // A page that hides something is no figure.
+            // A page that hides something is never a figure.
             figure: _,
-            // The user's own selection. The inspector asks before it tells a message's fate.
+            // The selection is the user's own. The inspector checks the visibility before it tells
+            // a message's fate.
             focus: _, details: _,
-            // These only arrange events that are shown.
+            // The following fields only arrange events that are shown.
             diagram_scale: _, repeats: _, layouts: _,
-            // These tell nothing of what happens in the run.
+            // The following fields reveal nothing about what happens in the run.
             version: _, forecast: _, final_hash: _, matches_link: _, can_undo: _, can_redo: _,
             notice: _, action_error: _, caption_is_edit: _, is_resting: _, shows_written_point: _,
         } = &mut self;
@@ -48,7 +51,7 @@ impl View {
             (*phases, *ticks, *violations) = ([].into(), [].into(), [].into());
         }
         if !visibility.allows(Fact::Future) {
-            // A preset's title and description tell how it ends.
+            // The preset is hidden too, because its title and description tell how the run ends.
             (*previous_run, *preset) = (None, None);
             *common_horizon = now.min(*common_horizon);
             *phases = phases.iter().copied().map(without_future_start).collect();
@@ -77,6 +80,7 @@ impl View {
 }
 
 impl ComparisonRun {
+    /// Blanks the fields of a comparison run that may not be shown.
     fn restrict(&mut self, visibility: Visibility) {
         let Self {
             plot,
@@ -95,8 +99,8 @@ impl ComparisonRun {
     }
 }
 
-/// The axis that may be shown. Its end tells the length of the run, and its compressed stretches
-/// tell when faults act.
+/// Returns the timeline that may be shown. The full timeline's end reveals the length of the run,
+/// and its compressed stretches reveal when faults act.
 pub(crate) fn shown_timeline(timeline: &Timeline, visibility: Visibility, now: Time) -> Timeline {
     if !visibility.allows(Fact::Future) {
         Timeline::linear(now)
@@ -107,6 +111,7 @@ pub(crate) fn shown_timeline(timeline: &Timeline, visibility: Visibility, now: T
     }
 }
 
+/// Hides the start time of a phase that has not begun yet.
 fn without_future_start(mut state: PhaseState) -> PhaseState {
     if state.progress == PhaseProgress::Ahead {
         state.start = None;

@@ -1,10 +1,14 @@
-//! What the last change has done, in a comparison of two runs that differ in one thing.
+//! Says what the last change has done to the run, in a line such as "Messages: 92, was 29".
 //!
-//! An ending has one comparison, and harm comes first: failed requests, then a violation. After a
-//! setting, most systems compare whole runs (`whole_runs`), where only a demo has both a gain and a
-//! price. Byzantine agreement compares at the rest: "Messages: 92, was 29". So does a fault or a
-//! traitor (`cost`). The other run may never have been played as far, so both runs are replayed to the
-//! point that corresponds to the rest.
+//! The line compares two runs that differ in exactly one thing: a setting, a fault or the traitors.
+//! `Baseline` watches the views and decides when a comparison is due, and `Moved::describe` words
+//! it. Each ending has one comparison, and harm comes first: failed requests, and then a violation.
+//!
+//! After a setting has moved, most systems compare whole runs (`whole_runs`), and only a demo
+//! states both a gain and a price. Byzantine agreement compares the runs at the *rest*, where
+//! playback pauses on the deciding event. A fault or a traitor is compared there too (`cost`). The
+//! other run may never have been played that far, so both runs are replayed to the point that
+//! corresponds to the rest.
 
 mod change;
 mod cost;
@@ -30,8 +34,8 @@ use quorumscope_session::visibility::Fact;
 use quorumscope_systems::Presentation;
 use std::rc::Rc;
 
-/// Remembers the run to compare with: the last one that rested, or the one before the slider began
-/// to move. The run that *Undo* restores can be several rests older.
+/// Remembers the run to compare with, which is the last run that rested, or the run before the
+/// slider began to move. The run that *Undo* restores can be several rests older.
 pub struct Baseline {
     /// The run as it was opened.
     origin: Rc<Scenario>,
@@ -41,7 +45,7 @@ pub struct Baseline {
 }
 
 impl Baseline {
-    /// Starts at the run on the stage.
+    /// Creates a baseline at the run on the stage.
     #[must_use]
     pub fn new(view: &View) -> Self {
         Self {
@@ -52,17 +56,18 @@ impl Baseline {
         }
     }
 
-    /// Whether this is still the same run. A move gets its time limit a few frames later.
+    /// Returns whether `run` is still the same run. A different time limit is ignored at first,
+    /// because a move gets its limit a few frames later.
     fn is_current(&self, run: &Scenario) -> bool {
         *run == *self.current
             || !self.has_rested && with_limit(run, self.current.until) == *self.current
     }
 
-    /// Finds what has led to another run.
+    /// Works out which change has led to the run in `view`.
     fn note_change(&mut self, view: &View) {
         let run = &view.scenario;
         let subject = |run: &Scenario| (run.spec.name, Presentation::of(run).preset);
-        // Another preset is a new run, unless a slider can lead to it.
+        // Another preset is an unrelated run, unless a slider can lead to it.
         let is_related = subject(run) == subject(&self.current)
             && (view.preset.is_none()
                 || change::differ_in_one_setting(&self.current, run)
@@ -81,7 +86,7 @@ impl Baseline {
         }
     }
 
-    /// Takes note of a view, and returns the comparison that is due in it.
+    /// Observes a view, and returns the comparison that is due in it, if any.
     pub fn follow(&mut self, view: &View) -> Option<Moved> {
         let run = &view.scenario;
         if !Rc::ptr_eq(run, &self.current) && !self.is_current(run) {
@@ -89,7 +94,7 @@ impl Baseline {
         }
         self.current = Rc::clone(run);
         if view.ui.place.study.is_some() || !view.ui.allows(Fact::Faults) {
-            // The view's scenario may lack the hidden faults.
+            // Make no comparison, because the view's scenario may lack the hidden faults.
             self.change = None;
         }
         let rests = (view.is_resting || view.is_over()) && !view.clock.playing && !view.clock.busy;
@@ -97,13 +102,14 @@ impl Baseline {
         let RunChange { cause, other } = self.change.clone()?;
         let presentation = Presentation::of(run);
         let (is_due, is_of_whole_runs) = match cause {
-            // A setting with a curve is answered at once, as its curve is.
+            // A setting with a curve is compared at once, just as its curve is drawn at once.
             Cause::Setting(field) => (
                 rests || !presentation.sliders.is_empty(),
                 presentation.figures(field.name(run.spec)).is_some(),
             ),
             Cause::Fault => (rests, false),
-            // What a traitor has violated is the verdict, whose reason needs the room.
+            // If a traitor has violated a property, the verdict says so, and its reason needs the
+            // room.
             Cause::Traitors => (rests && view.reader.with_world(violation).is_none(), false),
         };
         let rest = |world: &dyn World| (Point::of(world), world.now());
@@ -120,16 +126,17 @@ impl Baseline {
 #[derive(Clone, PartialEq)]
 pub struct Moved {
     cause: Cause,
-    /// The run to compare with, and the one on the stage.
+    /// The run to compare with, and the run on the stage.
     runs: [Rc<Scenario>; 2],
-    /// Where the runs are compared, unless they are as a whole.
+    /// The point and the time at which the runs are compared, or `None` to compare whole runs.
     rest: Option<(Point, Time)>,
-    /// In a figure, the sentence that it follows.
+    /// The figure's sentence that the comparison follows, if the page is a figure.
     sentence: Option<Rc<str>>,
 }
 
 impl Moved {
-    /// The comparison of a figure that rests `at` an instant, if the runs differ in one of its settings.
+    /// Returns the comparison for a figure that rests at the instant `at`, if the runs differ in
+    /// one of the figure's settings.
     pub(crate) async fn of_setting(
         older: &Scenario,
         newer: &Rc<Scenario>,
@@ -142,7 +149,7 @@ impl Moved {
                 let figures = Presentation::of(newer).figures(field.name(newer.spec));
                 figures.is_some()
             }
-            // The sentence says what traitors have done.
+            // The figure's sentence already says what the traitors have done.
             _ => return None,
         };
         let rest = if is_of_whole_runs {
@@ -158,19 +165,20 @@ impl Moved {
         })
     }
 
-    /// The same as the sequel of a figure's sentence, which it must not repeat.
+    /// Makes the comparison follow a figure's sentence, which it must not repeat.
     pub(crate) fn after(mut self, sentence: Rc<str>) -> Self {
         self.sentence = Some(sentence);
         self
     }
 
-    /// Whether it may be long enough to need two lines.
+    /// Returns whether the comparison may be long enough to need two lines.
     #[must_use]
     pub const fn is_pair(&self) -> bool {
         self.rest.is_none() || !matches!(self.cause, Cause::Setting(_))
     }
 
-    /// The newer run as the stage shows it, and the point to which that is.
+    /// Replays the newer run as far as the stage shows it. Returns the point that was reached, and
+    /// the world there.
     async fn replay(&self) -> Option<(Point, Box<dyn World>)> {
         let (point, at) = self.rest?;
         let world = point.replay(&self.runs[1]).await?;
@@ -182,7 +190,8 @@ impl Moved {
         Some((point, point.replay(&self.runs[1]).await?))
     }
 
-    /// Says what has changed; `None` if a run is too long to replay, or nothing compares.
+    /// Says what has changed. The result is `None` if a run is too long to replay, or if there is
+    /// nothing to compare.
     pub fn describe(&self) -> Sliced<'_, Option<String>> {
         Box::pin(async move {
             let Cause::Setting(field) = self.cause else {
@@ -195,17 +204,18 @@ impl Moved {
             let (point, newer) = self.replay().await?;
             let older = point.replay(&self.runs[0]).await?;
             if let Some(property) = violated(&*newer) {
-                // A figure's sentence has told the violation.
+                // A figure's sentence has already told the violation.
                 let is_untold = self.sentence.is_none();
                 return is_untold.then(|| violation_since(property, &*older));
             }
             if let Some(unanswered) = unanswered(&*newer, &*older, point) {
                 return Some(unanswered);
             }
+            // Report the first reading that has changed, or otherwise the first that has a value.
             let [newer, older] = [newer, older].map(|world| readings(&*world, point, field));
-            let mut pairs = newer
-                .iter()
-                .filter_map(|now| Some((now, older.iter().find(|it| it.kind == now.kind)?)));
+            let mut pairs = newer.iter().filter_map(|now| {
+                Some((now, older.iter().find(|earlier| earlier.kind == now.kind)?))
+            });
             let first = pairs.clone().find(|(now, _)| now.value.is_some())?;
             let (now, before) = pairs
                 .find(|(now, before)| now.value != before.value)
@@ -219,7 +229,7 @@ impl Moved {
     }
 }
 
-/// The property whose violation is the outcome of a run.
+/// Returns the property whose violation is the outcome of a run.
 fn violated(world: &dyn World) -> Option<Broken> {
     let name = FirstViolation::leading(world)?.property.name;
     let title = world.scenario().spec.property_title(name);
@@ -239,8 +249,8 @@ impl Broken {
     }
 }
 
-/// The comparison after a setting with which a property is violated. Any number would make the broken
-/// run look cheaper or faster.
+/// Words the comparison for a run in which a property is violated. It states no number, because any
+/// number would make the broken run look cheaper or faster.
 fn violation_since(property: Broken, older: &dyn World) -> String {
     let was_violated = property.is_violated_in(older);
     let what = property.title;
@@ -251,8 +261,8 @@ fn violation_since(property: Broken, older: &dyn World) -> String {
     }
 }
 
-/// The comparison of responses, if the newer run lacks some that cannot just be late, or has none.
-/// Its fewer messages would read as a gain.
+/// Compares the numbers of responses, if the newer run has none or lacks some that cannot just be
+/// late. Without this, that run's fewer messages would read as a gain.
 fn unanswered(newer: &dyn World, older: &dyn World, point: Point) -> Option<String> {
     let [now, before] = [newer, older].map(|world| Requests::of(world).answered);
     let is_stalled = match point {
@@ -267,7 +277,7 @@ fn unanswered(newer: &dyn World, older: &dyn World, point: Point) -> Option<Stri
     })
 }
 
-/// One reading of two runs.
+/// Formats one reading of two runs, such as "Messages: 92, was 29".
 fn contrast(what: &str, now: Option<&str>, before: Option<&str>) -> String {
     match [now, before].map(|value| value.unwrap_or(NO_VALUE)) {
         [now, before] if now == before => t!("{what}: {now}, as before", what, now),
@@ -278,7 +288,7 @@ fn contrast(what: &str, now: Option<&str>, before: Option<&str>) -> String {
 /// What a headline shows for a reading that has no value yet.
 const NO_VALUE: &str = "–";
 
-/// What a reading measures. Two runs are compared in readings of the same kind.
+/// What a reading measures. Two runs are compared by readings of the same kind.
 #[derive(Clone, Debug, PartialEq)]
 enum Measure {
     Answered,
@@ -298,7 +308,7 @@ impl Measure {
             (Self::Messages, Point::FirstResponse) => t!("Messages until first response").into(),
             (Self::Messages, Point::Instant(at)) => t!("Messages in {time}", time = clock(at)),
             (Self::Messages | Self::OwnMessages, _) => t!("Messages").into(),
-            // The earlier run never rested at this instant, so its reading needs the time.
+            // The earlier run never rested at this instant, so the title must state the time.
             (_, Point::Instant(at)) => t!(
                 "{some} at {time}",
                 some = self.title(Point::End),
@@ -313,6 +323,7 @@ impl Measure {
     }
 }
 
+/// A measurement of a run, formatted for display.
 #[derive(Clone, Debug, PartialEq)]
 struct Reading {
     kind: Measure,
@@ -333,7 +344,7 @@ impl Reading {
         } else {
             Measure::Own(shown.label)
         };
-        let value = Some(shown.value.full).filter(|it| it != NO_VALUE);
+        let value = Some(shown.value.full).filter(|text| text != NO_VALUE);
         Self { kind, value }
     }
 }
@@ -342,7 +353,7 @@ fn clock(at: Time) -> String {
     duration(at.since(Time::ZERO))
 }
 
-/// A run's readings. Those that `field` bears on come first.
+/// Returns a run's readings, beginning with those on which `field` has the most bearing.
 fn readings(world: &dyn World, point: Point, field: Field) -> Vec<Reading> {
     let latencies = latencies(world.event_log(), world.now());
     let latency = mean(&latencies).map(|mean| duration(Span(mean)));
@@ -361,7 +372,10 @@ fn readings(world: &dyn World, point: Point, field: Field) -> Vec<Reading> {
         let headline = world.visuals().headline().figures.into_iter();
         own.extend(headline.map(Reading::of_headline));
     }
-    if let Some(count) = own.iter().find(|it| it.kind == Measure::OwnMessages) {
+    if let Some(count) = own
+        .iter()
+        .find(|reading| reading.kind == Measure::OwnMessages)
+    {
         messages = vec![count.clone()];
     }
     if point == Point::End && world.now() < world.scenario().until {
@@ -369,7 +383,8 @@ fn readings(world: &dyn World, point: Point, field: Field) -> Vec<Reading> {
     }
     match field {
         Field::Count(_) => [messages, time, own],
-        // An attack may add a client, so totals would credit the traitor with its requests.
+        // Totals come last, because an attack may add a client, and totals would credit the traitor
+        // with that client's requests.
         Field::Latency | Field::Byzantine => [time, own, messages],
         _ => [own, time, messages],
     }

@@ -1,9 +1,9 @@
-//! The figures that show a table in place of their run: the failure models, the map of n and f, and
-//! the audit's proof.
+//! Implements the figures that show a table instead of their run: the failure models, the map of n
+//! and f, and the audit's proof.
 //!
-//! A table's steps are no instants of the run on the stage, so that run is not shown, and is only the
-//! figure's clock. Each step has a stretch of it. So *Play*, the dots and the keys work as in any
-//! figure.
+//! The steps of a table do not correspond to instants of the run on the stage. That run is
+//! therefore not shown, and serves only as the figure's clock. Each step is given a stretch of the
+//! run's time, so *Play*, the dots and the keys work as in any other figure.
 
 mod audit;
 mod bound;
@@ -30,27 +30,27 @@ use quorumscope_systems::bound_map::{Cell, Cost};
 use serde_json::Value;
 use std::rc::Rc;
 
-/// The code of such a figure. Other parts reach it only through its hook.
+/// The code of a figure that shows a table. Other download parts reach it only through its hook.
 pub trait TableFigure: Sync {
-    /// Which table it shows.
+    /// Returns which table the figure shows.
     fn kind(&self) -> TableKind;
-    /// Whether all code that its runs need has arrived.
+    /// Returns whether all the code that the table's runs need has arrived.
     fn is_ready(&self) -> bool {
         true
     }
-    /// Makes the runs, unless the build has `stored` their results, and finds the steps.
+    /// Executes the table's runs, unless the build has `stored` their results, and finds the steps.
     fn find_steps(
         &self,
         request: Request,
         stored: Option<Rc<Value>>,
     ) -> Sliced<'static, KeyInstant>;
-    /// The picture of the step on show.
+    /// Draws the picture of the step that is shown.
     fn draw(&self, figure: &FigureView, now: Time, size: (f32, f32)) -> Scene;
-    /// That picture, for a reader who cannot see it; `None` if there is no picture.
+    /// Describes the picture for a reader who cannot see it. Returns `None` if there is no picture.
     fn describe(&self, figure: &FigureView) -> Option<String>;
 }
 
-/// What the picture of such a figure is drawn from.
+/// The data from which a table is drawn.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum TableData {
     Failures(Shared<FailureTable>),
@@ -67,9 +67,10 @@ fn data_of(figure: &FigureView) -> Option<&TableData> {
     figure.instant.as_ref()?.table.as_ref()
 }
 
-/// The steps of a table, which end with its point or with the author's sentence.
+/// Builds the steps of a table. They end with the table's `point`, or with the author's sentence.
 fn with_steps(request: Request, steps: &[String], point: String, data: TableData) -> KeyInstant {
-    // The way to the next step shows two delays, and so all of a row of the failure models.
+    // Give each step two message delays. A move to the next step shows two delays, and so shows a
+    // whole row of the failure models.
     let delay = request.run.latency.sampled_mean();
     let stretch = delay.times(2).max(Span::from_ms(1)).0;
     let step = |(index, sentence): (u64, &String)| {
@@ -92,7 +93,7 @@ fn with_steps(request: Request, steps: &[String], point: String, data: TableData
     }
 }
 
-/// A figure without a picture, whose sentence says why it has none.
+/// Returns a figure without a picture, whose sentence says why it has none.
 fn only_sentence(sentence: &str) -> KeyInstant {
     KeyInstant {
         start: Time::ZERO,

@@ -1,5 +1,9 @@
-//! A run's account as a figure tells it: with the stage's names, the author's title, moment and
-//! sentence, and the time that each step needs to be read.
+//! Turns the account of a run into the steps of a figure.
+//!
+//! An *account* explains a run in a few captioned steps, which end at its *point*. This module
+//! prepares an account for display. It replaces node numbers with the stage's names, applies the
+//! author's title, moment and sentence, and gives each step the time that it needs to be read.
+//! Strips and animations read their accounts through this module too.
 
 mod twins;
 
@@ -20,29 +24,33 @@ use quorumscope_systems::bound_map::Cost;
 use quorumscope_systems::comparison::title_alone;
 use std::rc::Rc;
 
-/// The most characters of a sentence with its run's title. Beyond that, it stands alone.
+/// The maximum number of characters in a sentence together with its run's title. A longer sentence
+/// gets no title.
 const MAX_LENGTH: usize = 190;
-/// The part of a replay that comes before its first step is one in this many.
+/// A replay begins before its first step by its own length divided by this number, or by at least
+/// one message delay.
 const LEAD: u64 = 8;
-/// A step without an end of its own shows the messages of this many delays: two round trips.
+/// The number of message delays that a step without an end of its own shows: two round trips.
 const DELAYS: u64 = 4;
-/// The wall time in which the eye finds a step in the picture, and that of each word, in
-/// milliseconds.
+/// The wall time that the eye needs to find a step in the picture, in milliseconds. `WORD_MS` is
+/// the reading time of each word.
 const GLANCE_MS: u32 = 700;
 pub(crate) const WORD_MS: u32 = 240;
-/// The least wall time of a step, and of one that tells a longer passage, in milliseconds.
+/// The minimum wall time of a step, in milliseconds. `PASSAGE_MS` applies to a step that tells a
+/// longer passage.
 const STEP_MS: u32 = 2_200;
 const PASSAGE_MS: u32 = 3_500;
 
-/// All that decides the steps of a figure.
+/// Everything that determines the steps of a figure.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Request {
     /// The run on the stage.
     pub run: Rc<Scenario>,
-    /// The author's run, if the reader has changed it. What the author wrote may no longer be true.
+    /// The author's run, if the reader has changed it. In that case, what the author wrote may no
+    /// longer be true.
     pub original: Option<Rc<Scenario>>,
-    /// The author's instant.
+    /// The instant that the author has chosen to show.
     pub moment: Option<Time>,
     /// The author's sentence.
     pub caption: Option<String>,
@@ -53,7 +61,7 @@ pub struct Request {
 }
 
 impl Request {
-    /// That of an author's run, without an instant or a sentence of theirs.
+    /// Creates the request for an author's run, without a chosen instant or sentence.
     #[must_use]
     pub const fn of(run: Rc<Scenario>) -> Self {
         Self {
@@ -66,7 +74,8 @@ impl Request {
         }
     }
 
-    /// The index of the last action that the reader has added, by hand or by a button.
+    /// Returns the index of the last script action that the reader has added, by hand or by a
+    /// button.
     pub(crate) fn added(&self) -> Option<usize> {
         let original = self.original.as_ref()?;
         let count = |run: &Scenario, name| {
@@ -75,7 +84,7 @@ impl Request {
         };
         self.run.script.iter().rposition(|action| {
             let name = action.fault.name;
-            // Traitors are a setting.
+            // Traitors do not count, because they are a setting.
             name != names::CORRUPT && count(&self.run, name) > count(original, name)
         })
     }
@@ -98,7 +107,8 @@ impl Request {
         instant
     }
 
-    /// The account of its first run.
+    /// Builds the account of the first run. If the reader has changed the run, the author's notes
+    /// and moment are ignored.
     async fn account(&self) -> Account {
         match self.original {
             Some(_) => {
@@ -118,7 +128,8 @@ const fn at_moment(moment: Option<Time>) -> Focus {
     }
 }
 
-/// The account of a run, with the stage's names. An author's notes stay as they are.
+/// Builds the account of a run, with the stage's names in its sentences. An author's notes stay as
+/// they are.
 pub(crate) async fn on_stage(run: &Scenario, focus: Focus) -> Account {
     let mut account = account::build(run, focus).await;
     let arrangement = session::arrangement(run);
@@ -132,8 +143,10 @@ pub(crate) async fn on_stage(run: &Scenario, focus: Focus) -> Account {
     account
 }
 
-/// The account that a strip or a film plays to its end. As on the page, a single note that does not
-/// pause is one step among the run's own. A figure takes that note as its sentence instead.
+/// Builds the account that a strip or a film plays to its end.
+///
+/// As on the page, a single note that does not pause becomes one step among the run's own steps. A
+/// figure uses such a note as its sentence instead.
 pub(crate) async fn as_played(run: &Scenario) -> Account {
     let mut all = run.reached_notes();
     let is_narrated = notes::narrate(&all);
@@ -146,7 +159,8 @@ pub(crate) async fn as_played(run: &Scenario) -> Account {
         let point = std::mem::replace(&mut account.point, remark);
         account.lead.push(point);
     } else {
-        // Like a fault, it must keep its still where others give way.
+        // Mark the note as a cause, so that like a fault it keeps its still when other steps are
+        // dropped.
         remark.is_cause = true;
         let place = account.lead.partition_point(|step| step.at <= note.at);
         account.lead.insert(place, remark);
@@ -154,7 +168,8 @@ pub(crate) async fn as_played(run: &Scenario) -> Account {
     account
 }
 
-/// An inferred sentence may be all that a reader sees, so the run's title gives it its subject.
+/// Puts the run's title before an inferred sentence. That sentence may be all that a reader sees,
+/// so it needs a subject.
 fn add_title(point: &mut AccountStep, run: &Scenario) {
     let own = Some(run.title()).filter(|title| !title.is_empty());
     let Some(title) = own.or_else(|| Some(t(title_alone(presets::matching(run)?)?).into())) else {
@@ -172,7 +187,7 @@ fn add_title(point: &mut AccountStep, run: &Scenario) {
 }
 
 impl KeyInstant {
-    /// That of an author's run.
+    /// Finds the key instant and the steps of an author's run.
     pub async fn of(scenario: &Scenario, moment: Option<Time>, caption: Option<&str>) -> Self {
         let request = Request {
             moment,
@@ -182,7 +197,7 @@ impl KeyInstant {
         request.find_steps().await
     }
 
-    /// That of a run whose settings the reader has changed.
+    /// Finds the key instant and the steps of a run whose settings the reader has changed.
     #[cfg(test)]
     pub(crate) async fn of_changed(scenario: &Scenario) -> Self {
         let mut request = Request::of(Rc::new(scenario.clone()));
@@ -190,6 +205,7 @@ impl KeyInstant {
         request.find_steps().await
     }
 
+    /// Converts an account into a key instant with paced steps.
     fn of_account(account: &Account, run: &Scenario) -> Self {
         let at = account.point.at;
         let delay = run.latency.sampled_mean();
@@ -203,7 +219,8 @@ impl KeyInstant {
             at,
             sentence: account.point.sentence.as_str().into(),
             callouts: account.callouts,
-            // A demo's sliders declare what to compare.
+            // A comparison may follow a demo's sentence, because its sliders declare what to
+            // compare.
             stands_alone: account.source != PointSource::Inferred
                 && Presentation::of(run).sliders.is_empty(),
             spotlight: Spotlight::of(&account.point),
@@ -214,17 +231,20 @@ impl KeyInstant {
     }
 }
 
-/// The wall time in which a step's sentence is read, and found in the picture.
+/// Returns the wall time needed to read a step's sentence and find it in the picture, in
+/// milliseconds.
 pub(super) fn reading_ms(sentence: &str) -> u32 {
     GLANCE_MS + WORD_MS * sentence.split_whitespace().count() as u32
 }
 
-/// The steps before an `end`, none of which reaches into the next.
+/// Gives each of an account's steps its stretch of the run and its wall time. No step reaches into
+/// the next, or beyond `end`.
 pub(crate) fn paced(steps: &[AccountStep], end: Time, delay: Span) -> Vec<LeadStep> {
     let step = |(index, step): (usize, &AccountStep)| {
         let next = steps.get(index + 1).map_or(end, |next| next.at).min(end);
         let from = step.at.min(next);
-        // At its own instant, the next step's events have happened.
+        // End just before the next step, because at that step's own instant its events have already
+        // happened.
         let last = Time(next.0.saturating_sub(1)).max(from);
         let at = step.clearest.unwrap_or(from).clamp(from, last);
         let over = match steps {

@@ -1,6 +1,6 @@
-//! What is said of each of the runs that stand side by side.
+//! Words the verdict and the totals of each run in a side-by-side comparison.
 //!
-//! The functions take the view, and one of its comparison runs or `None` for the main run.
+//! The functions take the view, and either one of its comparison runs or `None` for the main run.
 
 use super::{ComparisonRun, View};
 use crate::narration::comparison::mean_latency;
@@ -12,13 +12,13 @@ use quorumscope_engine::world::World;
 use quorumscope_explain::narrator::ms;
 use quorumscope_session::verdict::{Known, Verdict};
 
-/// A run's verdict.
+/// Returns a run's verdict.
 #[must_use]
 pub fn verdict_of(view: &View, other: Option<&ComparisonRun>) -> Verdict {
-    let present = other.map_or(&view.present, |it| &it.present);
+    let present = other.map_or(&view.present, |run| &run.present);
     let place = other.and_then(|run| {
         view.compared_runs()
-            .position(|it| it.reader.ptr_eq(&run.reader))
+            .position(|compared| compared.reader.ptr_eq(&run.reader))
     });
     let explanation = &view.compared_outcomes[place.map_or(0, |place| place + 1)];
     let outcome = explanation.as_ref().map(|explanation| &explanation.outcome);
@@ -29,14 +29,14 @@ pub fn verdict_of(view: &View, other: Option<&ComparisonRun>) -> Verdict {
     Verdict::of(present, known)
 }
 
-/// The lines under a run's verdict. Three stages are narrow, so they get a second line, which also
-/// has room for the latency.
+/// Returns the lines under a run's verdict. Three stages are narrow, so they get a second line,
+/// which also has room for the latency.
 #[must_use]
 pub fn totals(view: &View, other: Option<&ComparisonRun>) -> Vec<String> {
-    let (present, reader) = other.map_or((&view.present, &view.reader), |it| {
-        (&it.present, &it.reader)
+    let (present, reader) = other.map_or((&view.present, &view.reader), |run| {
+        (&run.present, &run.reader)
     });
-    let left = other.map(|it| it.omitted.len()).filter(|left| *left > 0);
+    let left = other.map(|run| run.omitted.len()).filter(|left| *left > 0);
     let left = left.map(|left| t!("{left:one fault|# faults} left out", left));
     let (asked, answered) = present.request_and_response_counts();
     let has_clients = present.membership.clients() > 0;
@@ -55,16 +55,18 @@ pub fn totals(view: &View, other: Option<&ComparisonRun>) -> Vec<String> {
     vec![line(&[answered, messages]), line(&[left, latency])]
 }
 
-/// Whether three runs are over, and the main one has Byzantine nodes of which none has deviated in
-/// this run, or none exists in it.
+/// Returns whether an attack has missed this run, once all three compared runs are over.
+///
+/// That is the case if the main run has Byzantine nodes, but in this run none of them exists or
+/// none has deviated.
 pub(crate) fn is_unattacked(view: &View, other: Option<&ComparisonRun>) -> bool {
     let is_attack = |action: &FaultInjection| action.fault.name == names::CORRUPT;
-    let (present, reader) = other.map_or((&view.present, &view.reader), |it| {
-        (&it.present, &it.reader)
+    let (present, reader) = other.map_or((&view.present, &view.reader), |run| {
+        (&run.present, &run.reader)
     });
     let all_idle = |world: &dyn World| {
         let mut script = (0..).zip(&world.scenario().script);
-        script.all(|(index, it)| !is_attack(it) || warning(world, index).is_some())
+        script.all(|(index, action)| !is_attack(action) || warning(world, index).is_some())
     };
     view.third_run.is_some()
         && view.is_over()
@@ -73,7 +75,8 @@ pub(crate) fn is_unattacked(view: &View, other: Option<&ComparisonRun>) -> bool 
         && reader.with_world(all_idle)
 }
 
-/// Why the main run's action at this index had no effect in another system, once the runs are over.
+/// Returns why the main run's action at `index` had no effect in another system, once the runs are
+/// over.
 #[must_use]
 pub fn without_effect(view: &View, other: &ComparisonRun, index: usize) -> Option<String> {
     let is_known = view.is_over() && other.present.ended;
@@ -82,10 +85,10 @@ pub fn without_effect(view: &View, other: &ComparisonRun, index: usize) -> Optio
     }
     let adapted = other.adapted.iter().find(|(of, _)| *of == index);
     let action = adapted
-        .map(|(_, it)| it)
+        .map(|(_, replacement)| replacement)
         .or(view.scenario.script.get(index))?;
     let (theirs, _) = (0..)
         .zip(&other.scenario.script)
-        .find(|(_, it)| *it == action)?;
+        .find(|(_, candidate)| *candidate == action)?;
     other.reader.with_world(|world| warning(world, theirs))
 }

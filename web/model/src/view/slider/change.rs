@@ -1,4 +1,7 @@
-//! What has led from one run to the next, and the run that differs from the new one in that alone.
+//! Works out which single change has led from one run to the next.
+//!
+//! A comparison is fair only if the two runs differ in one thing. This module finds that `Cause` by
+//! comparing the scenarios, and builds the run that differs from the new run in nothing else.
 
 use crate::edit::setup::{Field, byzantine_nodes, loss, with_loss};
 use quorumscope_engine::base::time::Time;
@@ -25,7 +28,8 @@ pub(super) struct RunChange {
 }
 
 impl RunChange {
-    /// The change from `older` to `newer`; `None` if no run differs from `newer` in one thing.
+    /// Returns the change from `older` to `newer`, or `None` if no run differs from `newer` in
+    /// exactly one thing.
     pub(super) fn between(older: &Scenario, newer: &Scenario) -> Option<Self> {
         let (cause, other) = setting(older, newer, &[])
             .or_else(|| retuned_fault(older, newer))
@@ -36,7 +40,7 @@ impl RunChange {
         })
     }
 
-    /// Whether both are moves of one slider.
+    /// Returns whether this change and `later` are moves of the same slider.
     pub(super) fn is_continued_by(&self, later: &Self) -> bool {
         matches!(self.cause, Cause::Setting(_)) && self.cause == later.cause
     }
@@ -52,7 +56,7 @@ pub(super) fn differ_in_one_setting(older: &Scenario, newer: &Scenario) -> bool 
     older.script == newer.script && changed_fields(older, newer).len() == 1
 }
 
-/// Whether an experiment runs `older` again as `newer`.
+/// Returns whether one of the experiments of `older` turns it into `newer`.
 fn is_experiment(older: &Scenario, newer: &Scenario) -> bool {
     let mut experiments = Presentation::of(older).experiments().iter();
     experiments.any(
@@ -60,8 +64,10 @@ fn is_experiment(older: &Scenario, newer: &Scenario) -> bool {
     )
 }
 
-/// One main setting, or one of the `others` on offer, has moved. A slider may take further ones with
-/// it, as the latency takes the timeouts.
+/// Checks whether exactly one setting has moved: a main setting, or one of the `others` on offer.
+/// If so, returns the cause and the run to compare with.
+///
+/// A slider may take further settings with it, as the latency takes the timeouts.
 pub(super) fn setting(
     older: &Scenario,
     newer: &Scenario,
@@ -86,7 +92,7 @@ pub(super) fn setting(
         [Field::Byzantine] if !byzantine_nodes(newer).is_empty() => {
             return Some(without_traitors(newer));
         }
-        // These two are written in the script.
+        // Traitors and loss are written in the script, so check that no other fault was added.
         [field @ (Field::Byzantine | Field::Loss)] => {
             let is_known =
                 |action: &FaultInjection| faults(older).any(|old| start(old) == start(action));
@@ -103,7 +109,8 @@ pub(super) fn setting(
     if newer.script.iter().any(is_new_kind) {
         return None;
     }
-    // A move renumbers the nodes, and the latency moves the times.
+    // Match faults by role rather than by node, because a move renumbers the nodes. Ignore their
+    // times if the latency has moved them.
     let outline = |run: &Scenario, action: &FaultInjection| {
         let role = action
             .args
@@ -113,7 +120,7 @@ pub(super) fn setting(
         (action.fault.name, role, at)
     };
     let mut unmatched = Vec::from_iter(faults(newer).map(|action| outline(newer, action)));
-    // If a fault has gone with its node, the runs differ in two things.
+    // If a fault was removed together with its node, the runs differ in two things.
     let has_all = older.script.iter().all(|action| {
         let same = unmatched
             .iter()
@@ -123,7 +130,8 @@ pub(super) fn setting(
     (has_all && unmatched.is_empty()).then(|| (Cause::Setting(field), older.clone()))
 }
 
-/// The name of an action and its start, whether or not it has waited in its run.
+/// Returns the name of an action and its start as written, even if the action was delayed in its
+/// run.
 fn start(action: &FaultInjection) -> (&'static str, Time) {
     (action.fault.name, action.written_at())
 }
@@ -132,7 +140,7 @@ fn faults(run: &Scenario) -> impl Iterator<Item = &FaultInjection> {
     run.script.iter().filter(|action| !action.is_in_baseline())
 }
 
-/// An experiment has changed a parameter of a fault, such as its time to repair.
+/// Checks whether an experiment has changed a parameter of a fault, such as its time to repair.
 fn retuned_fault(older: &Scenario, newer: &Scenario) -> Option<(Cause, Scenario)> {
     let outline = |action: &FaultInjection| (start(action), action.subjects());
     let is_alike = (older.script.iter().map(outline)).eq(newer.script.iter().map(outline));
@@ -146,18 +154,20 @@ fn is_treachery(action: &FaultInjection) -> bool {
     action.args.name("behaviour").is_some() || action.fault.name == names::DICTATE
 }
 
-/// Traitors act together, so the run is compared with one that has none.
+/// Returns the run without any traitors. Traitors act together, so they are all removed for the
+/// comparison.
 fn without_traitors(run: &Scenario) -> (Cause, Scenario) {
     let mut other = run.unannotated();
     other.script.retain(|action| !is_treachery(action));
     (Cause::Traitors, other)
 }
 
-/// The script has new faults. Whatever else has changed is in both runs.
+/// Checks whether the script has new faults, and if so returns the run without them. Whatever else
+/// has changed is in both runs.
 fn added_faults(older: &Scenario, newer: &Scenario) -> Option<(Cause, Scenario)> {
     // An injection that sets up other nodes starts from a run without faults.
     let keeps_faults = older.membership == newer.membership || is_experiment(older, newer);
-    // A fault that was ended is not new, and a restart repairs.
+    // A fault that was ended does not count as new, and neither does a restart, which is a repair.
     let is_added = |action: &FaultInjection| {
         let is_same = |old: &FaultInjection| {
             start(old) == start(action) && old.unbound().args == action.unbound().args

@@ -1,7 +1,9 @@
-//! What a fault or a traitor has cost, in one comparison: "Failed requests: 24 (0 without the fault)".
+//! Says what a fault or a traitor has cost, in one comparison such as "Failed requests: 24 (0
+//! without the fault)".
 //!
-//! Failures come first, then a violation, then delay. A number that looks better with the fault is
-//! left out: that is chance, or a mean over the requests that have survived.
+//! The gravest harm is reported: failed requests first, then a violation, and then delay. A number
+//! that looks better with the fault is left out, because it is either chance or a mean over only
+//! the requests that survived.
 
 use super::change::Cause;
 use super::violated;
@@ -18,14 +20,15 @@ use quorumscope_session::session::point::Point;
 use quorumscope_systems::{Presentation, bound};
 use std::rc::Rc;
 
-/// One number, with and without the fault.
+/// A number as measured with and without the fault.
 struct Cost {
     title: &'static str,
     with: String,
     without: String,
 }
 
-/// The cost until the rest; `None` if there is none to state, or a run is too long to replay.
+/// Describes the cost up to the rest. Returns `None` if there is no cost to state, or if a run is
+/// too long to replay.
 pub(super) async fn until(
     [plain, faulty]: &[Rc<Scenario>; 2],
     point: Point,
@@ -46,7 +49,8 @@ pub(super) async fn until(
         return is_new.then(|| t!("{what}: violated, but held without the fault", what));
     }
     let is_behind = so_far.answered < usual.answered;
-    // A response that is missing at the rest may only be late. The ends of the runs tell.
+    // A response that is missing at the rest may only be late. Replay both runs to their ends to
+    // find out.
     let ends = if !is_over && (is_behind || so_far.open() > 0) {
         (Point::End.replay(faulty).await).zip(Point::End.replay(plain).await)
     } else {
@@ -59,7 +63,8 @@ pub(super) async fn until(
         let answered = Cost::of_counts(t!("Answered requests"), so_far.answered, usual.answered);
         return (is_over || ends.is_some()).then(|| answered.describe(cause));
     }
-    // A story measures its delay against a run without any fault, and a second delay would rival that.
+    // State no delay if another fault came earlier, unless the run plays whole. A story measures
+    // its delay against a run without any fault, and a second delay would compete with it.
     let mut begun = (plain.script.iter()).filter(|action| is_over || action.at <= now);
     let is_only_fault = begun.all(FaultInjection::is_in_baseline);
     if so_far.failed > 0 || !is_only_fault && !Presentation::of(faulty).plays_whole() {
@@ -82,8 +87,8 @@ pub(super) async fn until(
             before = without
         ));
     }
-    // An unchanged time reads as if the run had come to no harm, which only responses can show.
-    // They cannot if too many traitors have given them.
+    // An unchanged time reads as if the run had come to no harm. Only responses can show that, and
+    // they cannot if too many traitors have given them.
     let bound = bound(faulty);
     let is_trusted = !matches!(cause, Cause::Traitors) || bound.is_none_or(|bound| bound.holds);
     let is_harmless = is_only_fault && is_trusted && !is_behind && so_far.answered > 0;
@@ -100,7 +105,7 @@ impl Cost {
         }
     }
 
-    /// Two times in milliseconds, unless that with the fault is shorter.
+    /// Compares two times in milliseconds. Returns `None` if the time with the fault is shorter.
     fn of_times(title: &'static str, with: f64, without: f64) -> Option<Self> {
         let cost = Self {
             title,
@@ -139,7 +144,7 @@ impl Cost {
     }
 }
 
-/// The gravest kind of failed requests of which there are more with the fault.
+/// Returns the gravest kind of failed request of which there are more with the fault.
 fn failures(with: Requests, without: Requests) -> Option<Cost> {
     let given_up = |requests: Requests| requests.failed - requests.degraded;
     let kinds = [
@@ -152,12 +157,13 @@ fn failures(with: Requests, without: Requests) -> Option<Cost> {
     Some(Cost::of_counts(title, with, without))
 }
 
+/// Compares a metric in both runs, if the metric is a time.
 fn time(metric: &Metric, with: &dyn World, without: &dyn World) -> Option<Cost> {
     let measure = (metric.unit == Unit::Ms).then_some(metric.measure)?;
     Cost::of_times(t(metric.title), measure(with)?, measure(without)?)
 }
 
-/// The system's own measure of time, in a run that is not a series of requests.
+/// Compares the system's own measure of time, in a run that is not a series of requests.
 fn own_time(with: &dyn World, without: &dyn World) -> Option<Cost> {
     let run = with.scenario();
     let is_series = Requests::of(without).asked > 1 && !run.spec.words.jobs;
@@ -167,8 +173,10 @@ fn own_time(with: &dyn World, without: &dyn World) -> Option<Cost> {
         .find_map(|metric| time(metric, with, without))
 }
 
-/// The latency of the slowest request that was sent by `now`, and of the same request without the
-/// fault. Their difference is the delay that a story tells, which that of two means is not.
+/// Compares the latency of the slowest request that was sent by `now` with that of the same request
+/// without the fault.
+///
+/// This difference is the delay that a story tells. The difference of two means would not be.
 fn slowest(with: &dyn World, without: &dyn World, now: Time) -> Option<Cost> {
     let latency = |request: &RequestRecord| Some(request.response?.0.since(request.at));
     let compared = |title, request: &RequestRecord| {
@@ -177,7 +185,8 @@ fn slowest(with: &dyn World, without: &dyn World, now: Time) -> Option<Cost> {
     };
     let sent = || issued_requests(with).filter(|request| request.at <= now);
     let slowest = sent().max_by_key(|request| latency(request))?;
-    // If a late response has come while a slower one is still awaited, the caption tells of the first.
+    // If a late response has arrived while a slower one is still awaited, the caption tells of the
+    // one that has arrived.
     let ended = sent().filter(|request| slowest.is_open_at(now) && !request.is_open_at(now));
     let told = ended.max_by_key(|request| latency(request));
     told.and_then(|request| compared(t!("Response time"), request))

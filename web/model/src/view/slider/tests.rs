@@ -1,4 +1,4 @@
-//! Moves the main settings of a frame, and reads what it says at rest.
+//! Moves the main settings of a frame, and checks the comparison that the frame shows at rest.
 
 mod harm;
 mod laws;
@@ -105,7 +105,7 @@ impl SliderPage {
 #[test]
 fn the_rest_compares_with_the_previous_rest_and_not_with_a_drag() {
     let mut frame = SliderPage::open("latency=40");
-    let ms = |it| Move::Latency(Span::from_ms(it));
+    let ms = |millis| Move::Latency(Span::from_ms(millis));
     assert_eq!(frame.at_rest(), None);
     frame.slide("mean-latency", ms(70));
     for (id, change, expected) in [
@@ -154,7 +154,7 @@ fn a_traitor_is_not_credited_with_the_requests_of_an_added_client() {
     }
 }
 
-/// A field's control, and another position of it.
+/// Returns the id of a field's control, and a move to another position.
 fn another_position(run: &Scenario, field: Field) -> (&'static str, Move) {
     let spec = run.spec;
     let name = field.name(run.spec);
@@ -209,7 +209,7 @@ fn another_position(run: &Scenario, field: Field) -> (&'static str, Move) {
         }
         reconciled(next, name)
     });
-    let next = runs.find(|it| field.differs(it, run) && check(it).is_ok());
+    let next = runs.find(|changed| field.differs(changed, run) && check(changed).is_ok());
     (name, Move::Other(next.expect(name).into()))
 }
 
@@ -233,7 +233,9 @@ fn every_main_setting_of_every_system_has_a_figure() {
                 .is_none_or(|moved| {
                     let (point, replayed) = finish(moved.replay()).unwrap();
                     readings(&*replayed, point, field)
-                        == view.reader.with_world(|it| readings(it, point, field))
+                        == view
+                            .reader
+                            .with_world(|world| readings(world, point, field))
                 });
             let is_told = field == Field::Byzantine && view.reader.with_world(violation).is_some();
             let line = format!("{} {id}: {says:?}", spec.name);
@@ -246,7 +248,8 @@ fn every_main_setting_of_every_system_has_a_figure() {
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
-/// A demo with its first slider one step up, on which its other sliders depend. Other runs stay.
+/// Returns a demo with its first slider one step up, because its other sliders depend on that.
+/// Other runs are returned unchanged.
 fn cured(run: &Scenario) -> Scenario {
     demo::find_demo(run).map_or_else(
         || run.clone(),
@@ -254,7 +257,7 @@ fn cured(run: &Scenario) -> Scenario {
     )
 }
 
-/// A run with the parameters of a link.
+/// Returns a run with the parameters of a link applied to it.
 fn over(run: &Scenario, query: &str) -> Scenario {
     let (changed, problems) = read_over(run, &query_of(&format!("?{query}")));
     assert!(
@@ -264,7 +267,7 @@ fn over(run: &Scenario, query: &str) -> Scenario {
     changed
 }
 
-/// The mean of each metric over ten seeds, with a few that every system has.
+/// Returns the mean of each metric over ten seeds, including a few metrics that every system has.
 fn means(run: &Scenario) -> Vec<(&'static str, f64)> {
     let worlds = (1..=10).map(|seed| {
         finish(Point::End.replay(&Scenario {
@@ -341,7 +344,7 @@ fn every_main_setting_moves_its_run_in_the_stated_direction() {
             }));
             if !claims
                 .split(',')
-                .all(|claim| found.iter().any(|it| it == claim.trim()))
+                .all(|claim| found.iter().any(|effect| effect == claim.trim()))
             {
                 wrong.push(format!("{case} {}", found.join(", ")));
             }

@@ -1,5 +1,8 @@
-//! What a move has done to the whole run. A demo has a gain and a price: "Mean latency: 40 ms, was
-//! 90 ms · Stale reads: 18 %, was 0 %". Other runs have the first of the two that has changed.
+//! Says what a move of a setting has done to the whole run.
+//!
+//! A demo states a gain and a price: "Mean latency: 40 ms, was 90 ms · Stale reads: 18 %, was 0 %".
+//! Other runs state only the first of these two metrics that has changed. Numbers that would
+//! mislead are left out, or replaced by a mean over several seeds.
 
 use super::{contrast, violated, violation_since};
 use crate::edit::setup::Field;
@@ -14,8 +17,8 @@ use quorumscope_session::session::point::Point;
 use quorumscope_systems::Presentation;
 use std::rc::Rc;
 
-/// The numbers of the runs before and after a move; `None` if one is too long to replay. `sentence`
-/// is that of a figure, which they follow.
+/// Compares the numbers of the runs before and after a move of `field`. Returns `None` if a run is
+/// too long to replay. In a figure, `sentence` is the sentence that the comparison follows.
 pub(super) async fn compared(
     [older, newer]: &[Rc<Scenario>; 2],
     field: Field,
@@ -40,13 +43,13 @@ pub(super) async fn compared(
     if let Some(property) = violated(&*worlds[0]).filter(|_| !is_demo) {
         metrics.retain(|metric| counts_violations(metric));
         if metrics.is_empty() {
-            // A figure's sentence has told the violation.
+            // A figure's sentence has already told the violation.
             let is_untold = sentence.is_none();
             return is_untold.then(|| violation_since(property, &*worlds[1]));
         }
     }
-    // A move adds work if the visitor's fault would now come too late. A total would credit the setting
-    // with that work.
+    // A move adds requests if the visitor's fault would otherwise come too late. Totals are then
+    // skipped, because they would credit the setting with that work.
     let has_other_work = added_work(older) != added_work(newer);
     for (index, metric) in metrics.into_iter().enumerate() {
         if has_other_work && metric.unit == Unit::Count && !counts_failures(metric) {
@@ -57,7 +60,8 @@ pub(super) async fn compared(
         let mut is_of_picture = true;
         // By chance, one run can show a loss where the curve shows a gain.
         let may_mislead = values[0] != values[1];
-        // A figure has one slider. The page has several, whose lines must give the same numbers.
+        // A figure has one slider. The page has several, whose lines must all give the same
+        // numbers.
         let seeds = if sentence.is_none() {
             seeds_of(metric, newer)
         } else {
@@ -69,14 +73,15 @@ pub(super) async fn compared(
                 mean(newer, metric, seeds).await,
                 mean(older, metric, seeds).await,
             ];
-            // A figure has no curve, and keeps the numbers of its picture unless they mislead.
+            // A figure has no curve, so it keeps the numbers of its picture unless they mislead.
             if sentence.is_none() || are_opposed(values, means) {
                 values = means;
                 title = t!("{title} ({seeds} runs)", title, seeds);
                 is_of_picture = false;
             }
         }
-        // A metric may leave out the requests that have failed, and a lost message has no reply.
+        // Skip an apparent gain that hides harm: a metric may leave out failed requests, and a lost
+        // message has no reply.
         let omits_harm = fails_more && metric.omits_failures() || field == Field::Loss && index > 0;
         if omits_harm && values[0] < values[1] || values == [None, None] {
             continue;
@@ -89,7 +94,7 @@ pub(super) async fn compared(
         let is_first = fails_more && metric.name == "failed";
         parts.insert(if is_first { 0 } else { parts.len() }, part);
     }
-    // A figure leaves the price to the full page.
+    // A figure states only the gain, and leaves the price to the full page.
     parts.truncate(if is_demo && sentence.is_none() { 2 } else { 1 });
     Some(parts.join(" · ")).filter(|text| !text.is_empty())
 }
@@ -101,14 +106,16 @@ fn added_work(run: &Scenario) -> usize {
         .count()
 }
 
-/// The number of runs over which a demo averages a metric, as the gain of any of its sliders.
+/// Returns the number of runs over which a demo averages a metric, in any slider that has this
+/// metric as its gain.
 fn seeds_of(metric: &Metric, run: &Scenario) -> u8 {
     let sliders = Presentation::of(run).sliders.iter();
     let own = sliders.filter(|slider| slider.figures[0].name == metric.name);
     own.map(|slider| slider.seeds).max().unwrap_or(1)
 }
 
-/// Two values of a metric, or only the former if the `sentence` before them has the other.
+/// Formats the new and the old value of a metric. If the preceding `sentence` already states the
+/// new value, gives only the old one.
 fn describe_values(title: &str, values: [&Option<String>; 2], sentence: Option<&str>) -> String {
     match (sentence, values) {
         (Some(sentence), [Some(now), Some(before)]) if now != before && states(sentence, now) => {
@@ -118,13 +125,13 @@ fn describe_values(title: &str, values: [&Option<String>; 2], sentence: Option<&
     }
 }
 
-/// Whether one pair of values rises where the other falls.
+/// Returns whether one pair of values rises where the other falls.
 fn are_opposed([now, before]: [Option<f64>; 2], [later, earlier]: [Option<f64>; 2]) -> bool {
     now > before && later < earlier || now < before && later > earlier
 }
 
-/// Whether a sentence has this value as its last of that unit, to which a reader refers "Before". A
-/// single digit may be there by chance.
+/// Returns whether `value` is the last value of its unit in `sentence`, so that a reader would take
+/// "Before" to refer to it. A single digit does not count, because it may be there by chance.
 fn states(sentence: &str, value: &str) -> bool {
     let words = |text: &str| {
         format!(
@@ -148,7 +155,8 @@ fn states(sentence: &str, value: &str) -> bool {
     !rest.contains(is_digit)
 }
 
-/// A metric of an ended run. While a job is undone, the time of an earlier one would flatter the run.
+/// Measures a metric of a run that has ended. A metric that omits failures gives `None` while a job
+/// is undone, because the time of an earlier job would flatter the run.
 fn measure(metric: &Metric, world: &dyn World) -> Option<f64> {
     let is_undone = || {
         let jobs = Requests::of(world);
@@ -157,7 +165,8 @@ fn measure(metric: &Metric, world: &dyn World) -> Option<f64> {
     (metric.measure)(world).filter(|_| !metric.omits_failures() || !is_undone())
 }
 
-/// The mean of a metric over the seeds of a curve's point, if any of those runs has it.
+/// Returns the mean of a metric over the seeds of a curve's point, if any of those runs has a
+/// value.
 async fn mean(run: &Scenario, metric: &Metric, seeds: u8) -> Option<f64> {
     let mut values = Vec::new();
     for offset in 0..seeds {

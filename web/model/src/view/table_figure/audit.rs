@@ -1,4 +1,5 @@
-//! The audit as a figure. Each step adds a message of the proof, and the point gives the verdict.
+//! Shows the audit as a figure. Each step adds one message of the proof, and the last step gives
+//! the verdict.
 
 use super::{TableData, TableFigure, data_of, only_sentence, with_steps};
 use crate::evidence::Evidence;
@@ -17,10 +18,11 @@ use quorumscope_scene::Scene;
 use serde_json::Value;
 use std::rc::Rc;
 
-/// What the pooled logs of all correct nodes prove at the end of the run.
+/// The figure of what the pooled logs of all correct nodes prove at the end of the run.
 pub struct AuditProof;
 
-/// The evidence of a run, or the sentence that says why there is none.
+/// Executes a run with the audit on, and returns its evidence. The error is a sentence that says
+/// why there is none.
 async fn evidence(run: &Scenario) -> Result<Evidence, String> {
     if let Some(why) = TableKind::Audit.refusal(run) {
         return Err(why.into());

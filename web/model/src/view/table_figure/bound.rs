@@ -1,4 +1,4 @@
-//! The map of n and f as a figure. Each step adds the row of one more traitor.
+//! Shows the map of n and f as a figure. Each step adds the row for one more traitor.
 
 use super::{TableData, TableFigure, data_of, only_sentence, with_steps};
 use crate::bound_map::{Contents, Survey, cell_of, for_figure};
@@ -12,7 +12,7 @@ use quorumscope_scene::Scene;
 use serde_json::Value;
 use std::rc::Rc;
 
-/// The map "Which n and f work?".
+/// The figure of the map *Which n and f work?*
 pub struct BoundFigure;
 
 impl TableFigure for BoundFigure {
@@ -37,7 +37,8 @@ impl TableFigure for BoundFigure {
             let current = cell_of(&request.run);
             let cost = request.cost.filter(|cost| survey.metric(*cost).is_some());
             let steps = Vec::from_iter(survey.map.traitors().map(|f| survey.step(f)));
-            // A reader who has moved n or f asks about that cell.
+            // If the reader has moved n or f, the last sentence is about the cell that they have
+            // chosen.
             let original = request.original.as_deref().map(cell_of);
             let asked = original.filter(|cell| *cell != current);
             let answer = asked.and_then(|_| survey.result_in(current, cost));

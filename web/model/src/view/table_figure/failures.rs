@@ -1,4 +1,5 @@
-//! The table of failure models as a figure. Each step adds a row, whose messages appear one by one.
+//! Shows the table of failure models as a figure. Each step adds a row, whose messages appear one
+//! by one.
 
 use super::{TableData, TableFigure, data_of, only_sentence, with_steps};
 use crate::failure_table::Question;
@@ -12,7 +13,7 @@ use quorumscope_scene::Scene;
 use serde_json::Value;
 use std::rc::Rc;
 
-/// The table of failure models.
+/// The figure of the table of failure models.
 pub struct FailureModels;
 
 impl TableFigure for FailureModels {

@@ -1,4 +1,8 @@
-//! The steps of a figure with two runs: a written account of both, or else each run's own steps.
+//! Finds the steps of a figure with two runs.
+//!
+//! If there is a written account of both runs, or the author has written notes, those become the
+//! steps. Otherwise each run gets its own account, and the two are merged in order of time, with
+//! the letters A and B to tell the runs apart.
 
 use super::{Request, at_moment, on_stage, paced};
 use crate::edit::twin::TwinRun;
@@ -12,15 +16,17 @@ use quorumscope_engine::text::times::with_rounded_times;
 use quorumscope_explain::account;
 use quorumscope_session::spotlight::Spotlight;
 
-/// What tells the runs apart in an inferred sentence.
+/// The letters that tell the runs apart in an inferred sentence.
 const LETTERS: [&str; 2] = ["A", "B"];
-/// The most characters of a sentence about both runs. Beyond that, one point is a step: that
-/// without a violation, or else the earlier.
+/// The maximum number of characters in a sentence about both runs.
+///
+/// If the sentence would be longer, one run's point becomes an earlier step: the point without a
+/// violation, or otherwise the earlier point.
 const MAX_LENGTH: usize = 230;
-/// The most steps that each run adds before its point.
+/// The maximum number of steps that each run contributes before its point.
 const MAX_STEPS: usize = 3;
 
-/// The steps of the run of a request and of its twin.
+/// Finds the steps of the requested run and of its twin.
 pub(super) async fn find_steps(request: &Request, twin: &TwinRun) -> KeyInstant {
     let is_authors = request.original.is_none();
     let has_notes = is_authors && !request.run.notes().is_empty();
@@ -36,13 +42,14 @@ pub(super) async fn find_steps(request: &Request, twin: &TwinRun) -> KeyInstant 
     if has_notes {
         return of_notes(first, twin);
     }
-    // The twin of an annotated run has its notes, which were not written for it.
+    // The twin of an annotated run inherits notes that were not written for it, so remove them.
     let second = on_stage(&twin.scenario.without_commentary(), at_moment(moment)).await;
     let violates = [own.has_violation, second.has_violation];
     let second = KeyInstant::of_account(&second, &twin.scenario);
     merged(&[first, second], violates, &twin.titles, &request.run)
 }
 
+/// Builds the steps from a written account of both runs.
 fn of_written(twins: Twins, run: &Scenario) -> KeyInstant {
     let Account { lead, point, .. } = twins.account;
     let spotlights = Vec::from_iter(lead.iter().chain([&point]).map(Spotlight::of));
@@ -56,7 +63,7 @@ fn of_written(twins: Twins, run: &Scenario) -> KeyInstant {
     instant(steps, point.at, &point.sentence, twins.sides.map(side))
 }
 
-/// An author's notes tell both runs.
+/// Builds the steps from an author's notes, which tell both runs.
 fn of_notes(first: KeyInstant, twin: &TwinRun) -> KeyInstant {
     let side = |index: usize, callouts| TwinSide {
         title: twin.titles[index].clone(),
@@ -74,7 +81,7 @@ fn instant(lead: Vec<LeadStep>, at: Time, sentence: &str, sides: [TwinSide; 2]) 
         at,
         sentence: sentence.into(),
         callouts: sides[0].callouts,
-        // The twin is the comparison.
+        // The twin is the comparison, so no other comparison follows.
         stands_alone: true,
         spotlight: Spotlight::default(),
         lead,
@@ -86,7 +93,7 @@ fn instant(lead: Vec<LeadStep>, at: Time, sentence: &str, sides: [TwinSide; 2]) 
 /// A step, with what it is about in each run that it tells.
 type TwinStep = (LeadStep, [Option<Spotlight>; 2]);
 
-/// A sentence with the letters of the runs that it tells.
+/// Prefixes a sentence with the letter of the run that it tells, or with "In both".
 fn marked(sentence: &str, tells: [bool; 2]) -> String {
     match tells {
         [true, true] => t!("In both: {sentence}", sentence),
@@ -94,7 +101,7 @@ fn marked(sentence: &str, tells: [bool; 2]) -> String {
     }
 }
 
-/// The steps of both runs in the order of time. The figure rests at the later point.
+/// Merges the steps of both runs in order of time. The figure rests at the later of the two points.
 fn merged(
     told: &[KeyInstant; 2],
     violates: [bool; 2],
@@ -114,7 +121,7 @@ fn merged(
     };
     let mut steps = Vec::new();
     for (side, own) in told.iter().enumerate() {
-        // The first step is the cause, and the last lead to the point.
+        // Keep the first step, which is the cause, and the last steps, which lead to the point.
         let skipped = own.lead.len().saturating_sub(MAX_STEPS);
         let latest = own.lead.iter().skip(1 + skipped);
         for step in own.lead.first().into_iter().chain(latest) {
@@ -147,7 +154,7 @@ fn merged(
     instant(in_turn(steps, at), at, &sentence, sides)
 }
 
-/// Adds a step of one run. What both runs do at once is told once.
+/// Adds a step of one run. A step that both runs take at the same time is told only once.
 fn add(steps: &mut Vec<TwinStep>, side: usize, mut step: LeadStep) {
     let spotlight = Some(std::mem::take(&mut step.spotlight));
     let is_same =
@@ -162,7 +169,8 @@ fn add(steps: &mut Vec<TwinStep>, side: usize, mut step: LeadStep) {
     }
 }
 
-/// The steps with their letters, none of which reaches into the next.
+/// Adds the runs' letters to the steps, and shortens each step so that it does not reach into the
+/// next.
 fn in_turn(steps: Vec<TwinStep>, end: Time) -> Vec<LeadStep> {
     let beginnings = Vec::from_iter(steps.iter().map(|(step, _)| step.from.min(end)));
     let step = |(index, (mut step, about)): (usize, TwinStep)| {

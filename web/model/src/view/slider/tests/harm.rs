@@ -1,4 +1,4 @@
-//! An ending has one comparison, and after harm it is of that harm.
+//! Tests that an ending has one comparison, and that after harm the comparison is about that harm.
 
 use super::laws::{press, watching};
 use super::*;
@@ -40,7 +40,7 @@ fn failed_requests_are_all_that_a_fault_is_compared_in() {
 fn a_violation_is_all_that_a_setting_is_compared_in() {
     let says = press(&mut opening("snapshot"), "Leave out the markers");
     assert!(says.ends_with(": violated, but held before"), "{says}");
-    // A system that counts its violations is compared in that count.
+    // A system that counts its violations is compared by that count.
     let slower = Move::Latency(Span::from_ms(80));
     let says = opening("detector")
         .slide("mean-latency", slower)

@@ -1,4 +1,5 @@
-//! The laws of a comparison, over every experiment of every opening run and every node's crash.
+//! Tests the laws of a comparison, over every experiment of every opening run and the crash of
+//! every node.
 
 use super::*;
 use crate::edit::experiments::fitting;
@@ -24,8 +25,8 @@ pub(super) fn watching(run: &Scenario) -> SliderPage {
     frame
 }
 
-/// The numbers of a figure such as "Slowest request: 1.2 s instead of 90 ms". Times are in
-/// milliseconds.
+/// Returns the numbers in a comparison such as "Slowest request: 1.2 s instead of 90 ms". Times are
+/// in milliseconds.
 fn numbers(figure: &str) -> Vec<f64> {
     let (_, values) = figure.split_once(": ").unwrap();
     let words = Vec::from_iter(values.split([' ', '(', ')', ',']));
@@ -39,7 +40,7 @@ fn numbers(figure: &str) -> Vec<f64> {
     (0..words.len()).filter_map(parsed).collect()
 }
 
-/// The requests that clients have given up by an instant, read from the trace.
+/// Counts the requests that clients have given up by an instant, as read from the trace.
 fn given_up(run: &Scenario, point: Point) -> usize {
     let world = finish(point.replay(run)).unwrap();
     let ends = issued_requests(&*world).filter_map(|request| request.failed);
@@ -47,7 +48,7 @@ fn given_up(run: &Scenario, point: Point) -> usize {
         .count()
 }
 
-/// What is wrong with the comparison at the rest that follows a change of the run `before`.
+/// Returns what is wrong with the comparison at the rest that follows a change of the run `before`.
 fn objection(frame: &mut SliderPage, before: &Scenario, case: &str) -> Option<String> {
     let says = frame.at_rest().unwrap_or_default();
     let run = Rc::clone(&frame.state.view.scenario);
@@ -98,7 +99,8 @@ fn objection(frame: &mut SliderPage, before: &Scenario, case: &str) -> Option<St
     object("the fault reads as a gain").filter(|_| !says.is_empty() && is_gain(&says))
 }
 
-/// The caption, if it says that a request is late by another time than the comparison does.
+/// Returns the caption, if it says that a request is late by a different time than the comparison
+/// does.
 fn rival(frame: &SliderPage, says: &str) -> Option<String> {
     let caption = &frame.state.view.caption.as_ref().unwrap().text;
     let (until_late, _) = caption.split_once(" late.")?;
@@ -149,7 +151,7 @@ fn a_second_action_is_compared_with_a_run_that_lacks_only_that() {
         says.starts_with("Slowest request: 1.1 s instead of "),
         "{says}"
     );
-    // The crash goes with its cache, and must not make two caches look faster than three.
+    // The crash is removed with its cache, which must not make two caches look faster than three.
     frame.slide("edges", Move::Size(2));
     let says = frame.at_rest().unwrap();
     let latencies = numbers(says.split(" · ").next().unwrap());
@@ -163,7 +165,7 @@ fn a_second_action_is_compared_with_a_run_that_lacks_only_that() {
         assert_ne!(press(&mut frame, remedy), "", "{remedy} alone is compared");
         frame
     });
-    // One remedy replaces another, so no run that was shown lacks only the second.
+    // The second remedy replaces the first, so no run that was shown differs only by the second.
     assert_eq!(press(&mut frame, "Serve a fallback"), "");
 
     let mut frame = SliderPage::open("preset=availability");
@@ -180,6 +182,7 @@ fn a_second_action_is_compared_with_a_run_that_lacks_only_that() {
     let mut frame = SliderPage::open("latency=40&n=7");
     let says = press(&mut frame, "Let the primary lie");
     assert_eq!(says, "Slowest request: 860 ms instead of 200 ms");
-    // The caption's delay is against a run without either fault, and a second would rival it.
+    // The caption measures its delay against a run without either fault, and a second delay would
+    // compete with it.
     assert_eq!(press(&mut frame, "Crash the primary"), "");
 }
