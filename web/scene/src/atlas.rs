@@ -1,5 +1,8 @@
-//! With latency by region, small nodes stand on the pins of a world map. If a region is not built
-//! in, there is no map: cards bear their region's name, and small nodes stand in named clusters.
+//! Arranges the stage by region, for runs whose latency depends on the regions of the nodes.
+//!
+//! If all regions are built in, their coordinates are known, and small nodes stand on the pins of a
+//! world map. Otherwise there is no map: each card gets a tab with the name of its region, and
+//! small nodes stand in named clusters.
 
 pub(super) mod land;
 #[cfg(test)]
@@ -23,22 +26,22 @@ use quorumscope_engine::network::latency::Regions;
 use quorumscope_session::present::Present;
 use quorumscope_session::regions;
 
-/// A node that is dropped this near to a region goes there.
+/// A dragged node moves to a region if it is dropped within this many pixels of the region.
 const REACH: f32 = 36.0;
 
-/// A region on the stage, or one card of it.
+/// The place of a region on the stage. Where nodes are cards, each card is a site of its own.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Site {
     /// The index of the region.
     region: usize,
     title: String,
-    /// The indices of its nodes.
+    /// The indices of the nodes at this site.
     pub(super) nodes: Vec<usize>,
-    /// Its pin.
+    /// The position of the pin.
     pub(super) at: Point,
-    /// The area of its nodes, or else of its pin.
+    /// The area that the nodes cover, or the area of the pin if there are no nodes.
     pub(super) bounds: Rect,
-    /// The area of its name, if that has room.
+    /// The area of the region's name, or `None` if there is no room for the name.
     pub(super) name: Option<Rect>,
 }
 
@@ -53,16 +56,17 @@ impl Site {
     }
 }
 
-/// The regions of a layout.
+/// The places of all regions in a layout.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Atlas {
     sites: Vec<Site>,
-    /// The map, and the area that it fills.
+    /// The projection of the world map and the area that the map fills, if there is a map.
     map: Option<(Projection, Rect)>,
 }
 
 impl Atlas {
-    /// The index of the region whose nodes, pin or name are nearest to a point, if any are near.
+    /// Returns the index of the region whose nodes, pin or name are nearest to a point, or `None`
+    /// if no region is within reach.
     #[must_use]
     pub fn region_at(&self, point: Point) -> Option<usize> {
         let point = Rect::from_center(point, (0.0, 0.0));
@@ -79,17 +83,18 @@ impl Atlas {
 }
 
 impl Layout {
-    /// Whether the nodes stand on the pins of their regions.
+    /// Returns whether the nodes stand on the pins of their regions.
     #[must_use]
     pub fn has_pins(&self) -> bool {
         self.atlas.is_some() && self.cards.is_empty()
     }
 }
 
+/// The picture that arranges the nodes by region, and draws the map behind them.
 pub(crate) struct Cartographer;
 
 impl Picture for Cartographer {
-    /// Each node's own label names its region.
+    /// Returns no sentences, because each node's own label names its region.
     fn describe(&self, _: &Present) -> Vec<String> {
         Vec::new()
     }
@@ -106,7 +111,8 @@ impl Picture for Cartographer {
         let places = regions::coordinates(&regions.names);
         if places.is_none() && !layout.cards.is_empty() {
             let sites = card_sites(present, regions, layout);
-            // Only a ring gives up its cards for the names.
+            // If some names have no room, a ring gives up its cards for small nodes in clusters.
+            // Other arrangements keep their cards.
             if layout.flow != Flow::Ring || sites.iter().all(|site| site.name.is_some()) {
                 layout.atlas = Some(Atlas { sites, map: None });
                 return;
@@ -130,7 +136,7 @@ impl Picture for Cartographer {
             }
         };
         let mut sites = Vec::from_iter(regions.names.iter().enumerate().map(site));
-        let map = projection.map(|it| (it, area));
+        let map = projection.map(|projection| (projection, area));
         let has_crowns = present.spec.words.leads.is_some();
         let gathered = gather(&mut sites, area, map.is_some(), has_crowns, layout);
         layout.atlas = gathered.map(|()| Atlas { sites, map });
@@ -170,7 +176,8 @@ impl Picture for Cartographer {
     }
 }
 
-/// A site for each card whose nodes share a region, with the name as a tab where that has room.
+/// Returns a site for each card whose nodes all share a region. The name becomes a tab on the first
+/// free side of the card: above, below, right or left.
 fn card_sites(present: &Present, regions: &Regions, layout: &Layout) -> Vec<Site> {
     let top = headline::HEIGHT * f32::from(layout.has_headline);
     let mut taken = vec![rect(0.0, 0.0, layout.size.0, top)];
@@ -211,7 +218,7 @@ fn card_sites(present: &Present, regions: &Regions, layout: &Layout) -> Vec<Site
     sites.collect()
 }
 
-/// The regions that decide the layout of a run, if any do.
+/// Returns the regions of a run, if the stage is arranged by region.
 #[must_use]
 pub(crate) fn shown_regions(present: &Present) -> Option<&std::rc::Rc<Regions>> {
     let is_chosen = picture::choice(&present.board) == Some(Choice::Map);
@@ -219,8 +226,8 @@ pub(crate) fn shown_regions(present: &Present) -> Option<&std::rc::Rc<Regions>> 
     present.board.regions.as_ref().filter(|_| is_shown)
 }
 
-/// Whether a run is shown on the world map, and so needs the land.
+/// Returns whether a run is shown on the world map, and so needs the outlines of the land.
 #[must_use]
 pub fn needs_land(present: &Present) -> bool {
-    shown_regions(present).is_some_and(|it| regions::coordinates(&it.names).is_some())
+    shown_regions(present).is_some_and(|shown| regions::coordinates(&shown.names).is_some())
 }

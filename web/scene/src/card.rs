@@ -1,4 +1,11 @@
-//! A node as a card: its outline, its title and tags, and as many rows as there is room for.
+//! Draws a node as a card: an outline, a title with tags, and as many rows as there is room for.
+//!
+//! A system describes each card as data, and the layout decides how large the card is. A card often
+//! gets less room than it asked for, so most of this module chooses what to shorten or to leave
+//! out. A *tag* is a short text at the right of the title, such as a term or "crashed".
+//!
+//! When the visitor focuses a node whose card is cropped, or which is drawn as a dot, the card
+//! *opens*: it is drawn again at full size, on top of the stage.
 
 mod cells;
 pub(super) mod outline;
@@ -25,7 +32,8 @@ use quorumscope_session::present::Present;
 use quorumscope_session::target::Target;
 use std::borrow::Cow;
 
-/// An open card keeps clear of up to this many nodes, and tries this many steps across the stage.
+/// An open card tries to avoid covering other nodes on stages with up to `MAX_AVOIDED` nodes. The
+/// search uses a grid of `GRID_STEPS` steps in each direction.
 const MAX_AVOIDED: usize = 32;
 const GRID_STEPS: u8 = 24;
 
@@ -46,12 +54,14 @@ pub(super) struct CardStyle<'a> {
     /// Whether the card has its requested width. If so, overflowing text (such as a translation) is
     /// truncated with an ellipsis; otherwise it is omitted.
     pub(super) full_width: bool,
-    /// How strongly the cell with a row and a key is highlighted, from 0 to 1.
+    /// Returns how strongly a cell is highlighted, from 0 to 1, given the index of its row and its
+    /// key.
     pub(super) changed: &'a dyn Fn(usize, u64) -> f32,
 }
 
 impl CardStyle<'_> {
-    /// The longest form of a text that fits, abbreviating a custom node name if necessary.
+    /// Returns the longest form of a text that fits in `room` pixels, abbreviating a custom node
+    /// name if necessary.
     fn fit(&self, pen: Pen, text: &Text, room: f32) -> Option<FittedText> {
         pen.fit(text, room).or_else(|| {
             let names = self.status.membership?.given_names().map(|(_, name)| name);
@@ -84,7 +94,8 @@ pub(super) fn draw_all(
     view: &StageView<'_>,
 ) {
     let first = (scene.marks.len(), scene.hit_regions.len());
-    // The nodes of a role all have their full names, or all their short ones.
+    // The nodes of a role should all show their full names, or all their short ones. If the first
+    // pass mixes the two, discard it and draw again.
     let shortened = draw_each(scene, present, layout, view, 0);
     if shortened != 0 {
         scene.marks.truncate(first.0);
@@ -93,8 +104,9 @@ pub(super) fn draw_all(
     }
 }
 
-/// Draws the cards, with short names for the roles whose bits are set in `short`. Returns the roles
-/// that have both forms of name.
+/// Draws the cards, with short names for the roles whose bits are set in `short`.
+///
+/// Returns a bit set of the roles in which some cards show the full name and others do not.
 fn draw_each(
     scene: &mut Scene,
     present: &Present,
@@ -140,8 +152,11 @@ fn draw_each(
     forms[0] & forms[1]
 }
 
-/// Draws a card. If it is too small to show its main value, that replaces its tag. A card
-/// without a tag first rescues its row of large text, such as a decision.
+/// Draws a card, and makes sure that its most important value stays visible.
+///
+/// If the card is too small to show `main_value`, that value replaces the tag. On a card without a
+/// tag, a hidden row of large text, such as a decision, takes priority. Fault tags, and the visible
+/// tag of a central card, are never replaced.
 fn draw_keeping(
     scene: &mut Scene,
     card: &Card,
@@ -208,7 +223,8 @@ pub(super) fn draw_expanded(
     if !status.sent_values.is_empty() {
         height += TELLS_HEIGHT;
     }
-    // The open card shows the rows that a fact has replaced.
+    // An open card leaves out the node's part in a violation, so that the row it replaced is
+    // visible again.
     let is_whole = status.fact.take().is_none();
     let fits = |shown: CardPlace| shown.rect.w >= width && shown.rect.h >= height;
     if is_whole && place.card.is_some_and(fits) {
@@ -230,7 +246,7 @@ pub(super) fn draw_expanded(
     );
 }
 
-/// Where a node's card opens, if its rows need this size.
+/// Returns the rectangle in which a node's card opens, given the size that its rows need.
 pub(super) fn open_place(place: NodePlace, (width, height): (f32, f32), layout: &Layout) -> Rect {
     let stage = rect(0.0, 0.0, layout.size.0, layout.size.1).inflate(-4.0);
     let around = |middle| Rect::from_center(middle, (width * GROWTH, height)).clamp_to(stage);
@@ -241,8 +257,8 @@ pub(super) fn open_place(place: NodePlace, (width, height): (f32, f32), layout: 
     let direction = (layout.size.0 / 2.0 - place.at.x).signum();
     let aside = direction * (place.radius + 18.0 + width * 0.55);
     let beside = around(place.at.offset(aside, 0.0));
-    // On a narrow stage, the place beside a dot may be over other nodes. The nearest place that
-    // hides the fewest is then taken from a grid.
+    // On a narrow stage, the place beside a dot may cover other nodes. In that case, search a grid
+    // for the nearest place that hides the fewest.
     let hidden = |card: &Rect| {
         let is_hidden = |node: &&NodePlace| card.intersects(node.bounds());
         let others = layout.nodes.iter().filter(is_hidden).count();
@@ -262,7 +278,8 @@ pub(super) fn open_place(place: NodePlace, (width, height): (f32, f32), layout: 
     places.min_by_key(cost).unwrap_or(beside)
 }
 
-/// Restricts a card to what the viewpoint node knows, if there is one.
+/// Restricts a card to what the viewpoint node knows, if the stage is seen from one node's
+/// viewpoint. Another node's card then shows only what was last received from that node.
 fn local_view<'a>(
     card: &'a Card,
     nodes: &[NodeId],
@@ -306,7 +323,10 @@ pub(super) fn draw(scene: &mut Scene, card: &Card, place: Rect, style: &CardStyl
     }
 }
 
-/// Draws the rows that fit. What a node tells whom comes first, and hides them unless all fit too.
+/// Draws as many rows as fit in `room`.
+///
+/// A panel of the values that the node sent to each receiver, if there is one, comes first. The
+/// panel takes the whole room unless all rows fit below it.
 fn body(scene: &mut Scene, card: &Card, mut room: Rect, style: &CardStyle<'_>) {
     let status = &style.status;
     let steps = height_steps(&card.rows);
@@ -330,7 +350,8 @@ fn body(scene: &mut Scene, card: &Card, mut room: Rect, style: &CardStyle<'_>) {
     let replaced = status.fact.map(|_| rows::for_fact(&card.rows, room.h));
     for (index, row) in card.rows.iter().enumerate() {
         let first = scene.marks.len();
-        // The votes behind a fact take the place of those that the node is counting now.
+        // Show the votes that led to the node's part in the violation, instead of the votes that
+        // the node is counting now.
         let votes = status.fact.and_then(|fact| fact.votes.as_ref());
         let row = votes
             .filter(|_| matches!(row, Row::Arc { .. }))
@@ -377,7 +398,8 @@ fn title(scene: &mut Scene, card: &Card, inner: Rect, status: &Status<'_>) {
         let name = abridged(name, pen.size, pen.bold, room - taken)?;
         Some((pen.measure(&card.title, &name), tags))
     };
-    // A short name would rename all nodes of its role, which no further tag is worth.
+    // Prefer dropping further tags to shortening the name, because a short name would apply to all
+    // nodes of the role.
     let whole = (1..=tags.len())
         .rev()
         .find_map(|count| with(count, &card.title.full));
@@ -400,7 +422,7 @@ fn title(scene: &mut Scene, card: &Card, inner: Rect, status: &Status<'_>) {
     }
 }
 
-/// Fits all tags into `room`, or returns `None`.
+/// Returns the forms in which all tags fit into `room` pixels, or `None` if they cannot all fit.
 fn fit_tags(tags: &[&Text], mut room: f32) -> Option<Vec<FittedText>> {
     let mut all = Vec::new();
     for tag in tags {

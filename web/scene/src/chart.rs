@@ -1,4 +1,8 @@
-//! Draws charts: curves, bars, matrices, lanes and maps, with a common frame and legend.
+//! Draws charts, such as curves, bars, matrices, lanes and maps.
+//!
+//! A system supplies a `Plot`, which is plain data. [`chart`] computes a [`Frame`] with the margins
+//! and axes, and passes it to the submodule for the plot's shape. This module holds what those
+//! submodules share: blocks, legends, row labels, ticks and the crosshair.
 
 mod bars;
 mod compared;
@@ -32,20 +36,21 @@ const LINE: f32 = 12.0;
 /// The maximum side length of the symbol in a block.
 const MAX_SYMBOL_SIZE: f32 = 14.0;
 
-/// The width of a chart's text.
+/// Returns the width of a text in the font of charts.
 fn text_width(text: &str) -> f32 {
     width(text, SMALL, false)
 }
 
-/// Whether a bold text fits in `room` pixels.
+/// Returns whether a bold text fits in `room` pixels.
 fn fits_bold(text: &str, room: f32) -> bool {
     width(text, SMALL, true) <= room
 }
 
-/// Fits a text in `room` pixels: without what follows its comma, or else with an ellipsis.
+/// Shortens a text to `room` pixels. Drops everything from the first comma on, and then truncates
+/// with an ellipsis if the text is still too long.
 fn clipped(text: &str, room: f32) -> String {
     let first = text.split_once(", ").filter(|_| text_width(text) > room);
-    let mut text = first.map_or(text, |it| it.0).to_owned();
+    let mut text = first.map_or(text, |parts| parts.0).to_owned();
     if text_width(&text) > room {
         while text_width(&text) + text_width("…") > room && text.pop().is_some() {}
         text.push('…');
@@ -53,13 +58,13 @@ fn clipped(text: &str, room: f32) -> String {
     text
 }
 
-/// Draws a chart; `cursor` is in fractions of the plot area.
+/// Draws a chart. `cursor` is the position of the crosshair, in fractions of the plot area.
 #[must_use]
 pub fn chart(plot: &Plot, size: (f32, f32), cursor: Option<(f64, f64)>) -> Scene {
     compared_chart(plot, None, size, cursor)
 }
 
-/// Like [`chart`], on axes shared with the chart of an `other` run.
+/// Draws a chart like [`chart`], but on axes that also hold the `other` run's plot.
 #[must_use]
 pub fn compared_chart(
     plot: &Plot,
@@ -68,7 +73,8 @@ pub fn compared_chart(
     cursor: Option<(f64, f64)>,
 ) -> Scene {
     let mut scene = Scene::default();
-    // The pointer finds its place in the same frame, outside the canvas.
+    // Use estimated text widths, because the code that locates the pointer computes the same frame
+    // outside the canvas.
     let frame = super::measure::with_estimates(|| Frame::compared(plot, other, size));
     match &plot.shape {
         ChartShape::Curves(shape) => curves::draw(&mut scene, shape, frame),
@@ -119,7 +125,7 @@ fn crosshair(scene: &mut Scene, plot: &Plot, frame: Frame, (x, y): (f64, f64)) {
     }
 }
 
-/// The colour of a series style.
+/// Returns the colour of a series style.
 const fn ink(look: Look) -> Ink {
     match look {
         Look::Main => Ink::Accent,
@@ -131,6 +137,8 @@ const fn ink(look: Look) -> Ink {
     }
 }
 
+/// Returns the outline of a rectangle that is at least half a pixel wide and high, so that tiny
+/// values stay visible.
 fn rectangle(corner: (f32, f32), (width, height): (f32, f32)) -> Vec<Seg> {
     let (left, top) = corner;
     let right = left + width.max(0.5);
@@ -154,7 +162,8 @@ fn fill_area(scene: &mut Scene, outline: Vec<Seg>, look: Look) {
     scene.path(outline, Some(ink), None).faded(alpha);
 }
 
-/// A rectangle in a series style; styles differ in pattern as well as colour.
+/// Draws a rectangle in a series style. Styles differ in their symbol or outline as well as in
+/// colour, unless the rectangle is too small for that.
 fn block(scene: &mut Scene, corner: (f32, f32), size: (f32, f32), look: Look) {
     fill_area(scene, rectangle(corner, size), look);
     let side = size.0.min(size.1).min(MAX_SYMBOL_SIZE);
@@ -215,13 +224,14 @@ fn legend_label(scene: &mut Scene, anchor: Point, name: &str) {
     scene.text(anchor, name, SMALL, Ink::Muted, Align::Start);
 }
 
-/// A text in the right margin.
+/// Draws a text in the right margin, shortened to fit.
 fn margin_text(scene: &mut Scene, text: &str, y: f32, ink: Ink, frame: Frame) {
     let text = clipped(text, frame.outer_width - frame.right - 7.0);
     scene.text(at(frame.right + 6.0, y), text, SMALL, ink, Align::Start);
 }
 
-/// Draws the row names that fit, with a hit region for each node.
+/// Draws the names and notes of the rows, with a hit region for each node. If the rows are lower
+/// than a line of text, some names are skipped or staggered to the left.
 fn row_labels<'a>(
     scene: &mut Scene,
     row_labels: impl ExactSizeIterator<Item = &'a Head>,
@@ -265,7 +275,7 @@ fn row_labels<'a>(
     }
 }
 
-/// Round tick values for an axis from 0 to `max`.
+/// Returns round tick values for an axis from 0 to `max`, with at most `count` steps.
 fn ticks(max: f64, count: u64) -> Vec<f64> {
     /// Steps are computed in thousandths, so that fractions get round ticks too.
     const RESOLUTION: f64 = 1000.0;
@@ -287,7 +297,8 @@ fn time(ms: f64, max: f64) -> String {
     format!("{} {sign}", number(ms / scale))
 }
 
-/// The unit of a time axis that ends at `max`: its length in milliseconds, and its symbol.
+/// Returns the unit for a time axis that ends at `max` milliseconds: the unit's length in
+/// milliseconds, and its symbol.
 fn time_unit(max: f64) -> (f64, &'static str) {
     match max {
         ..5_000.0 => (1.0, "ms"),
@@ -296,7 +307,8 @@ fn time_unit(max: f64) -> (f64, &'static str) {
     }
 }
 
-/// Draws the x axis, of times or counts.
+/// Draws the x axis from 0 to `max`, with about one tick per 80 pixels. An axis of counts has only
+/// whole ticks.
 fn x_axis(scene: &mut Scene, max: f64, unit: Unit, frame: Frame) {
     let count = (frame.width() / 80.0).max(1.0) as u64;
     let is_valid = |tick: &f64| unit != Unit::Count || tick.fract() == 0.0;

@@ -1,5 +1,12 @@
-//! Draws conflicting values: their colours and shapes, what a Byzantine node tells whom, and the
-//! facts of a violation.
+//! Draws conflicting values on the stage, so that a reader sees who disagrees with whom.
+//!
+//! Each of two rival values has its own colour and shape, called its `Look`. This module draws a
+//! value as a *chip* (a small box in that look), and the panel that shows which value a Byzantine
+//! node sent to which receivers. The submodules draw the *facts* of a violation, which say what
+//! each involved node did, and the spokes from a lying node to its receivers.
+//!
+//! Only runs with a conflict or a partition need this code, so it loads late. The stage calls it
+//! through [`ConflictPainter`].
 
 mod facts;
 mod spokes;
@@ -23,17 +30,17 @@ use quorumscope_engine::t;
 use quorumscope_session::conflict::{Conflict, ConflictFact, Look, SentValue};
 use quorumscope_session::present::Present;
 
-/// The height of a value's box, and the padding at each side of its text.
+/// The height of a value's chip, and the padding at each side of its text.
 const CHIP: f32 = 20.0;
 const PAD: f32 = 7.0;
 /// The height of the line that names the recipients of a value.
 const HEADING: f32 = 15.0;
-/// The height that shows recipients above their values.
+/// The height that a card needs to show the recipients above the values that they were sent.
 pub(super) const TELLS_HEIGHT: f32 = HEADING + CHIP + 5.0;
 
 /// The stage's entry points into the drawings that only a run with a conflict or a partition needs.
 pub(crate) trait ConflictPainter {
-    /// See [`draw_sent_values`].
+    /// Draws which value a node sent to which recipients. See [`draw_sent_values`].
     fn draw_sent_values(
         &self,
         scene: &mut Scene,
@@ -43,12 +50,14 @@ pub(crate) trait ConflictPainter {
     );
     /// Draws a fact at the left of a card's row.
     fn fact(&self, scene: &mut Scene, fact: &ConflictFact, row: Rect);
-    /// See [`partition::wall`].
+    /// Returns where a lane meets the line of a partition. See [`partition::wall`].
     fn wall(&self, lane: &Lane, present: &Present, layout: &Layout) -> Option<f32>;
-    /// Small areas along the line of a partition.
+    /// Returns a one-pixel area at the start of each piece of a partition's line.
     fn line_areas(&self, present: &Present, layout: &Layout) -> Vec<Rect>;
-    /// Draws the line of a partition, the lies and the facts of a violation, on the layers of the
-    /// links, of the nodes, and of what lies in front of the messages.
+    /// Draws the line of a partition, the lies and the facts of a violation.
+    ///
+    /// The three `layers` are those of the links, of the nodes, and of what lies in front of the
+    /// messages. Areas that later labels must avoid are added to `taken`.
     fn causes(
         &self,
         layers: [&mut Scene; 3],
@@ -59,6 +68,7 @@ pub(crate) trait ConflictPainter {
     );
 }
 
+/// The implementation of [`ConflictPainter`].
 pub(crate) struct Conflicts;
 
 impl ConflictPainter for Conflicts {
@@ -102,7 +112,8 @@ impl ConflictPainter for Conflicts {
         if layout.has_rings {
             spokes::draw(below, nodes, present, layout, view, taken);
         }
-        // Where a fact needs the room, no empty frame is left under it.
+        // Leave out the partition's name if a fact covers it, so that no empty frame shows under
+        // the fact.
         let is_uncovered =
             |name: &Rect| !taken[earlier..].iter().any(|fact| fact.intersects(*name));
         if let Some(name) = name.filter(is_uncovered) {
@@ -111,17 +122,18 @@ impl ConflictPainter for Conflicts {
     }
 }
 
-/// The painter, once it has loaded.
+/// Returns the painter of conflicts, or `None` if it has not loaded yet.
 pub(super) fn painter() -> Option<&'static dyn ConflictPainter> {
     hooks::installed().conflict_painter
 }
 
-/// The conflict, unless it would tell the viewpoint node what it cannot know.
+/// Returns the conflict to draw, unless it would reveal what the viewpoint node cannot know.
 pub(super) fn shown<'a>(present: &'a Present, view: &StageView<'_>) -> Option<&'a Conflict> {
     present.board.conflict_for(view.viewpoint.is_some())
 }
 
-/// Whether the message in flight with this index is faint, so that the conflict stands out.
+/// Returns whether the message in flight with this index is drawn faintly, so that the conflict
+/// stands out.
 pub(super) fn is_aside(present: &Present, view: &StageView<'_>, index: usize) -> bool {
     let conflict = shown(present, view).filter(|_| view.viewpoint.is_none());
     conflict.is_some_and(|conflict| conflict.is_aside.get(index) == Some(&true))
@@ -129,11 +141,12 @@ pub(super) fn is_aside(present: &Present, view: &StageView<'_>, index: usize) ->
 
 /// How the look of a value in a conflict is drawn.
 pub(crate) trait LookStyle {
-    /// The value's colour.
+    /// Returns the value's colour.
     fn ink(self) -> Ink;
-    /// The corner radius of a box of this height.
+    /// Returns the corner radius for a box of this height. The first value has a nearly square box,
+    /// and the second a round one.
     fn corner(self, height: f32) -> f32;
-    /// The corners of a vote's mark.
+    /// Returns the corners of the polygon that marks a vote for the value.
     fn glyph(self) -> Vec<(f32, f32)>;
 }
 
@@ -155,11 +168,12 @@ impl LookStyle for Look {
     }
 }
 
-/// A text in the colour and shape of its value.
+/// A small box with a text, in the colour and shape of a value.
 pub(super) struct ValueChip(Look, Option<FittedText>);
 
 impl ValueChip {
-    /// The longest form of a text that fits in `room`; the box is empty if none does.
+    /// Creates a chip with the longest form of `text` that fits in `room` pixels. The chip is empty
+    /// if no form fits.
     pub(super) fn new(look: Look, text: &Text, room: f32) -> Self {
         Self(
             look,
@@ -167,12 +181,12 @@ impl ValueChip {
         )
     }
 
-    /// Its width, with its padding.
+    /// Returns the width of the chip, including its padding.
     pub(super) fn width(&self) -> f32 {
-        self.1.as_ref().map_or(CHIP, |it| it.width + 2.0 * PAD)
+        self.1.as_ref().map_or(CHIP, |text| text.width + 2.0 * PAD)
     }
 
-    /// Draws it in the middle of `room`, and no larger.
+    /// Draws the chip in the middle of `room`, shrinking it if `room` is smaller.
     pub(super) fn draw(self, scene: &mut Scene, room: Rect) {
         let look = self.0;
         let size = (self.width().min(room.w), CHIP.min(room.h));
@@ -185,8 +199,8 @@ impl ValueChip {
     }
 }
 
-/// Draws a fact as a note in a red frame, which no message looks like. Its `strength` falls from 1 to
-/// 0 as it fades.
+/// Draws a fact as a note in a red frame, so that it cannot be mistaken for a message. `strength`
+/// falls from 1 to 0 as the note fades.
 pub(super) fn note(scene: &mut Scene, text: &Text, area: Rect, strength: f32) {
     let ink = if strength < 1.0 { Ink::Muted } else { Ink::Bad };
     let frame = scene.rounded_rect(area, 2.0, Some(Ink::Raised), Some((Ink::Bad, 1.5)));
@@ -196,7 +210,8 @@ pub(super) fn note(scene: &mut Scene, text: &Text, area: Rect, strength: f32) {
     }
 }
 
-/// The longest form of a text that fits in a box of this width.
+/// Returns the longest form of a text that fits in a box of this width, abbreviating it as a last
+/// resort.
 fn fitted(pen: Pen, text: &Text, width: f32) -> Option<FittedText> {
     let cut = || {
         let value = if text.short.is_empty() {
@@ -223,6 +238,7 @@ fn draw_sent_values(scene: &mut Scene, all: &[SentValue], membership: &Membershi
         }
         let node = told.recipients(membership);
         let mut name = told.name.clone();
+        // If there is no room for a heading, the recipients' names go into the chip instead.
         if has_heading {
             let counted = membership.role(told.to[0]).counted(told.to.len() as u16);
             let forms = [
@@ -250,7 +266,8 @@ fn draw_sent_values(scene: &mut Scene, all: &[SentValue], membership: &Membershi
     }
 }
 
-/// Draws the sign ≠ in a disc. It is made of lines, so that it can lie on the edge of a card.
+/// Draws the sign ≠ in a disc. The sign is made of lines rather than text, so that it may lie on
+/// the edge of a card.
 pub(super) fn draw_unequal_sign(scene: &mut Scene, centre: Point, radius: f32) {
     scene.sign(centre, Symbol::Unequal);
     scene.disc(centre, radius, Some(Ink::Raised), Some((Ink::Bad, 1.5)));
@@ -260,7 +277,7 @@ pub(super) fn draw_unequal_sign(scene: &mut Scene, centre: Point, radius: f32) {
     }
 }
 
-/// Whether an area is on the stage, and clear of all texts and nodes.
+/// Returns whether an area is on the stage, and clear of all texts and nodes.
 pub(super) fn is_clear(area: Rect, layout: &Layout, taken: &[Rect]) -> bool {
     let covers = |node: &NodePlace| node.bounds().gap(area) < 8.0;
     is_free(area, layout, taken) && !layout.nodes.iter().any(covers)

@@ -1,4 +1,9 @@
-//! A critical path on the stage and in the diagram. Its messages are numbered as in its bar.
+//! Draws a critical path over the stage and over the space-time diagram.
+//!
+//! A critical path is a chain of segments in which time is spent on the network, on processing, in
+//! a queue or on a timer. The stage shows only the path's messages, as arrows. The diagram shows
+//! every segment, with a style for each kind. Both number the messages in the same way as the
+//! path's bar does.
 
 use super::lane::Lane;
 use super::layout::Layout;
@@ -11,9 +16,9 @@ use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_export::critical_path::{CriticalPath, SegmentKind};
 
-/// A path with more messages has thin arrows without numbers.
+/// A path with more messages than this has thin arrows without numbers.
 const MAX_NUMBERED: usize = 20;
-/// Where a number may stand on its arrow, best first.
+/// The fractions of an arrow's length at which its number may stand, the best first.
 const POSITIONS: [f32; 7] = [0.5, 0.38, 0.62, 0.27, 0.73, 0.16, 0.84];
 
 impl Overlay for CriticalPath {
@@ -33,7 +38,7 @@ impl Overlay for CriticalPath {
             for line in [lane.up_to(1.0), lane.head()] {
                 scene.path(line, None, Some((Ink::Accent, weight)));
             }
-            let mut places = POSITIONS.iter().map(|it| badge(lane.at(*it), number));
+            let mut places = POSITIONS.iter().map(|along| badge(lane.at(*along), number));
             let covers_node = |bounds: Rect| {
                 let mut dots = layout.nodes.iter().filter(|node| node.card.is_none());
                 dots.any(|dot| bounds.inflate(dot.radius).contains(dot.at))
@@ -63,6 +68,7 @@ impl Overlay for CriticalPath {
             if to.x <= left {
                 continue;
             }
+            // Clip the segment at the diagram's left edge.
             let from = from.lerp(to, ((left - from.x) / (to.x - from.x).max(0.01)).max(0.0));
             match segment.kind {
                 SegmentKind::Network => scene.line(from, to, Ink::Accent, weight),
@@ -81,6 +87,7 @@ impl Overlay for CriticalPath {
     }
 }
 
+/// Returns whether a path has few enough messages to number them.
 fn is_numbered(path: &CriticalPath) -> bool {
     let hops = path
         .segments
@@ -89,6 +96,7 @@ fn is_numbered(path: &CriticalPath) -> bool {
     hops.count() <= MAX_NUMBERED
 }
 
+/// Returns the bounds of the badge for a number: a circle, or a wider pill for a long number.
 fn badge(middle: Point, number: u32) -> Rect {
     let across = width(&number.to_string(), SMALL, true) + 6.0;
     Rect::from_center(middle, (across.max(16.0), 16.0))

@@ -1,4 +1,8 @@
-//! Partitions the network along a line drawn across the stage.
+//! Turns a line that the visitor drags across the stage into a network partition.
+//!
+//! The line is extended to the edges of the stage, and the nodes on its two sides become the groups
+//! A and B. This module finds those groups, previews them during the drag, and builds the script
+//! action.
 
 use super::layout::Layout;
 use super::node::MIN_NAMED_RADIUS;
@@ -10,16 +14,18 @@ use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::t;
 use serde_json::{Map, Value};
 
-/// A shorter drag is ignored.
+/// A drag shorter than this many pixels is ignored.
 const MIN_DRAG: f32 = 16.0;
 
-/// The nodes on each side of a line, clients included; `None` if a side is empty.
+/// Returns the nodes on each side of a line, clients included. Returns `None` if the drag is too
+/// short or a side is empty.
 #[must_use]
 pub fn sides(stroke: Stroke, layout: &Layout) -> Option<[Vec<u16>; 2]> {
     let Stroke { from, to, .. } = stroke;
     if from.distance(to) < MIN_DRAG {
         return None;
     }
+    // The sign of the cross product tells which side of the line a point is on.
     let left = |point: Point| {
         (to.x - from.x) * (point.y - from.y) - (to.y - from.y) * (point.x - from.x) < 0.0
     };
@@ -40,7 +46,7 @@ pub fn sides(stroke: Stroke, layout: &Layout) -> Option<[Vec<u16>; 2]> {
     Some(if a[0] == 0 { [a, b] } else { [b, a] })
 }
 
-/// The partition action for these sides.
+/// Returns the script action that partitions the network into these sides.
 #[must_use]
 pub fn partition_action(sides: &[Vec<u16>; 2]) -> Value {
     let groups = sides.iter().map(|side| Value::from(side.clone())).collect();
@@ -50,7 +56,8 @@ pub fn partition_action(sides: &[Vec<u16>; 2]) -> Value {
     Value::Object(entry)
 }
 
-/// The sides in words: `A: R0, R1 | B: R2, R3`, or how many are on each.
+/// Describes the sides in words, such as `A: R0, R1 | B: R2, R3`. A side with more than eight nodes
+/// gets a count instead of names.
 #[must_use]
 pub fn describe(sides: &[Vec<u16>; 2], membership: &Membership) -> String {
     let name = |side: &Vec<u16>| {
@@ -65,7 +72,8 @@ pub fn describe(sides: &[Vec<u16>; 2], membership: &Membership) -> String {
     format!("A: {} | B: {}", name(&sides[0]), name(&sides[1]))
 }
 
-/// The letter that names a side. Sides have no colours, because those mean terms and values.
+/// Returns the letter that names a side. Sides have no colours, because colours stand for terms and
+/// values.
 #[must_use]
 pub fn letter(side: u8) -> String {
     char::from(b'A' + side % 26).into()
@@ -86,6 +94,7 @@ pub(super) fn draw(scene: &mut Scene, stroke: Stroke, layout: &Layout) {
             scene.bold(corner, letter(side), 12.0, inks[1 - index]);
         }
     }
+    // Extend the line as dashes, far enough in both directions to cross the whole stage.
     let scale = (layout.size.0 + layout.size.1) / from.distance(to).max(1.0);
     let (dx, dy) = ((to.x - from.x) * scale, (to.y - from.y) * scale);
     let ends = (at(from.x - dx, from.y - dy), at(to.x + dx, to.y + dy));

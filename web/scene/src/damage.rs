@@ -34,12 +34,13 @@ impl Damage {
         bottom: f32::NEG_INFINITY,
     };
 
-    /// Returns a rectangle outside of which both lists of marks paint the same, or `None` if they do
-    /// so everywhere.
+    /// Returns a rectangle outside of which both lists of marks paint the same, or `None` if they
+    /// paint the same everywhere.
     ///
     /// Both lists are read once, in step. Where they differ, a mark has been added, removed or
-    /// changed, and the one that enlarges the damage less is taken for it. A wrong guess only costs
-    /// area: the mark's twin in the other list is then inside the damage, and is passed over too.
+    /// changed. The function guesses that the culprit is the mark that enlarges the damage less,
+    /// and skips it. A wrong guess only costs area: the matching mark in the other list then lies
+    /// inside the damage, and is skipped too.
     #[must_use]
     pub fn between(mut before: &[Mark], mut after: &[Mark]) -> Option<Self> {
         let mut damage = Self::EMPTY;
@@ -124,7 +125,7 @@ mod tests {
     use quorumscope_session::session::Session;
     use quorumscope_session::testing::seek;
 
-    /// Discs with a radius of 3 on the x axis.
+    /// Returns discs with a radius of 3 at these places on the x axis.
     fn discs(places: &[f32]) -> Vec<Mark> {
         let mut scene = Scene::default();
         for x in places {

@@ -1,4 +1,7 @@
-//! Describes the stage for screen readers.
+//! Describes the stage in words, for screen readers.
+//!
+//! The description covers what a sighted visitor would see: the arrangement of the nodes, how many
+//! are down, the messages in flight, any lies and violations, and the panel beside the nodes.
 
 use crate::{atlas, picture};
 use quorumscope_engine::model::protocol::NodeId;
@@ -23,11 +26,12 @@ pub fn describe(present: &Present, viewpoint: Option<NodeId>) -> String {
     }
     let mut text = describe_nodes(present, viewpoint);
     let panel = present.node_panel(viewpoint);
-    for sentence in panel.iter().flat_map(|it| &it.description) {
+    for sentence in panel.iter().flat_map(|panel| &panel.description) {
         text.push(' ');
         text.push_str(sentence);
     }
-    // The stage writes the times of a violation's facts exactly, since they may be very close.
+    // Keep times exact, as the stage does for the facts of a violation, because those times may be
+    // very close together.
     present.names().sentence_with_exact_times(&text)
 }
 
@@ -72,7 +76,8 @@ fn describe_nodes(present: &Present, viewpoint: Option<NodeId>) -> String {
     text + &describe_conflict(present).unwrap_or_default()
 }
 
-/// What the first Byzantine nodes tell whom, and the facts of a violation.
+/// Describes what the first few Byzantine nodes sent to whom, and the facts of a violation. Returns
+/// `None` if there is no conflict.
 fn describe_conflict(present: &Present) -> Option<String> {
     let conflict = present.board.conflict.as_ref()?;
     let membership = &present.membership;
@@ -100,7 +105,8 @@ fn describe_conflict(present: &Present) -> Option<String> {
     Some(format!("{text} {sentence}"))
 }
 
-/// The title, metrics and notes above the stage; a node's local view has only the title.
+/// Returns the title, metrics and notes above the stage as text. From one node's viewpoint, returns
+/// only the title.
 #[must_use]
 pub fn headline(present: &Present, viewpoint: Option<NodeId>) -> String {
     let headline = &present.board.headline;
@@ -111,14 +117,15 @@ pub fn headline(present: &Present, viewpoint: Option<NodeId>) -> String {
     }
 }
 
-/// Describes the servers' layout: `4 replicas in a ring`.
+/// Describes how the servers are arranged, such as `4 replicas in a ring`.
 fn describe_layout(present: &Present) -> String {
     let parts = present.membership.role_ranges();
     let parts = parts.filter(|(role, nodes)| role.serves && !nodes.is_empty());
     let parts = parts.map(|(role, nodes)| {
         let nodes = role.counted(nodes.len() as u16);
         match role.place {
-            // Each node's own label names its region.
+            // On a map, the arrangement is not described, because each node's own label names its
+            // region.
             _ if atlas::shown_regions(present).is_some() => nodes,
             Place::Ring => t!("{nodes} in a ring", nodes),
             Place::Centre => t!("{nodes} in the middle", nodes),

@@ -1,5 +1,8 @@
-//! Scenes as figures of a target size, in fixed colours on white. The page and the command line
-//! write the same files.
+//! Exports scenes as SVG figures of a target size, such as a slide or a column of a paper.
+//!
+//! A figure has fixed colours on white, whatever the page's theme. Its scale is chosen so that the
+//! smallest text is still readable at the target size. The page and the command line both use this
+//! module, so they write the same files.
 
 use super::layout::Layout;
 use super::measure::{SMALL, abridged};
@@ -18,10 +21,10 @@ use std::fmt::Write;
 
 /// The height of the caption of a stage.
 const CAPTION: f32 = 24.0;
-/// The height of a stage in a column, if it is the only one.
+/// The height of a stage in a column-sized figure, unless several stages must share less room.
 const COLUMN_STAGE: f32 = 400.0;
 
-/// The colours of the kinds of message, each with that of its letter, and those of a partition.
+/// The colour of each kind of message, paired with the colour of the letter on it.
 const KINDS: [(&str, &str); 8] = [
     ("#56b4e9", "#10161d"),
     ("#e69f00", "#10161d"),
@@ -33,7 +36,7 @@ const KINDS: [(&str, &str); 8] = [
     ("#f0e442", "#10161d"),
 ];
 
-/// The colour of an ink in the page's light theme, but with white paper.
+/// Returns the colour of an ink in the page's light theme, but with a white background.
 #[must_use]
 pub const fn colour(ink: Ink) -> &'static str {
     match ink {
@@ -57,8 +60,8 @@ pub const fn colour(ink: Ink) -> &'static str {
     }
 }
 
-/// The width and the greatest height of a figure in the units of a scene, whose smallest type then
-/// has the least size of the target.
+/// Returns the width and the maximum height of a figure, in the units of a scene. At this scale, a
+/// scene's smallest text has the minimum font size of the target.
 #[must_use]
 pub fn room(size: Size) -> (f32, f32) {
     let (width, height) = size.pixels();
@@ -69,7 +72,8 @@ pub fn room(size: Size) -> (f32, f32) {
     )
 }
 
-/// An SVG image of the target's width. It shows an area of this extent, with each scene at its offset.
+/// Returns an SVG image of the target's width. The image shows an area of size `extent`, with each
+/// scene drawn at its offset.
 #[must_use]
 pub fn image(
     scenes: &[(Scene, (f32, f32))],
@@ -80,7 +84,7 @@ pub fn image(
     image_of_width(scenes, extent, size.pixels().0 as f32, title)
 }
 
-/// The same, for a width in pixels.
+/// Returns an SVG image like [`image`], for a width given in pixels.
 pub fn image_of_width(
     scenes: &[(Scene, (f32, f32))],
     extent: (f32, f32),
@@ -115,7 +119,8 @@ pub struct Stage<'a> {
     pub title: String,
 }
 
-/// The stage of one instant as an SVG image, with its phases and its verdict if they may be shown.
+/// Returns the stage of one instant as an SVG image, with its phases and its verdict if they may be
+/// shown.
 #[must_use]
 pub fn stage_of_instant(instant: &Instant, title: String, size: Size) -> String {
     let viewpoint = instant.visibility.viewpoint();
@@ -131,13 +136,14 @@ pub fn stage_of_instant(instant: &Instant, title: String, size: Size) -> String 
     stages_with_bars(&[stage], PhaseBar::of_instant(instant).as_slice(), size)
 }
 
-/// Stages as one SVG image: side by side on a slide, and below each other in a column.
+/// Returns several stages as one SVG image: side by side on a slide, and below each other in a
+/// column.
 #[must_use]
 pub fn stages(all: &[Stage<'_>], size: Size) -> String {
     stages_with_bars(all, &[], size)
 }
 
-/// The same, with the phases and the verdict of each.
+/// Returns an image like [`stages`], with a bar of phases and the verdict below each stage.
 #[must_use]
 pub fn stages_with_bars(all: &[Stage<'_>], bars: &[PhaseBar], size: Size) -> String {
     let room = room(size);
@@ -157,7 +163,7 @@ pub fn stages_with_bars(all: &[Stage<'_>], bars: &[PhaseBar], size: Size) -> Str
         if let Some(bar) = bars.get(index) {
             bar.draw(&mut scene, at(0.0, height), each.0);
         }
-        // A long title gives way to the time.
+        // Shorten a long title, to leave 150 pixels for the time.
         let run = abridged(&stage.title, 12.0, false, each.0 - 150.0).unwrap_or_default();
         let caption = caption(&run, stage.present.now);
         let middle = at(each.0 / 2.0, each.1 - CAPTION / 2.0);
@@ -170,12 +176,12 @@ pub fn stages_with_bars(all: &[Stage<'_>], bars: &[PhaseBar], size: Size) -> Str
         &scenes,
         extent,
         size,
-        all.first().map_or("", |it| &it.title),
+        all.first().map_or("", |stage| &stage.title),
     )
 }
 
-/// The line below an exported stage. A title may be a sentence, such as "The primary crashes", so
-/// the time must not read as its end.
+/// Returns the caption below an exported stage. The time is labelled, so that it does not read as
+/// the end of a title such as "The primary crashes".
 #[must_use]
 pub fn caption(title: &str, time: Time) -> String {
     t!("{title} · Time: {time}", title, time)

@@ -1,4 +1,5 @@
-//! Canvas geometry, in CSS pixels from the top left.
+//! Points, rectangles and drag strokes, in CSS pixels from the top left of the canvas. The y axis
+//! points down.
 
 /// A point in CSS pixels from the top left.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -15,8 +16,8 @@ pub const fn at(x: f32, y: f32) -> Point {
     Point { x, y }
 }
 
-/// Sine and cosine of an angle in radians. On wasm this calls JavaScript's `Math`, to keep the
-/// binary small.
+/// Returns the sine and cosine of an angle in radians. On wasm this calls JavaScript's `Math`, to
+/// keep the binary small.
 #[must_use]
 pub fn sin_cos(angle: f32) -> (f32, f32) {
     #[cfg(target_arch = "wasm32")]
@@ -42,13 +43,13 @@ impl Point {
         )
     }
 
-    /// This point, translated by `(x, y)`.
+    /// Returns this point, translated by `(x, y)`.
     #[must_use]
     pub fn offset(self, x: f32, y: f32) -> Self {
         at(self.x + x, self.y + y)
     }
 
-    /// The Euclidean distance to `other`.
+    /// Returns the Euclidean distance to `other`.
     #[must_use]
     pub fn distance(self, other: Self) -> f32 {
         (self.x - other.x).hypot(self.y - other.y)
@@ -58,13 +59,13 @@ impl Point {
 /// A rectangle: its top left corner and its size.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Rect {
-    /// Its left edge.
+    /// The x coordinate of the left edge.
     pub x: f32,
-    /// Its top edge.
+    /// The y coordinate of the top edge.
     pub y: f32,
-    /// Its width.
+    /// The width.
     pub w: f32,
-    /// Its height.
+    /// The height.
     pub h: f32,
 }
 
@@ -75,7 +76,7 @@ pub const fn rect(x: f32, y: f32, w: f32, h: f32) -> Rect {
 }
 
 impl Rect {
-    /// A rectangle of the given size, centered on a point.
+    /// Creates a rectangle of the given size, centred on a point.
     #[must_use]
     pub fn from_center(center: Point, (width, height): (f32, f32)) -> Self {
         rect(
@@ -86,50 +87,51 @@ impl Rect {
         )
     }
 
-    /// Its center.
+    /// Returns the centre.
     #[must_use]
     pub fn center(self) -> Point {
         at(self.x + self.w / 2.0, self.y + self.h / 2.0)
     }
 
-    /// Its right edge.
+    /// Returns the x coordinate of the right edge.
     #[must_use]
     pub fn right(self) -> f32 {
         self.x + self.w
     }
 
-    /// Its bottom edge.
+    /// Returns the y coordinate of the bottom edge.
     #[must_use]
     pub fn bottom(self) -> f32 {
         self.y + self.h
     }
 
-    /// This rectangle, expanded by a margin on every side.
+    /// Returns this rectangle, expanded by a margin on every side. A negative margin shrinks it.
     #[must_use]
     pub fn inflate(self, by: f32) -> Self {
         Self::from_center(self.center(), (self.w + 2.0 * by, self.h + 2.0 * by))
     }
 
-    /// The gap to `other`; negative if they overlap.
+    /// Returns the larger of the horizontal and vertical gaps to `other`. The result is negative if
+    /// the rectangles overlap.
     #[must_use]
     pub fn gap(self, other: Self) -> f32 {
         let across = (other.x - self.right()).max(self.x - other.right());
         across.max((other.y - self.bottom()).max(self.y - other.bottom()))
     }
 
-    /// Whether it overlaps another.
+    /// Returns whether this rectangle overlaps `other`. Rectangles that only touch do not overlap.
     #[must_use]
     pub fn intersects(self, other: Self) -> bool {
         self.gap(other) < 0.0
     }
 
-    /// Whether a point lies in it.
+    /// Returns whether a point lies inside this rectangle or on its edge.
     #[must_use]
     pub fn contains(self, point: Point) -> bool {
         self.gap(Self::from_center(point, (0.0, 0.0))) <= 0.0
     }
 
-    /// This rectangle, moved as little as possible to lie inside `outer`.
+    /// Returns this rectangle, moved as little as possible to lie inside `outer`.
     #[must_use]
     pub(crate) fn clamp_to(self, outer: Self) -> Self {
         let x = self.x.min(outer.right() - self.w).max(outer.x);
@@ -137,8 +139,8 @@ impl Rect {
         Self { x, y, ..self }
     }
 
-    /// This rectangle, moved as little as possible to lie inside `outer` and, if there is room for
-    /// that, outside `obstacle`.
+    /// Returns this rectangle, moved as little as possible to lie inside `outer` and, if there is
+    /// room for that, outside `obstacle`.
     #[must_use]
     pub fn clear_of(self, obstacle: Self, outer: Self) -> Self {
         let inside = self.clamp_to(outer);
@@ -158,7 +160,8 @@ impl Rect {
         nearest.unwrap_or(inside)
     }
 
-    /// Where the line from its center to a point crosses its edge.
+    /// Returns where the line from the centre to `towards` crosses the edge, or `towards` itself if
+    /// that lies inside.
     #[must_use]
     pub(crate) fn edge_towards(self, towards: Point) -> Point {
         let center = self.center();
@@ -171,10 +174,10 @@ impl Rect {
 /// The line of a drag gesture.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Stroke {
-    /// Its start.
+    /// The point at which the drag began.
     pub from: Point,
-    /// Its end.
+    /// The point that the drag has reached.
     pub to: Point,
-    /// Whether it began at a node, and so selects a link rather than a partition.
+    /// Whether the drag began at a node, and so selects a link rather than a partition.
     pub from_node: bool,
 }

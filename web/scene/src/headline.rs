@@ -1,4 +1,8 @@
-//! The line at the top of the stage: a title or an alert, and live metrics.
+//! Draws the headline at the top of the stage: a title or an alert at the left, and live metrics at
+//! the right.
+//!
+//! The line is often too short for everything. An alert gets its room first, then as many metrics
+//! as fit, and a plain title only what is left.
 
 use super::pen::Pen;
 use super::stage_view::StageView;
@@ -15,15 +19,15 @@ const MARGIN: f32 = 10.0;
 /// The minimum gap between metrics, and the gap between a label and its value.
 const METRIC_GAP: f32 = 12.0;
 const VALUE_GAP: f32 = 4.0;
-/// What systems write for a metric that has no value yet.
+/// The text that systems write for a metric that has no value yet.
 const NO_VALUE: &str = "–";
 const VALUE: Pen = Pen {
     ink: Ink::Ink,
     ..Pen::TAG
 };
 
-/// Draws the headline. A node's local view has no metrics, alerts or notes. A figure has no plain
-/// title, and no metric that still lacks a value.
+/// Draws the headline. From one node's viewpoint, there are no metrics, alerts or notes. A figure
+/// omits a plain title, and any metric that has no value yet.
 pub(super) fn draw(scene: &mut Scene, present: &Present, width: f32, view: &StageView<'_>) {
     let observer = view.viewpoint.is_none();
     let headline = &present.board.headline;
@@ -67,7 +71,8 @@ pub(super) fn draw(scene: &mut Scene, present: &Present, width: f32, view: &Stag
         value.draw(scene, at(x + VALUE_GAP, CENTRE_Y), Align::Start);
     }
     let fitted = Pen::NOTE.fit(&heading, room - taken);
-    // The page and an export name the system themselves, so only a variant's title says more.
+    // The page and an export already name the system, so a plain title is drawn only if it names a
+    // variant.
     let names_variant = !view.is_figure && heading.full != t(present.spec.title);
     if let Some(heading) = fitted.filter(|_| is_urgent || names_variant) {
         heading.draw(scene, at(MARGIN, CENTRE_Y), Align::Start);

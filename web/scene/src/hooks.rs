@@ -1,9 +1,9 @@
-//! The painters that the stage calls, but that arrive after the first download.
+//! Holds the painters that the stage calls, but that arrive after the first download.
 //!
-//! The stage is in the first part, so it calls its optional painters through pointers, as the session
-//! calls its optional builders; [`quorumscope_session::hooks`] explains the design. Where a painter
-//! needs data that the session builds late, its `install_` function installs that builder too, so
-//! that a board never holds what the stage cannot draw.
+//! The stage is in the first download, so it calls its optional painters through pointers, just as
+//! the session calls its optional builders. [`quorumscope_session::hooks`] explains the design.
+//! Where a painter needs data that the session builds late, its `install_` function installs that
+//! builder too, so that a board never holds what the stage cannot draw.
 
 use crate::picture::Picture;
 use crate::{atlas, conflict, illustration, node_panel, quiet, schematic};
@@ -11,7 +11,7 @@ use quorumscope_session::hooks::{self as builders, IS_SPLIT};
 use quorumscope_session::schematic::KINDS;
 use std::cell::Cell;
 
-/// The painters; each is `None` until its part has loaded.
+/// The optional painters. Each is `None` until its code has loaded.
 #[derive(Clone, Copy)]
 pub(crate) struct Hooks {
     pub(crate) conflict_painter: Option<&'static dyn conflict::ConflictPainter>,
@@ -40,7 +40,8 @@ impl Hooks {
         schematics: [None; KINDS],
     };
 
-    /// The hooks before any download. As a constant, the branch that is not taken links nothing.
+    /// The hooks at start-up: none in a build that is split into parts, and otherwise all. This is
+    /// a constant, so that the branch that is not taken links no code.
     const AT_START: Self = if IS_SPLIT {
         Self::NONE
     } else {
@@ -101,7 +102,7 @@ thread_local! {
     static HOOKS: Cell<Hooks> = const { Cell::new(Hooks::AT_START) };
 }
 
-/// The hooks of the parts that have loaded.
+/// Returns the hooks of the parts that have loaded.
 pub(crate) fn installed() -> Hooks {
     HOOKS.get()
 }
@@ -161,7 +162,8 @@ pub fn install_schematic(kind: Option<schematic::Kind>) {
     }
 }
 
-/// The reader of the kind of schematic with this index, once it has loaded.
+/// Returns the reader for the kind of schematic with this index, or `None` if it has not loaded
+/// yet.
 pub(crate) fn schematic_reader(kind: usize) -> Option<schematic::SchematicReader> {
     if const { IS_SPLIT } {
         installed().schematics[kind]

@@ -1,4 +1,12 @@
-//! Draws a system's own [`Illustration`].
+//! Draws a system's own [`Illustration`], for systems that the standard stage does not suit.
+//!
+//! An illustration is plain data: a placement for the nodes, a disc for each node, shapes such as
+//! arrows between them, and an optional panel such as a table or a tree. The system supplies that
+//! data, and this module turns it into marks. The submodules each add one kind of element to
+//! `IllustrationDrawing`.
+//!
+//! Texts never overlap. Each text reserves its area as it is drawn, and a text that finds no free
+//! area is left out.
 
 mod arrows;
 mod discs;
@@ -28,6 +36,7 @@ use quorumscope_engine::drawing::stage::{Arrangement, Text};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_session::present::Present;
 
+/// The picture that places and draws illustrations.
 pub(crate) struct Illustrator;
 
 impl Picture for Illustrator {
@@ -71,7 +80,8 @@ impl Picture for Illustrator {
         let expanded = board.expanded.as_ref().map(|(node, ..)| *node);
         Drawn {
             messages: self.has_arrows(canvas.present),
-            // The table describes the selected node, whose card would hide its arrows.
+            // The panel's table already describes the selected node, so the node's card stays
+            // closed. The card would hide the node's arrows.
             details: matches!(panel, Some(Panel::Table { .. }))
                 && view.viewpoint.is_none()
                 && expanded == view.focus.node,
@@ -96,7 +106,7 @@ impl Picture for Illustrator {
     }
 }
 
-/// An illustration being drawn.
+/// The state needed to draw one illustration.
 struct IllustrationDrawing<'a> {
     /// The layer below the messages.
     below: &'a mut Scene,
@@ -111,12 +121,14 @@ struct IllustrationDrawing<'a> {
 }
 
 impl IllustrationDrawing<'_> {
-    /// Draws in order of importance, because a text without room is left out.
+    /// Draws the parts of an illustration in order of importance, because a text that finds no room
+    /// is left out.
     fn draw(&mut self, picture: &Illustration) {
         let has_discs = self.layout.cards.is_empty();
-        // A field numbers all of its nodes or none.
+        // A field (a large population) numbers either all of its nodes or none, so check whether
+        // the highest number fits.
         let highest = (self.layout.nodes.len() - 1).to_string();
-        let is_small = |it: &NodePlace| super::node::fit_name(&highest, it.radius).is_none();
+        let is_small = |place: &NodePlace| super::node::fit_name(&highest, place.radius).is_none();
         let has_dots =
             self.present.board.is_field() && self.layout.nodes.first().is_some_and(is_small);
         if has_dots {
@@ -136,7 +148,7 @@ impl IllustrationDrawing<'_> {
                 self.key(entries);
             }
         }
-        // Only a ring has room for captions.
+        // Many nodes form a spiral, which has no room for captions.
         let has_tree = matches!(picture.panel, Some(Panel::Tree(_)));
         let is_spiral = (has_tree || self.present.board.is_field())
             && self.layout.nodes.len() > field::MAX_RING;
@@ -148,11 +160,12 @@ impl IllustrationDrawing<'_> {
         }
     }
 
-    /// Whether to show what only the observer knows.
+    /// Returns whether to show what only the observer knows.
     fn observes(&self) -> bool {
         self.view.viewpoint.is_none() && !self.present.board.is_concealed
     }
 
+    /// Returns whether a text is not empty and may be shown to this viewer.
     fn shows(&self, text: &Text) -> bool {
         !text.is_empty() && (!text.observed || self.observes())
     }
@@ -161,14 +174,15 @@ impl IllustrationDrawing<'_> {
         self.layout.nodes.get(node.index()).copied()
     }
 
-    /// Reserves an area if it is free.
+    /// Reserves an area if it is free, and returns whether it was.
     fn reserve(&mut self, area: Rect) -> bool {
         let free = is_free(area.inflate(1.0), self.layout, self.taken);
         self.taken.extend(free.then_some(area));
         free
     }
 
-    /// Reserves a free area next to `anchor`, as near to the direction `(x, y)` as possible.
+    /// Reserves a free area of `size` next to `anchor`, as near to the direction `(x, y)` as
+    /// possible. Tries all directions close to the anchor before moving further out.
     fn beside(&mut self, anchor: Rect, (x, y): (f32, f32), size: (f32, f32)) -> Option<Rect> {
         const TURNS: [f32; 12] = [
             0.0, 0.06, -0.06, 0.12, -0.12, 0.18, -0.18, 0.25, -0.25, 0.37, -0.37, 0.5,

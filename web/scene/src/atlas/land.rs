@@ -1,16 +1,20 @@
-//! The projection and the land of the world map, for the stage and for charts.
+//! Projects coordinates onto the world map and draws its land, for the stage and for charts.
+//!
+//! The outlines of the land come from a separate file, which the caller hands to [`set_land`].
+//! Until then, maps are drawn without land.
 
 use crate::geometry::{Point, Rect};
 use crate::recent::Recent;
 use crate::{Ink, Scene, Seg};
 use std::cell::RefCell;
 
-/// A degree of longitude is drawn this much shorter than one of latitude, as it is at 30°.
+/// The length of a degree of longitude relative to a degree of latitude. This is the true ratio at
+/// a latitude of 30°.
 const SQUEEZE: f32 = 0.87;
-/// The degrees around the outermost regions, and the fewest that the map spans across.
+/// The margin around the outermost regions, and the minimum width of the map, both in degrees.
 const MARGIN: f32 = 13.0;
 const MIN_SPAN: f32 = 80.0;
-/// What ends an outline in the file of the land.
+/// The number that ends each outline in the land file.
 pub(super) const END: i16 = i16::MAX;
 
 thread_local! {
@@ -28,15 +32,17 @@ pub(crate) struct Projection {
 }
 
 impl Projection {
-    /// The largest that shows all these places in an area.
+    /// Returns the largest projection that shows all `places` within `area`. Places are in degrees
+    /// east and north.
     pub(crate) fn fitting(places: &[(f32, f32)], area: Rect) -> Self {
         let range = |of: fn(&(f32, f32)) -> f32| {
-            let ends = |(low, high): (f32, f32), it: f32| (low.min(it), high.max(it));
+            let ends =
+                |(low, high): (f32, f32), degrees: f32| (low.min(degrees), high.max(degrees));
             let (low, high) = places.iter().map(of).fold((f32::MAX, f32::MIN), ends);
             (low.midpoint(high), high - low + 2.0 * MARGIN)
         };
-        let (east, across) = range(|it| it.0);
-        let (north, down) = range(|it| it.1);
+        let (east, across) = range(|place| place.0);
+        let (north, down) = range(|place| place.1);
         let scale = (area.w / (across.max(MIN_SPAN) * SQUEEZE)).min(area.h / down);
         Self {
             origin: area.center().offset(-east * SQUEEZE * scale, north * scale),
@@ -44,6 +50,7 @@ impl Projection {
         }
     }
 
+    /// Returns the point on the screen for a place in degrees east and north.
     pub(crate) fn of(self, degrees: (f32, f32)) -> Point {
         let (east, north) = degrees;
         let scale = self.pixels_per_degree;
@@ -54,18 +61,22 @@ impl Projection {
 /// Fills the land within an area.
 pub(crate) fn draw(scene: &mut Scene, projection: Projection, area: Rect) {
     let project = |_: &_| LAND.with_borrow(|land| projected(land, projection, area));
-    let segs = PROJECTED.with_borrow_mut(|it| it.get_or((projection, area), project));
+    let segs = PROJECTED.with_borrow_mut(|cache| cache.get_or((projection, area), project));
     if !segs.is_empty() {
         scene.path(segs, Some(Ink::Line), None).faded(0.8);
     }
 }
 
-/// The outlines as a path. Their points beyond `area` move to its edge.
+/// Projects the outlines into one path. Points outside `area` move to its edge, and points less
+/// than two pixels apart are merged.
 fn projected(land: &[Vec<(f32, f32)>], projection: Projection, area: Rect) -> Vec<Seg> {
     let mut segs = Vec::new();
     for outline in land {
         let place = |degrees| Rect::from_center(projection.of(degrees), (0.0, 0.0)).clamp_to(area);
-        let mut points: Vec<Point> = outline.iter().map(|it| place(*it).center()).collect();
+        let mut points: Vec<Point> = outline
+            .iter()
+            .map(|corner| place(*corner).center())
+            .collect();
         points.dedup_by(|next, last| next.distance(*last) < 2.0);
         if let [first, _, _, ..] = points[..] {
             segs.push(Seg::Move(first));
@@ -76,18 +87,24 @@ fn projected(land: &[Vec<(f32, f32)>], projection: Projection, area: Rect) -> Ve
     segs
 }
 
-/// Whether the land has been read.
+/// Returns whether the outlines of the land have been loaded.
 #[must_use]
 pub fn has_land() -> bool {
-    LAND.with_borrow(|it| !it.is_empty())
+    LAND.with_borrow(|land| !land.is_empty())
 }
 
-/// Reads the land from the file that `xtask/src/land.mjs` writes.
+/// Loads the outlines of the land from the file that `xtask/src/land.mjs` writes.
+///
+/// The file holds pairs of little-endian `i16` values, in tenths of a degree east and north.
 pub fn set_land(file: &[u8]) {
-    let numbers = file.as_chunks().0.iter().map(|it| i16::from_le_bytes(*it));
+    let numbers = file
+        .as_chunks()
+        .0
+        .iter()
+        .map(|bytes| i16::from_le_bytes(*bytes));
     let numbers: Vec<i16> = numbers.collect();
     let degrees = |[east, north]: &[i16; 2]| (f32::from(*east) / 10.0, f32::from(*north) / 10.0);
-    let outlines = numbers.split(|it| *it == END);
+    let outlines = numbers.split(|number| *number == END);
     PROJECTED.set(Recent::EMPTY);
     LAND.set(
         outlines

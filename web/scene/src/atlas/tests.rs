@@ -1,4 +1,4 @@
-//! Every system shows each node in its region, legibly.
+//! Tests that every system shows each node in its region, legibly.
 
 use super::land::END;
 use super::*;
@@ -36,7 +36,7 @@ fn check(present: &Present, what: &str) {
             for actor in &present.actors {
                 let name = regions::title_of(regions, actor.id).unwrap();
                 assert!(
-                    texts(&scene).iter().any(|it| it.0.starts_with(&name)),
+                    texts(&scene).iter().any(|text| text.0.starts_with(&name)),
                     "{name} of {what}"
                 );
             }
@@ -64,7 +64,7 @@ fn check(present: &Present, what: &str) {
             let Rect { x, y, w, h } = place.bounds();
             let crowned = rect(x, y - crown, w, h + crown).inflate(-0.01);
             let mut names = atlas.sites.iter().filter_map(|site| site.name);
-            assert!(!names.any(|it| it.intersects(crowned)), "{what}");
+            assert!(!names.any(|name| name.intersects(crowned)), "{what}");
             let touching =
                 (layout.nodes.iter()).filter(|node| node.bounds().intersects(place.bounds()));
             assert_eq!(touching.count(), 1, "{what}");
@@ -76,7 +76,7 @@ fn check(present: &Present, what: &str) {
 fn the_nodes_of_every_system_without_a_picture_of_its_own_stand_in_their_regions() {
     for spec in systems::known()
         .iter()
-        .filter(|it| it.illustration.is_none())
+        .filter(|spec| spec.illustration.is_none())
     {
         for places in [&WORLD[..], &["ireland", "frankfurt"], &["here", "there"]] {
             let present = present(json!({ "protocol": spec.name }), places);
@@ -101,13 +101,13 @@ fn every_size_of_cluster_has_room() {
 
 #[test]
 fn pins_and_land_have_the_same_projection() {
-    // A triangle with its corners in Virginia, Ireland and Sydney.
+    // The land is a triangle with its corners in Virginia, Ireland and Sydney.
     let file = [-780, 390, -70, 530, 1510, -340, END].map(i16::to_le_bytes);
     set_land(file.as_flattened());
     let (layout, scene) = render(&present(json!({}), &WORLD), STAGES[0]);
     set_land(&[]);
     let [virginia, oregon, ireland, sydney, _] =
-        [0, 1, 2, 3, 4].map(|it| layout.atlas.as_ref().unwrap().sites[it].at);
+        [0, 1, 2, 3, 4].map(|index| layout.atlas.as_ref().unwrap().sites[index].at);
     assert!(oregon.x < virginia.x && virginia.x < ireland.x && ireland.y < sydney.y);
     let Mark::Path { segs, .. } = &scene.marks[0] else {
         panic!("the land lies lowest");

@@ -1,4 +1,8 @@
-//! A row of cells: log entries, blocks, keys or queue slots.
+//! Draws a card's row of cells, such as log entries, blocks, keys or queue slots.
+//!
+//! All cells of a row have the same width. If they do not all fit, the padding shrinks first, then
+//! the texts take their short forms, and finally some cells are replaced by a count such as "+5". A
+//! log keeps its last cells, and a queue keeps its first.
 
 use super::super::measure::{SMALL, width};
 use super::super::pen::{Pen, observer_icon};
@@ -17,12 +21,13 @@ const GAP: f32 = 3.0;
 const HEADING: f32 = 15.0;
 const BAR_HEIGHT: f32 = 6.0;
 
+/// Returns the height of one line of cells, including any headings and level bars.
 pub(super) fn line_height(row: &Cells) -> f32 {
     let heading = if row.headings { HEADING } else { 0.0 };
     heading + HEIGHT + GAP + if row.levels { BAR_HEIGHT } else { 0.0 }
 }
 
-/// The uniform cell width of a row, for full or `short` texts.
+/// Returns the width that every cell of a row needs, with either the full or the `short` texts.
 fn cell_width(row: &Cells, short: bool, padding: f32) -> f32 {
     let text_width = |text: &Text, bold| {
         if short && !text.short.is_empty() {
@@ -38,8 +43,10 @@ fn cell_width(row: &Cells, short: bool, padding: f32) -> f32 {
     row.cells.iter().map(measure).fold(10.0, f32::max).ceil()
 }
 
-/// For `count` cells in lines of a width: the width of a cell, how many are shown, and the room for
-/// the number of the others.
+/// Fits `count` cells into `lines` lines that are `room` pixels wide.
+///
+/// Returns the width of a cell, the number of cells shown, and the width reserved for the overflow
+/// count, if there is one.
 fn fit(row: &Cells, count: usize, room: f32, lines: usize) -> (f32, usize, Option<f32>) {
     let columns = |width: f32, room: f32| ((room + GAP + 0.01) / (width + GAP)) as usize;
     // Use the largest width at which all cells fit; otherwise the smallest, with an overflow count.
@@ -67,8 +74,9 @@ fn fit(row: &Cells, count: usize, room: f32, lines: usize) -> (f32, usize, Optio
     }
 }
 
-/// How many places a log leaves for the entries up to `end` that it lacks; none if that would hide
-/// all of its own.
+/// Returns how many places a log leaves blank for the entries up to `end` that it lacks, so that
+/// the logs on all cards line up. Returns zero if the blanks would push out all of the log's own
+/// entries.
 fn missing_cells(row: &Cells, end: Option<u64>, room: f32, lines: usize) -> usize {
     let own = row
         .cells
@@ -82,7 +90,8 @@ fn missing_cells(row: &Cells, end: Option<u64>, room: f32, lines: usize) -> usiz
     if shown > count { count } else { 0 }
 }
 
-/// Draws `lines` lines of cells; `bounds` is that of the first line.
+/// Draws a row's label, its cells on up to `lines` lines, and its note. `bounds` is the area of the
+/// first line, and `index` is the row's position on the card.
 pub(super) fn draw(
     scene: &mut Scene,
     index: usize,
@@ -150,7 +159,8 @@ pub(super) fn draw(
         count.draw(scene, anchor, Align::Start);
     }
     if total == 0 && row.note.is_empty() {
-        // An empty place shows where the first entry will stand, and needs no word.
+        // An empty row shows a dashed outline where the first entry will appear, so it needs no
+        // text.
         let place = rect(x, middle(0) - HEIGHT / 2.0, HEIGHT.min(room), HEIGHT);
         let edge = Some((Ink::Faint, 1.0));
         (scene.rounded_rect(place.inflate(-0.75), 3.5, None, edge)).dashed();
@@ -163,13 +173,14 @@ pub(super) fn draw(
     }
 }
 
-/// The look of the value in a cell, while values conflict.
+/// Returns the look of a cell's value while values conflict, or `None` if there is no conflict or
+/// the cell is empty.
 fn look(cell: &Cell, style: &CardStyle<'_>) -> Option<Look> {
     let conflict = style.status.conflict.filter(|_| cell.fill != Fill::Empty)?;
     let found = if conflict.is_fixed {
         [Look::First, Look::Second]
             .into_iter()
-            .find(|it| it.hue() == cell.hue)
+            .find(|look| look.hue() == cell.hue)
     } else {
         (conflict.look_named(&cell.text.short)).or(conflict.look_named(&cell.text.full))
     };
@@ -235,6 +246,7 @@ pub(crate) fn draw_cell(
     }
 }
 
+/// Draws the heading above a cell and the level bar below it, if the row has them.
 fn draw_heading_and_bar(
     scene: &mut Scene,
     cell: &Cell,

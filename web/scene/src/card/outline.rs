@@ -73,7 +73,7 @@ fn cross_out(scene: &mut Scene, place: Rect) {
     }
 }
 
-/// Draws a dark box whose edge is that of a Byzantine node's star.
+/// Draws a dark box with a spiked edge, like the star of a round Byzantine node.
 pub(crate) fn spikes(scene: &mut Scene, place: Rect) {
     let tips = corners(place.inflate(SPIKE_HEIGHT - 1.0));
     let mut segs = vec![Seg::Move(tips[0])];

@@ -1,4 +1,7 @@
-//! The widgets of a card: lines of text, values, meters, arcs and dials.
+//! Draws the rows of a card: lines of text, large values, meters, vote counts and clock dials.
+//!
+//! Each kind of row has a fixed height, and a row is drawn either whole or not at all. The layout
+//! uses [`height_steps`] to choose card heights that cut no row in half.
 
 use super::super::measure::SMALL;
 use super::super::pen::{FittedText, Pen, ink_of};
@@ -14,14 +17,15 @@ use std::f32::consts::TAU;
 /// The minimum gap between two texts of a row.
 const TEXT_GAP: f32 = 6.0;
 const MIN_BAR_WIDTH: f32 = 22.0;
-/// A narrower dial has no reading, and its note stands below the face.
+/// A dial narrower than this omits its reading, and puts its note below the face.
 const MIN_DIAL_WIDTH: f32 = 84.0;
-/// Larger quorums are drawn as a continuous arc.
+/// A quorum with more votes than this is drawn as a continuous arc instead of segments.
 const MAX_SEGMENTS: u32 = 24;
-/// Shorter segments, in pixels, are also merged, because their gaps would be invisible.
+/// Segments shorter than this many pixels are also merged into one arc, because their gaps would be
+/// invisible.
 const MIN_SEGMENT_LENGTH: f32 = 7.0;
 
-/// The height of a row, or of one line for a row of cells.
+/// Returns the height of a row, or of one line for a row of cells.
 fn height(row: &Row) -> f32 {
     match row {
         Row::Line(..) | Row::Meter { .. } => 16.0,
@@ -39,7 +43,7 @@ fn lines(row: &Row) -> usize {
     }
 }
 
-/// The card heights that clip no row, in ascending order.
+/// Returns the card heights that clip no row, in ascending order.
 pub(crate) fn height_steps(rows: &[Row]) -> Vec<f32> {
     let mut steps = Vec::new();
     let mut total = HEADER + FOOTER;
@@ -53,7 +57,8 @@ pub(crate) fn height_steps(rows: &[Row]) -> Vec<f32> {
     steps
 }
 
-/// The row that a fact replaces on a card with this much room: its value, or else the last one.
+/// Returns the index of the row that the node's part in a violation replaces, on a card with `room`
+/// pixels for rows. This is the first large value that fits, or else the last row that fits.
 pub(super) fn for_fact(rows: &[Row], mut room: f32) -> usize {
     let mut last = 0;
     for (index, row) in rows.iter().enumerate() {
@@ -65,7 +70,7 @@ pub(super) fn for_fact(rows: &[Row], mut room: f32) -> usize {
     last
 }
 
-/// Draws a row at the top of `room` and returns its height; `None` if it does not fit.
+/// Draws a row at the top of `room` and returns its height, or `None` if the row does not fit.
 pub(crate) fn draw(
     scene: &mut Scene,
     index: usize,
@@ -130,7 +135,8 @@ pub(crate) fn draw(
     Some(bounds.h * lines as f32)
 }
 
-/// Draws a mark for each of a few votes, or a ring for many, and returns the width taken.
+/// Draws one mark for each needed vote, filled if the vote is held, and returns the width taken. If
+/// the marks would take more than about a third of the row, draws a ring instead.
 fn draw_votes(
     scene: &mut Scene,
     bounds: Rect,
@@ -219,7 +225,7 @@ fn meter_labels(
     rect(left, y - 3.0, right - left, 6.0)
 }
 
-/// Draws a progress bar. An inactive one has a fainter track.
+/// Draws a progress bar. If `level` is `None`, the bar is inactive and has a fainter track.
 pub(crate) fn bar(scene: &mut Scene, track: Rect, level: Option<f32>, ink: Ink) {
     let background = scene.rounded_rect(track, track.h / 2.0, Some(Ink::Edge), None);
     background.faded(if level.is_some() { 0.28 } else { 0.12 });
@@ -229,6 +235,8 @@ pub(crate) fn bar(scene: &mut Scene, track: Rect, level: Option<f32>, ink: Ink) 
     }
 }
 
+/// Draws a node's clock as a dial, with the reading and a note. The dial can also show true time,
+/// and a wedge for the clock's error bound.
 fn dial(scene: &mut Scene, dial: &Dial, bounds: Rect, pen: Pen, style: &CardStyle<'_>) {
     // On a narrow card, the face leaves room for the texts beside it.
     let radius = (bounds.w.max(100.0) / 2.0 - 36.0).min(22.0);

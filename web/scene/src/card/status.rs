@@ -12,7 +12,7 @@ use quorumscope_engine::t;
 use quorumscope_session::conflict::{Conflict, ConflictFact, Look, SentValue};
 use quorumscope_session::present::{Actor, Present};
 
-/// A figure has a pie only for a timeout of which less than this is left.
+/// A figure shows the pie of a timeout only once less than this fraction of the timeout is left.
 const ABOUT_TO_EXPIRE: f32 = 0.3;
 
 /// The protocol-independent indicators of a card.
@@ -25,33 +25,36 @@ pub(crate) struct Status<'a> {
     pub(crate) paused: bool,
     pub(crate) leads: bool,
     pub(crate) selected: bool,
-    /// Whether it is an end of the selected message or link.
+    /// Whether the card is an end of the selected message or link.
     pub(crate) involved: bool,
-    /// The name that the scenario gives to its node.
+    /// The custom name that the scenario gives to the card's node.
     pub(crate) name: Option<&'static str>,
     /// Used to find and abbreviate custom node names in the card's texts.
     pub(crate) membership: Option<Membership>,
     /// The position at which the logs on all cards end, so that they are aligned.
     pub(crate) log_end: Option<u64>,
-    /// The name, the length and the capacity of each bounded queue of its network interface.
+    /// The name, the length and the capacity of each bounded queue in the node's network interface.
     pub(crate) buffers: Vec<(&'static str, (u64, u64))>,
-    /// Its side of a partition.
+    /// The side of a partition that all of the card's nodes are on.
     pub(crate) side: Option<u8>,
-    /// The fraction that is left of its most urgent timeout.
+    /// The fraction that is left of the card's most urgent timeout.
     pub(crate) timeout: Option<f32>,
     /// The faults as text tags, the most important first.
     pub(crate) tags: Vec<Text>,
     /// The conflict that gives the card's cells their looks.
     pub(crate) conflict: Option<&'a Conflict>,
-    /// The look of the votes that its node is counting.
+    /// The look of the value whose votes the node is counting.
     pub(crate) counts: Option<Look>,
-    /// What its node tells whom, which replaces the rows.
+    /// The values that the node sent to each receiver. They are drawn in place of the rows.
     pub(crate) sent_values: &'a [SentValue],
-    /// Its node's part in a violation, which replaces one row.
+    /// The node's part in a violation, which replaces one row.
     pub(crate) fact: Option<&'a ConflictFact>,
 }
 
 impl<'a> Status<'a> {
+    /// Returns the status of the card that stands for `nodes`. The card looks crashed, Byzantine,
+    /// silent or paused only if all of its nodes are. From one node's viewpoint, no faults are
+    /// shown.
     pub(crate) fn of(present: &'a Present, nodes: &[NodeId], view: &StageView<'_>) -> Self {
         let actors = || nodes.iter().map(|node| &present.actors[node.index()]);
         let mut status = Self {
@@ -67,7 +70,7 @@ impl<'a> Status<'a> {
                 .filter_map(|node| *present.board.timeouts.get(node.index())?)
                 .reduce(f32::min)
                 .filter(|left| !view.is_figure || *left < ABOUT_TO_EXPIRE),
-            conflict: conflict::shown(present, view).filter(|it| it.has_values()),
+            conflict: conflict::shown(present, view).filter(|conflict| conflict.has_values()),
             ..Self::default()
         };
         if view.viewpoint.is_some() {
@@ -101,6 +104,8 @@ impl<'a> Status<'a> {
         status
     }
 
+    /// Returns a tag for each fault, the most important first. `actor` is the card's first node,
+    /// and `down` counts the crashed nodes.
     fn fault_tags(
         &self,
         actor: &Actor,
@@ -118,7 +123,8 @@ impl<'a> Status<'a> {
         add(self.paused, t!("paused").into(), Tone::Warn);
         let byzantine = Text::from(t!("Byzantine")).or(t!("traitor")).observed();
         add(has_byzantine, byzantine, Tone::Bad);
-        // The line of the partition shows the sides, and no text of a figure uses their letters.
+        // A figure needs no tag for the side: the partition's line shows the sides, and no text of
+        // a figure refers to their letters.
         if let Some(side) = self.side.filter(|_| !view.is_figure) {
             let side = cut::letter(side);
             add(

@@ -1,8 +1,10 @@
-//! The card of a Byzantine node is inverted.
+//! Inverts the colours of a Byzantine node's card, so that its content is readable on the dark
+//! fill.
 
 use super::super::{Ink, Mark};
 
-/// Exchanges the light and dark colours of a card's marks. Values and the eye keep theirs.
+/// Swaps the light and dark colours of a card's marks. The colours of values and of the observer's
+/// eye icon stay unchanged.
 pub(super) fn invert(marks: &mut [Mark]) {
     let invert = |ink: &mut Ink| match ink {
         Ink::Kind(_) | Ink::OnKind(_) => {}
@@ -21,7 +23,7 @@ pub(super) fn invert(marks: &mut [Mark]) {
             } => {}
             Mark::Path { fill, stroke, .. } => {
                 fill.iter_mut().for_each(invert);
-                stroke.iter_mut().for_each(|it| invert(&mut it.0));
+                stroke.iter_mut().for_each(|outline| invert(&mut outline.0));
             }
             Mark::Text { ink, .. } => invert(ink),
         }

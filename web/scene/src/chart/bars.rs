@@ -1,13 +1,14 @@
-//! Bar charts, stacked or grouped.
+//! Draws horizontal bar charts, either stacked or grouped. Small whole counts are drawn as one
+//! square per unit.
 
 use super::{Frame, block, legend, number, row_labels, ticks, x_tick};
 use crate::Scene;
 use quorumscope_engine::declarations::chart::Bars;
 
-/// The size and pitch of unit squares.
+/// The side of a unit square, and the distance from one square to the next, in pixels.
 const SQUARE: (f32, f32) = (9.0, 12.0);
 
-/// The length of the longest bar.
+/// Returns the length of the longest bar, in the chart's units.
 pub(super) fn longest(shape: &Bars) -> f64 {
     let length = |values: &Vec<f64>| {
         if shape.stacked {
@@ -23,6 +24,7 @@ pub(super) fn longest(shape: &Bars) -> f64 {
         .fold(0.0, f64::max)
 }
 
+/// Draws a bar chart with its legend, value axis and row labels.
 pub(super) fn draw(scene: &mut Scene, shape: &Bars, frame: Frame) {
     legend(scene, &shape.keys, frame);
     let max = frame.axes.x;

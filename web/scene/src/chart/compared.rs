@@ -1,4 +1,5 @@
-//! Shared axes and histogram bins for the charts of two compared runs.
+//! Makes the charts of two compared runs comparable, by giving them the same axes and the same
+//! histogram bins.
 
 use super::bars;
 use quorumscope_engine::declarations::chart::{ChartShape, Plot, Stroke};
@@ -16,10 +17,10 @@ pub(super) struct AxisRanges {
 }
 
 impl AxisRanges {
-    /// The axes that hold a plot, and the `other` one that it is compared with.
+    /// Returns axes that hold both `plot` and the `other` plot that it is compared with.
     pub(super) fn of(plot: &Plot, other: Option<&Plot>) -> Self {
         let own = Self::of_shape(&plot.shape);
-        let other = other.map_or(own, |it| Self::of_shape(&it.shape));
+        let other = other.map_or(own, |other| Self::of_shape(&other.shape));
         Self {
             x: own.x.max(other.x),
             y: own.y.max(other.y),
@@ -42,7 +43,7 @@ impl AxisRanges {
                     .curves
                     .iter()
                     .flat_map(|curve| &curve.points)
-                    .map(|it| it.1);
+                    .map(|point| point.1);
                 Self {
                     x,
                     y,
@@ -57,13 +58,14 @@ impl AxisRanges {
     }
 }
 
-/// Merges a histogram's bins to a common multiple of both bin widths, so that heights are
-/// comparable; `None` if no merging is needed.
+/// Merges a histogram's bins to a common multiple of both plots' bin widths, so that their heights
+/// are comparable. Returns `None` if no merging is needed.
 #[must_use]
 pub fn with_common_bins(plot: &Plot, other: &Plot) -> Option<Plot> {
     let own = bin_micros(plot)?;
     let theirs = bin_micros(other)?;
-    // Widths are 1, 2 or 5 times a power of ten.
+    // Widths are 1, 2 or 5 times a power of ten, so either the wider one or its double is a common
+    // multiple.
     let wider = own.max(theirs);
     let common = if wider.is_multiple_of(own.min(theirs)) {
         wider
@@ -95,6 +97,8 @@ pub fn with_common_bins(plot: &Plot, other: &Plot) -> Option<Plot> {
     Some(plot)
 }
 
+/// Returns the width of a histogram's bins in microseconds, or `None` if the plot has no curve with
+/// two points.
 fn bin_micros(plot: &Plot) -> Option<u64> {
     let ChartShape::Curves(shape) = &plot.shape else {
         return None;
@@ -112,7 +116,7 @@ mod tests {
     use quorumscope_engine::scenario::Scenario;
     use quorumscope_engine::world::open;
 
-    /// The histogram of pBFT's latency, which is five message delays.
+    /// Returns the histogram of pBFT's latency, which is five message delays.
     fn histogram(delay_ms: u32) -> Plot {
         let text = format!(r#"{{"latency": {{"model": "constant", "ms": {delay_ms}}}}}"#);
         let mut world = open(&Scenario::parse(&text).unwrap());

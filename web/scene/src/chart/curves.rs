@@ -1,4 +1,8 @@
-//! Line charts, with each curve labelled at its end.
+//! Draws line charts, on a linear or logarithmic scale.
+//!
+//! Each curve is labelled at its right end, in its own colour. If the names are too wide for the
+//! right margin, the chart gets a legend instead. A chart can also have vertical markers, and a
+//! curve that compares a few runs shows each run as a dot.
 
 use super::compared::AxisRanges;
 use super::frame::{MAX_MARGIN, SWATCH};
@@ -11,6 +15,7 @@ use quorumscope_engine::declarations::chart::{Curve, Curves, Stroke};
 use quorumscope_engine::declarations::metric::Unit;
 use quorumscope_engine::t;
 
+/// Draws the axes, the curves, the markers and the names of the curves.
 pub(super) fn draw(scene: &mut Scene, shape: &Curves, frame: Frame) {
     let x_max = frame.axes.x;
     let scale = Scale::of(shape, frame.axes);
@@ -38,7 +43,8 @@ pub(super) fn draw(scene: &mut Scene, shape: &Curves, frame: Frame) {
     }
 }
 
-/// The curves that get a label. A theoretical curve gets none if a measured curve has the same key.
+/// Returns the curves that get a label. A theoretical curve gets none if a measured curve has the
+/// same key.
 fn named(shape: &Curves) -> impl Iterator<Item = &Curve> {
     shape.curves.iter().filter(|curve| {
         let same = |other: &Curve| other.key == curve.key && other.stroke != Stroke::Theory;
@@ -48,7 +54,7 @@ fn named(shape: &Curves) -> impl Iterator<Item = &Curve> {
     })
 }
 
-/// The width of the widest value on the vertical axis.
+/// Returns the width of the widest label on the vertical axis.
 pub(super) fn left_margin(shape: &Curves, axes: AxisRanges) -> f32 {
     let ticks = Scale::of(shape, axes).ticks().into_iter();
     ticks
@@ -56,7 +62,8 @@ pub(super) fn left_margin(shape: &Curves, axes: AxisRanges) -> f32 {
         .fold(0.0, f32::max)
 }
 
-/// The width of the widest name; 0 if the names need a legend.
+/// Returns the width of the widest curve name, or 0 if the names are too wide for the margin and
+/// need a legend.
 pub(super) fn right_margin(shape: &Curves, width: f32) -> f32 {
     let names = named(shape).map(|curve| super::text_width(t(curve.key.name)));
     let names = names.fold(0.0, f32::max);
@@ -67,7 +74,7 @@ pub(super) fn right_margin(shape: &Curves, width: f32) -> f32 {
     }
 }
 
-/// The legend entries; empty if the labels fit beside the curves' ends.
+/// Returns the entries of the legend. The list is empty if the labels fit beside the curves' ends.
 pub(super) fn legend(shape: &Curves, width: f32) -> Vec<&'static str> {
     if right_margin(shape, width) > 0.0 {
         Vec::new()
@@ -86,10 +93,10 @@ fn tick_label(shape: &Curves, tick: f64) -> String {
     }
 }
 
-/// The vertical scale.
+/// The vertical scale, which maps values to heights.
 #[derive(Clone, Copy)]
 struct Scale {
-    /// The minimum of a logarithmic scale; `None` if linear.
+    /// The minimum of a logarithmic scale, or `None` if the scale is linear.
     min: Option<f64>,
     /// The minimum of a linear scale.
     low: f64,
@@ -98,6 +105,8 @@ struct Scale {
 
 impl Scale {
     fn of(shape: &Curves, axes: AxisRanges) -> Self {
+        // A logarithmic scale starts at a power of ten, and ignores values more than nine decades
+        // below the maximum.
         let min = axes.min_positive.max(axes.y / 1e9);
         let max = axes.y;
         let min = 10.0_f64.powf(min.log10().floor());
@@ -108,7 +117,7 @@ impl Scale {
         }
     }
 
-    /// The y coordinate of a value.
+    /// Returns the y coordinate of a value.
     fn y(self, value: f64, frame: Frame) -> f32 {
         let fraction = match self.min {
             Some(min) => (value.max(min) / min).log10() / (self.max / min).log10().max(1e-9),
@@ -117,7 +126,8 @@ impl Scale {
         frame.bottom - frame.height() * fraction as f32
     }
 
-    /// The tick values.
+    /// Returns the values that get a tick: round steps on both sides of zero on a linear scale, or
+    /// powers of ten on a logarithmic one.
     fn ticks(self) -> Vec<f64> {
         let Some(min) = self.min else {
             let mut all = ticks(self.max - self.low, 3);
@@ -125,7 +135,7 @@ impl Scale {
                 all[1..]
                     .iter()
                     .map(|tick| -tick)
-                    .filter(|it| *it >= self.low),
+                    .filter(|tick| *tick >= self.low),
             );
             all.retain(|tick| *tick <= self.max * 1.001);
             all.extend(below);
@@ -168,7 +178,7 @@ fn y_axis(scene: &mut Scene, shape: &Curves, scale: Scale, frame: Frame) {
     );
 }
 
-/// Draws a curve, and returns the y of its end.
+/// Draws a curve, and returns the y coordinate of its last point, or `None` if the curve is empty.
 fn draw_curve(
     scene: &mut Scene,
     curve: &Curve,
@@ -198,18 +208,18 @@ fn draw_curve(
     last_y
 }
 
-/// A run on a curve.
+/// A dot that stands for one run on a curve.
 struct Dot {
     point: Point,
     text: String,
-    /// Whether it lies on the marker's line.
+    /// Whether the dot lies on the marker's line.
     is_marked: bool,
-    /// Whether it is the run on the stage.
+    /// Whether the dot stands for the run on the stage.
     is_present: bool,
 }
 
-/// On a curve of a few runs with a marker on one, draws each run as a dot, with its value if that
-/// has room.
+/// Draws each run as a dot, labelled with its value where there is room. Does nothing unless the
+/// curve compares a few runs and marks one of them.
 fn draw_points(scene: &mut Scene, shape: &Curves, x_max: f64, scale: Scale, frame: Frame) {
     let Some(points) = shape.runs() else {
         return;
@@ -225,7 +235,7 @@ fn draw_points(scene: &mut Scene, shape: &Curves, x_max: f64, scale: Scale, fram
         && let Some(&(x, y)) = run.points.first()
     {
         let text = format!("{}: {}", t(run.key.name), quantity(shape.y.unit, y));
-        // Its label is placed first, since it must not give way to another.
+        // The marked run goes first, so that its label never has to give way to another.
         dots.insert(
             0,
             Dot {
@@ -253,6 +263,7 @@ fn draw_points(scene: &mut Scene, shape: &Curves, x_max: f64, scale: Scale, fram
             true => half + 6.0,
             false => 0.0,
         };
+        // The label stands above its dot, or below it near the top of the chart.
         let height = if point.y < frame.top + 30.0 {
             (point.y + 13.0).max(frame.top + 19.0)
         } else {
@@ -271,14 +282,16 @@ fn draw_points(scene: &mut Scene, shape: &Curves, x_max: f64, scale: Scale, fram
 
 /// Draws labelled vertical markers.
 fn draw_markers(scene: &mut Scene, shape: &Curves, x_max: f64, frame: Frame) {
-    // Marker labels share the line of the y axis title.
+    // Track the horizontal spans that are taken on the line of marker labels, which the y axis
+    // title shares.
     let mut occupied = vec![(0.0, frame.left + super::text_width(t(shape.y.title)) + 11.0)];
-    // The width of a label that stands beside its line.
+    // The horizontal span of the label that stands beside its line, if there is one.
     let mut beside = 0.0..0.0;
     for (index, (position, name)) in shape.marks.iter().enumerate() {
         let line = frame.x(*position, x_max);
         let half = super::text_width(name) / 2.0;
-        // Among the runs' values there is no room, so the label moves along its line.
+        // With runs, their values leave no room inside the plot, so the label shifts sideways to
+        // clear the axis title and the right edge.
         let x = match shape.runs() {
             Some(_) => line
                 .max(occupied[0].1 + half + 1.0)
@@ -289,7 +302,8 @@ fn draw_markers(scene: &mut Scene, shape: &Curves, x_max: f64, frame: Frame) {
             .iter()
             .all(|(left, right)| x + half < *left || x - half > *right);
         let has_label = is_free && x + half < frame.outer_width;
-        // Another line's label would seem to name this one.
+        // Skip an unlabelled line that passes through another line's label, because the label would
+        // seem to name it.
         if !has_label && beside.contains(&line) {
             continue;
         }

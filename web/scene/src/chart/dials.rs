@@ -1,4 +1,5 @@
-//! One dial for each clock; an exact clock points up.
+//! Draws one dial for each clock, whose hand shows the clock's offset from true time. The hand of
+//! an exact clock points straight up.
 
 use super::{Frame, LINE, SMALL, number, text_width};
 use crate::geometry::{Point, at, sin_cos};
@@ -10,9 +11,11 @@ use std::f32::consts::TAU;
 
 /// The minimum width of a dial with its name.
 const MIN_WIDTH: f32 = 30.0;
-/// A smaller dial has no tick marks and no second line of text.
+/// A dial with a smaller radius than this has no tick marks and no second line of text.
 const MIN_DETAIL_RADIUS: f32 = 14.0;
 
+/// Draws the dials in a grid, each with its name and offset, above a caption that gives their
+/// common scale.
 pub(super) fn draw(scene: &mut Scene, dials: &[OffsetDial], frame: Frame) {
     let count = dials.len().max(1);
     let rows = count.div_ceil((frame.width() / MIN_WIDTH).max(1.0) as usize);
@@ -30,6 +33,7 @@ pub(super) fn draw(scene: &mut Scene, dials: &[OffsetDial], frame: Frame) {
     let radius = ((cell.1 - text) / 2.0).min(cell.0 / 2.4).max(4.0);
 
     let fits = |text: &str| lines > 1.0 && text_width(text) + 4.0 <= cell.0;
+    // Choose a scale on which the widest error bound fits, as well as every offset.
     let bounds = dials.iter().filter_map(|dial| dial.within);
     let widest = step((2000.0 * bounds.fold(0.0, f64::max)) as u64, 1) as f64 / 1000.0;
     let full_scale = scale(dials).max(widest).max(1.0);
@@ -66,17 +70,19 @@ pub(super) fn draw(scene: &mut Scene, dials: &[OffsetDial], frame: Frame) {
     scene.text(anchor, caption, SMALL, Ink::Muted, Align::Start);
 }
 
-/// The point at an angle, in turns clockwise from the top.
+/// Returns the point at `length` from `middle`, at an angle given in turns clockwise from the top.
 fn polar(middle: Point, turn: f32, length: f32) -> Point {
     let (sin, cos) = sin_cos(turn * TAU);
     middle.offset(sin * length, -cos * length)
 }
 
+/// Draws one dial. `full_scale` is the offset in milliseconds that moves the hand by half a turn.
 fn draw_dial(scene: &mut Scene, dial: &OffsetDial, middle: Point, radius: f32, full_scale: f64) {
     scene.disc(middle, radius, Some(Ink::Node), Some((Ink::Edge, 1.25)));
     let turn = OffsetDial::turn(dial.value, full_scale) as f32;
     if let Some(within) = dial.within {
-        // The error bound on both sides of the hand. Arc angles start at the x axis.
+        // A wedge shows the error bound on both sides of the hand. Subtract a quarter turn, because
+        // arc angles start at the x axis.
         let half = OffsetDial::turn(within, full_scale) as f32;
         let from = (turn - half - 0.25) * TAU;
         let to = (turn + half - 0.25) * TAU;

@@ -1,4 +1,7 @@
-//! The margins of a chart, which grow with its labels, and the legend above it.
+//! Computes the plot area of a chart, and converts between values and positions in it.
+//!
+//! The margins grow with the labels that they must hold, and the top margin grows when the legend
+//! wraps. The page uses the same [`Frame`] to find out which value lies under the pointer.
 
 use super::compared::AxisRanges;
 use super::{LINE, curves, layers, logs, map, matrix, text_width};
@@ -29,13 +32,15 @@ pub struct Frame {
     pub(super) bottom: f32,
     /// The width of the whole picture.
     pub(super) outer_width: f32,
-    /// The leftward offset of every second row label when rows are dense; otherwise 0.
+    /// How far every second row label moves to the left when rows are dense, or 0 if labels are not
+    /// staggered.
     pub(super) stagger: f32,
     /// The number of side-by-side panels, for logs that overflow one. This frame is the first
     /// panel.
     pub(super) panels: usize,
     pub(super) axes: AxisRanges,
-    /// The fraction of the horizontal axis that the plot covers.
+    /// The fraction of the horizontal axis that the plot covers. This is below 1 if the compared
+    /// plot is longer.
     pub(super) filled: f32,
     /// The projection of a world map, and the area that it fills.
     pub(super) world: Option<(Projection, Rect)>,
@@ -94,6 +99,7 @@ impl<'a> AxisLabels<'a> {
         self.legend = names(keys);
     }
 
+    /// Counts a row, and widens the margins for its name and its note.
     fn head(&mut self, head: &Head) {
         self.rows += 1;
         self.left = self.left.max(text_width(&head.name));
@@ -101,27 +107,29 @@ impl<'a> AxisLabels<'a> {
     }
 }
 
-/// The translated names of keys.
+/// Returns the translated names of the keys.
 pub(super) fn names(keys: &[Key]) -> Vec<&'static str> {
     keys.iter().map(|key| t(key.name)).collect()
 }
 
 impl Frame {
-    /// The frame of a plot in a picture of this size.
+    /// Returns the frame of a plot in a picture of this size.
     #[must_use]
     pub fn of(plot: &Plot, size: (f32, f32)) -> Self {
         Self::compared(plot, None, size)
     }
 
-    /// Like [`Self::of`], with axes and margins shared with an `other` plot.
+    /// Returns a frame like [`Self::of`], but with axes and margins that also hold the `other`
+    /// plot.
     #[must_use]
     pub fn compared(plot: &Plot, other: Option<&Plot>, (width, height): (f32, f32)) -> Self {
         let axes = AxisRanges::of(plot, other);
         let mut labels = AxisLabels::of(&plot.shape, axes, width);
-        if let Some(other) = other.map(|it| AxisLabels::of(&it.shape, axes, width)) {
+        if let Some(other) = other.map(|plot| AxisLabels::of(&plot.shape, axes, width)) {
             (labels.left, labels.right) =
                 (labels.left.max(other.left), labels.right.max(other.right));
         }
+        // Logs that do not fit below each other continue in further panels to the right.
         let panels = match plot.shape {
             ChartShape::Logs(_) => {
                 let fit = ((height - TOP - BOTTOM) / LINE).max(1.0) as usize;
@@ -146,6 +154,8 @@ impl Frame {
             needed.min(width * MAX_MARGIN).max(min)
         };
         let pitch = (height - TOP - BOTTOM) / labels.rows.div_ceil(panels).max(1) as f32;
+        // If rows are a little too low for a line of text, their labels alternate between two
+        // columns.
         let staggered =
             (LINE * 0.6..LINE).contains(&pitch) && 2.0 * labels.left + 16.0 < width * MAX_MARGIN;
         let stagger = if staggered { labels.left + 6.0 } else { 0.0 };
@@ -183,7 +193,7 @@ impl Frame {
         frame
     }
 
-    /// The frame of one panel, and the rows in it.
+    /// Returns the frame of one panel, and the range of rows in it.
     pub(super) fn panel(&self, index: usize) -> (Self, Range<usize>) {
         let per_panel = self.rows.div_ceil(self.panels);
         let width = self.outer_width / self.panels as f32;
@@ -207,7 +217,8 @@ impl Frame {
             .min(self.left + max_width * columns.max(1) as f32);
     }
 
-    /// The position of each legend swatch, with line wrapping.
+    /// Returns the position of each legend swatch, wrapping to a new line at the edge of the
+    /// picture.
     pub(super) fn legend(&self, names: &[&str]) -> Vec<Point> {
         let room = |name: &&str| SWATCH + text_width(name) + GAP;
         let all: f32 = names.iter().map(room).sum();
@@ -224,7 +235,7 @@ impl Frame {
         names.iter().map(place).collect()
     }
 
-    /// Converts a point to fractions of the plot area; `None` if it is outside.
+    /// Converts a point to fractions of the plot area, or returns `None` if the point is outside.
     #[must_use]
     pub fn normalize(&self, point: Point) -> Option<(f64, f64)> {
         if self.panels > 1 {
@@ -250,12 +261,12 @@ impl Frame {
         self.bottom - self.top
     }
 
-    /// The x coordinate of a value on an axis that ends at `max`.
+    /// Returns the x coordinate of a value on an axis that ends at `max`.
     pub(super) fn x(&self, value: f64, max: f64) -> f32 {
         self.left + self.width() * (value / max) as f32
     }
 
-    /// The top and height of a row.
+    /// Returns the top and the height of one of `count` equal rows.
     pub(super) fn row(&self, index: usize, count: usize) -> (f32, f32) {
         let height = self.height() / count.max(1) as f32;
         (self.top + height * index as f32, height)

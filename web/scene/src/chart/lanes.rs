@@ -1,4 +1,7 @@
-//! Gantt charts; overlapping intervals are stacked.
+//! Draws Gantt charts: one lane per row, with a bar for each interval of time.
+//!
+//! Intervals that overlap in time are stacked in layers within their lane. When there are so many
+//! rows that each is only a few pixels high, the bars merge into plain areas without labels.
 
 use super::{Frame, block, fill_area, label_block, legend, rectangle, row_labels, x_axis};
 use crate::geometry::at;
@@ -9,16 +12,16 @@ use quorumscope_engine::declarations::chart::{Lanes, Look, Piece};
 use quorumscope_engine::declarations::metric::Unit;
 use std::cmp::Reverse;
 
-/// Keeps short intervals visible.
+/// The minimum width of a bar, which keeps short intervals visible.
 const MIN_BAR_WIDTH: f32 = 1.5;
 const MAX_BAR_HEIGHT: f32 = 26.0;
-/// The least height of a bar with a label.
+/// The minimum height of a bar that can hold a label.
 const LABELLED_HEIGHT: f32 = SMALL + 0.5;
 /// How much of a bar's height must show beside a bar that covers it.
 const MIN_OFFSET: f32 = 2.5;
-/// Lower rows than this have no gaps, which would make a moiré.
+/// Rows lower than this many pixels are drawn without gaps, which would make a moiré pattern.
 const DENSE: f32 = 4.0;
-/// The least width and height of a failure in dense rows.
+/// The minimum width and height of a failure in dense rows, so that it stays visible.
 const MIN_FAILURE_SIZE: f32 = 2.5;
 
 pub(super) fn draw(scene: &mut Scene, shape: &Lanes, frame: Frame) {
@@ -32,7 +35,7 @@ pub(super) fn draw(scene: &mut Scene, shape: &Lanes, frame: Frame) {
     row_labels(scene, shape.rows.iter().map(|(head, _)| head), frame);
 }
 
-/// The x coordinates of an interval's ends.
+/// Returns the x coordinates of an interval's ends.
 fn ends(interval: &Piece, frame: Frame) -> (f32, f32) {
     let x = |time: Time| frame.x(time.ms(), frame.axes.x);
     (x(interval.from), x(interval.to))
@@ -67,8 +70,8 @@ fn areas(scene: &mut Scene, shape: &Lanes, frame: Frame) {
     fill_area(scene, failures, Look::Bad);
 }
 
-/// The height of a bar and the offset between `count` layers. Layers overlap if that makes room for
-/// labels.
+/// Returns the height of a bar, and the vertical offset between layers, for `count` layers in
+/// `room` pixels. The layers overlap if that makes the bars high enough for labels.
 fn stacking(room: f32, count: usize) -> (f32, f32) {
     let even = (room / count.max(1) as f32).min(MAX_BAR_HEIGHT);
     let offset = (room - LABELLED_HEIGHT) / (count.max(2) - 1) as f32;
@@ -88,24 +91,28 @@ fn lane(scene: &mut Scene, shape: &Lanes, row: usize, frame: Frame) {
     let top = top + (row_height - height - offset * (count as f32 - 1.0)) / 2.0;
     let mut bars: Vec<(usize, &Piece)> = layers.into_iter().zip(intervals).collect();
     // Short bars come last, so that long ones do not cover them.
-    bars.sort_by_key(|(_, it)| Reverse(it.to.since(it.from)));
+    bars.sort_by_key(|(_, interval)| Reverse(interval.to.since(interval.from)));
     for (index, (layer, interval)) in bars.iter().enumerate() {
         let (left, right) = ends(interval, frame);
         let top = top + offset * *layer as f32;
         let look = shape.states[usize::from(interval.state)].style;
         let size = ((right - left - 0.5).max(MIN_BAR_WIDTH), height - 0.5);
         let mut free = (left, right);
+        // Overlapping bars get a rim in the background colour, and the label moves to the part that
+        // no later bar covers.
         if offset < height {
             let edge = Some((Ink::Paper, 1.0));
             scene.path(rectangle((left, top), size), Some(Ink::Paper), edge);
             if size.0 > SMALL {
-                let covers = bars[index + 1..].iter().map(|(_, it)| ends(it, frame));
+                let covers = bars[index + 1..]
+                    .iter()
+                    .map(|(_, later)| ends(later, frame));
                 free = covers.fold(free, uncovered);
             }
         }
         block(scene, (left, top), size, look);
         let middle = at(free.0.midpoint(free.1), top + height / 2.0);
-        // A name that does not fit loses what follows its comma.
+        // If the name does not fit, try the part before its first comma.
         let short = interval.name.split(',').next();
         let mut label = |name| label_block(scene, name, middle, (free.1 - free.0, size.1), look);
         let named = label(interval.name.as_str()) || short.is_some_and(label);
@@ -124,7 +131,7 @@ fn lane(scene: &mut Scene, shape: &Lanes, row: usize, frame: Frame) {
     }
 }
 
-/// The wider of the two parts of a span that lie beside `cover`.
+/// Returns the wider of the two parts of `span` that lie to the left and right of `cover`.
 fn uncovered(span: (f32, f32), cover: (f32, f32)) -> (f32, f32) {
     let (left, right) = span;
     if cover.0 - left > right - cover.1 {
@@ -134,8 +141,8 @@ fn uncovered(span: (f32, f32), cover: (f32, f32)) -> (f32, f32) {
     }
 }
 
-/// Assigns overlapping intervals to different layers. Returns each one's layer, and the layer
-/// count.
+/// Assigns overlapping intervals to different layers. Returns the layer of each interval, and the
+/// number of layers.
 fn layers(intervals: &[Piece]) -> (Vec<usize>, usize) {
     let mut order: Vec<usize> = (0..intervals.len()).collect();
     order.sort_by_key(|index| intervals[*index].from);

@@ -1,8 +1,8 @@
-//! The software layers of a cluster, as textbooks draw them: machines side by side above a network.
+//! Draws the software layers of a cluster as textbooks do: machines side by side, above a network.
 //!
-//! The data is a matrix whose rows are called `layer`. Each column is a machine, and the last row is
-//! the network. In a row of group 0, neighbours in the same state are one component, which spans
-//! their machines.
+//! The data is a matrix whose rows are called `layer`. Each column is a machine, and the last row
+//! is the network. In a row of group 0, neighbouring cells in the same state merge into one
+//! component, which spans their machines.
 
 use super::{Frame, SMALL, fits_bold, row_labels, text_width};
 use crate::geometry::{Rect, at, rect};
@@ -15,7 +15,7 @@ const NAME: f32 = 19.0;
 /// The length of the cable between a machine and the network.
 const CABLE: f32 = 8.0;
 
-/// Whether a matrix describes layers.
+/// Returns whether a matrix describes software layers, and so is drawn by this module.
 pub(super) fn is_stack(shape: &Matrix) -> bool {
     shape.of.0 == "layer"
 }
@@ -73,7 +73,8 @@ fn machines(scene: &mut Scene, shape: &Matrix, pitch: f32, gap: f32, frame: Fram
     }
 }
 
-/// Draws a box with as much of its name as fits. A failed one without room for that is crossed out.
+/// Draws a component as a box, with as much of its name as fits. A failed component with no room
+/// for its name is crossed out instead.
 fn component(scene: &mut Scene, bounds: Rect, key: Key) {
     let (fill, stroke, ink) = match key.style {
         Look::Main | Look::Good => (Ink::Accent, Ink::Accent, Ink::Paper),

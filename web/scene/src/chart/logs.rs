@@ -14,13 +14,13 @@ use quorumscope_engine::t;
 pub(super) const MAX_CELL_WIDTH: f32 = 84.0;
 const MAX_CELL_HEIGHT: f32 = 40.0;
 const CORNER: f32 = 3.0;
-/// How strong the colour of an uncommitted entry is.
+/// The opacity of the colour of an uncommitted entry.
 const TINT: f32 = 0.3;
 
-/// The indexes that a picture of logs shows, and their horizontal places.
+/// The log indexes that a picture shows, and their horizontal positions.
 #[derive(Clone, Copy)]
 pub(crate) struct Columns {
-    /// The index in the first column.
+    /// The log index in the first column.
     pub(crate) first: u64,
     /// How many records of each log lie before the first column.
     pub(crate) skipped: usize,
@@ -36,17 +36,17 @@ impl Columns {
         self.left + self.pitch * column as f32
     }
 
-    /// Returns the column of an index, if it has one.
+    /// Returns the column of a log index, or `None` if the index is not shown.
     pub(crate) fn of_index(self, index: u64) -> Option<usize> {
         let column = index.checked_sub(self.first)? as usize;
         (column < self.count).then_some(column)
     }
 
-    /// Writes the indexes at this height, as many as fit.
+    /// Writes the log indexes at height `y`, skipping some if they would overlap.
     pub(crate) fn draw_indexes(self, scene: &mut Scene, y: f32) {
         let widest = text_width(&(self.first + self.count as u64 - 1).to_string());
         let stride = ((widest + 4.0) / self.pitch).ceil().max(1.0) as usize;
-        // The newest index matters most, so the count of the stride starts there.
+        // Start from the right, so that the newest index, which matters most, is not skipped.
         for column in (0..self.count).rev().step_by(stride) {
             let x = self.x(column) + self.pitch / 2.0;
             if x + widest / 2.0 <= self.x(self.count) + 3.0 && x - widest / 2.0 >= self.left - 3.0 {
@@ -56,7 +56,8 @@ impl Columns {
         }
     }
 
-    /// Draws a log in a row of this height around `y`. Its entries are compared with those of `all`.
+    /// Draws a log in a row that is centred on `y`. A committed entry that contradicts the logs in
+    /// `all` is drawn in red.
     pub(crate) fn draw_log(
         self,
         scene: &mut Scene,
@@ -87,7 +88,7 @@ impl Columns {
     }
 }
 
-/// The entries of the legend.
+/// Returns the translated entries of the legend.
 pub(super) fn legend() -> [&'static str; 4] {
     [
         t!("solid: committed"),
@@ -97,6 +98,7 @@ pub(super) fn legend() -> [&'static str; 4] {
     ]
 }
 
+/// Draws the chart of all logs, with its legend.
 pub(super) fn draw(scene: &mut Scene, shape: &Logs, frame: Frame) {
     for (frame, rows) in (0..frame.panels).map(|index| frame.panel(index)) {
         if !rows.is_empty() {
@@ -140,8 +142,9 @@ fn panel(scene: &mut Scene, shape: &Logs, rows: &[(Head, Log)], frame: Frame) {
     row_labels(scene, rows.iter().map(|(head, _)| head), frame);
 }
 
-/// Whether a committed record differs from the first that is committed at its position. Their terms,
-/// and so their colours, may be the same.
+/// Returns whether `record` is committed and differs from the first record that any log has
+/// committed at that position. Colour alone may not show this, because the two can have the same
+/// term.
 fn diverges(all: &[&Log], position: usize, record: &Record) -> bool {
     let logs = all.iter();
     let mut records = logs.filter_map(|log| log.records.get(position)?.as_ref());

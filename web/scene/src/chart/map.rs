@@ -1,4 +1,8 @@
-//! Points on a world map or a circle, with lines between them.
+//! Draws maps: markers on a world map or a circle, with lines between them.
+//!
+//! If every marker is a built-in region, the markers stand at their real coordinates, over the
+//! land. Otherwise the plot gives their positions. Labels are placed one after another in the space
+//! that is still free, and a label that finds no room is left out.
 
 use super::{Frame, LINE, SMALL, block, ink, legend, text_width};
 use crate::atlas::land::{self, Projection};
@@ -9,55 +13,63 @@ use quorumscope_engine::t;
 use quorumscope_session::regions;
 use quorumscope_session::target::Target;
 
-/// The normal size of a marker, and its size when there are `MANY` or more.
+/// The normal size of a marker, and its size on a map with more than `MANY` markers.
 const MARKER_SIZE: (f32, f32) = (10.0, 6.0);
-/// From this count on, markers are small.
+/// With more markers than this, those that are not nodes become small and lose their labels.
 const MANY: usize = 24;
 
-/// The degrees east and north of the top left and the bottom right of a world map's positions.
+/// The top left and bottom right corners of the area that positions on a world map refer to, in
+/// degrees east and north.
 const CORNERS: [(f32, f32); 2] = [(-130.0, 58.0), (160.0, -38.0)];
 
 /// The distance from a marker's centre to its label.
 const LABEL_OFFSET: f32 = 9.0;
 
-/// The longitude and the latitude of each spot, if all are built-in regions.
+/// Returns the longitude and the latitude of each spot, if all spots are built-in regions.
 fn coordinates(shape: &Map) -> Option<Vec<(f32, f32)>> {
-    regions::coordinates(shape.spots.iter().map(|spot| &spot.head.name)).filter(|it| !it.is_empty())
+    regions::coordinates(shape.spots.iter().map(|spot| &spot.head.name))
+        .filter(|places| !places.is_empty())
 }
 
-/// Whether a plot is drawn on the world map.
+/// Returns whether a plot is drawn on the world map.
 #[must_use]
 pub fn is_world_map(plot: &Plot) -> bool {
     matches!(&plot.shape, ChartShape::Map(shape) if coordinates(shape).is_some())
 }
 
-/// Narrows the frame of a world map to the part of the Earth that the positions of spots span.
+/// Narrows the frame of a world map to the part of the Earth between the `CORNERS`, and records the
+/// projection. Leaves the frames of other maps unchanged.
 pub(super) fn fit(shape: &Map, frame: &mut Frame) {
     if coordinates(shape).is_some() {
         let projection = Projection::fitting(&CORNERS, area(*frame));
-        let [first, last] = CORNERS.map(|it| projection.of(it));
+        let [first, last] = CORNERS.map(|corner| projection.of(corner));
         frame.world = Some((projection, area(*frame)));
         (frame.left, frame.top, frame.right, frame.bottom) = (first.x, first.y, last.x, last.y);
     }
 }
 
-/// The picture below the legend.
+/// Returns the area of the picture below the legend.
 fn area(frame: Frame) -> Rect {
     rect(0.0, frame.top, frame.outer_width, frame.height() + LINE)
 }
 
+/// Draws the legend, the land, the lines and the markers, and then labels the lines where room
+/// remains.
 pub(super) fn draw(scene: &mut Scene, shape: &Map, frame: Frame) {
     legend(scene, shape.keys, frame);
-    let within = |it: &Spot| {
+    let within = |spot: &Spot| {
         at(
-            frame.x(it.at.0, 1.0),
-            frame.top + frame.height() * it.at.1 as f32,
+            frame.x(spot.at.0, 1.0),
+            frame.top + frame.height() * spot.at.1 as f32,
         )
     };
     let points: Vec<Point> = match frame.world.zip(coordinates(shape)) {
         Some(((projection, area), places)) => {
             land::draw(scene, projection, area);
-            places.into_iter().map(|it| projection.of(it)).collect()
+            places
+                .into_iter()
+                .map(|place| projection.of(place))
+                .collect()
         }
         None => shape.spots.iter().map(within).collect(),
     };
@@ -113,7 +125,8 @@ pub(super) fn draw(scene: &mut Scene, shape: &Map, frame: Frame) {
     }
 }
 
-/// Draws a point's name and note, where they fit.
+/// Draws a marker's name and note in a free place around it, preferring the place that the fewest
+/// lines cross. Drops the note if both do not fit.
 fn name(scene: &mut Scene, [name, note]: [&str; 2], middle: Point, occupancy: &mut Occupancy) {
     let texts = [
         (text_width(name).max(text_width(note)), [name, note]),
@@ -161,7 +174,7 @@ fn name(scene: &mut Scene, [name, note]: [&str; 2], middle: Point, occupancy: &m
 
 /// The occupied rectangles, which labels must avoid.
 struct Occupancy {
-    /// Left, top, right, bottom.
+    /// The occupied rectangles, each as its left, top, right and bottom edge.
     taken: Vec<[f32; 4]>,
     /// The ends of the lines, which a label covers only if it must.
     lines: Vec<[Point; 2]>,
@@ -170,7 +183,7 @@ struct Occupancy {
 }
 
 impl Occupancy {
-    /// Starts with the markers occupied.
+    /// Creates an occupancy in which the markers and the legend are already taken.
     fn new(points: &[Point], frame: Frame) -> Self {
         let side = MARKER_SIZE.0 / 2.0;
         let around = |spot: &Point| [spot.x - side, spot.y - side, spot.x + side, spot.y + side];
@@ -190,7 +203,7 @@ impl Occupancy {
         }
     }
 
-    /// How many lines pass through an area.
+    /// Counts the lines that pass through an area, by sampling each line about every four pixels.
     fn crossings(&self, area: Rect) -> usize {
         let passes = |[from, to]: &&[Point; 2]| {
             let steps = (from.distance(*to) / 4.0).max(1.0);
@@ -199,7 +212,8 @@ impl Occupancy {
         self.lines.iter().filter(passes).count()
     }
 
-    /// Reserves the space for a label, if it is free.
+    /// Reserves the space for a label whose first line is centred on `y`. Returns `false` if the
+    /// space is taken or lies outside the picture.
     fn try_reserve(&mut self, left: f32, y: f32, width: f32, lines: usize) -> bool {
         let top = y - LINE / 2.0;
         let wanted = [left, top, left + width, top + LINE * lines as f32];

@@ -1,4 +1,8 @@
-//! Matrix charts, with separators between groups of rows.
+//! Draws matrix charts: a grid of cells, each coloured by its state, with separators between groups
+//! of rows.
+//!
+//! Large cells are drawn as separate blocks. Small cells merge into one area per state. A row or
+//! column that has lost all its cells is marked in red, so that it does not look like a gap.
 
 use super::{
     Frame, SMALL, block, fill_area, fits_bold, label_block, legend, margin_text, rectangle,
@@ -10,11 +14,12 @@ use quorumscope_engine::declarations::chart::Matrix;
 use quorumscope_engine::t;
 
 pub(super) const MAX_CELL_WIDTH: f32 = 190.0;
-/// With up to this many columns each cell names its state.
+/// In a matrix with up to this many columns, each cell is labelled with its state.
 const MAX_LABELLED_COLUMNS: usize = 4;
-/// Gaps between smaller cells than this make a moiré.
+/// Cells smaller than this many pixels are drawn without gaps, which would make a moiré pattern.
 const DENSE: f32 = 8.0;
 
+/// Draws the legend, the cells, the separators and the labels of a matrix.
 pub(super) fn draw(scene: &mut Scene, shape: &Matrix, frame: Frame) {
     legend(scene, shape.states, frame);
     let pitch = frame.width() / shape.columns.len().max(1) as f32;
@@ -68,7 +73,8 @@ fn areas(scene: &mut Scene, shape: &Matrix, pitch: f32, frame: Frame) {
     let empty_rows = shape.rows.iter().filter(|(_, row)| is_empty(row)).count();
     for (index, (_, states)) in shape.rows.iter().enumerate() {
         let (top, height) = frame.row(index, shape.rows.len());
-        // Among full rows, one that has lost all its cells would be a mere gap.
+        // Tint an empty row red if most rows have cells, because it would otherwise look like a
+        // gap.
         if 2 * empty_rows < shape.rows.len() && is_empty(states) {
             let band = rectangle((frame.left, top), (frame.width(), height));
             scene.path(band, Some(Ink::Bad), None).faded(0.3);
@@ -87,7 +93,8 @@ fn areas(scene: &mut Scene, shape: &Matrix, pitch: f32, frame: Frame) {
     }
 }
 
-/// Fills the place of a column that has lost all its cells, which would else be a mere gap.
+/// Marks a column that has lost all its cells, which would otherwise look like a gap. `x` is the
+/// column's centre.
 fn lost_column(scene: &mut Scene, x: f32, pitch: f32, frame: Frame) {
     let w = pitch - 4.0;
     let h = frame.bottom - frame.top - 2.0;
@@ -100,7 +107,8 @@ fn lost_column(scene: &mut Scene, x: f32, pitch: f32, frame: Frame) {
     }
 }
 
-/// Draws the column names where they fit, and emphasizes those with a note.
+/// Draws the column names where they fit. A column that is lost or has a note also gets a warning
+/// triangle.
 fn column_labels(scene: &mut Scene, shape: &Matrix, pitch: f32, frame: Frame) {
     let widths = shape.columns.iter().map(|column| text_width(&column.name));
     let stride = ((widths.fold(0.0, f32::max) + 6.0) / pitch).ceil().max(1.0) as usize;
@@ -122,7 +130,8 @@ fn column_labels(scene: &mut Scene, shape: &Matrix, pitch: f32, frame: Frame) {
         }
         if index.is_multiple_of(stride) && x + text_width(&column.name) / 2.0 <= frame.right + 3.0 {
             let anchor = at(x, frame.bottom + 13.0);
-            // A name that stands for many columns says nothing of their state.
+            // When one name stands for many narrow columns, its colour must not suggest their
+            // state.
             let ink = if stride > 1 && pitch < DENSE {
                 Ink::Muted
             } else {

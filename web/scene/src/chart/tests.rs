@@ -14,7 +14,7 @@ use quorumscope_engine::world::{World, open};
 use quorumscope_exploration::chart::Sweeping;
 use quorumscope_systems as systems;
 
-/// A sweep's plot, with more runs the further the world has advanced.
+/// Returns a sweep's plot, which has more runs the further the world has advanced.
 fn partial_sweep(sweep: Sweep, world: &dyn World) -> Plot {
     let mut runs = Sweeping::new(sweep, world.scenario());
     let mut slices = world.events() / 10;
@@ -33,7 +33,7 @@ fn plotted(chart: &Chart, world: &dyn World) -> Plot {
     }
 }
 
-/// A chart of a system's default scenario, at its end.
+/// Returns a chart of a system's default scenario, at the end of the run.
 fn plot_of(system: &str, name: &str) -> Plot {
     let mut world = open(&Scenario::of(systems::find(system).expect("a system")));
     world.run_until(Time::NEVER, u64::MAX);
@@ -42,7 +42,7 @@ fn plot_of(system: &str, name: &str) -> Plot {
     plotted(chart, world.as_ref())
 }
 
-/// The chart's body on a desktop, on a phone and in an iframe.
+/// The size of a chart's body on a desktop, on a phone and in an iframe.
 const SIZES: [(f32, f32); 3] = [(890.0, 150.0), (370.0, 190.0), (620.0, 120.0)];
 
 #[test]
@@ -200,8 +200,8 @@ fn cursor_rows_match_the_labels_of_sixteen_logs() {
     }
 }
 
-/// A Gantt chart of 1000 ms with equal rows. An interval is a name, its ends, and whether it is a
-/// failure.
+/// Draws a Gantt chart of 1000 ms whose rows are all the same. Each interval is given by its name,
+/// its two ends, and whether it is a failure.
 fn gantt(rows: usize, intervals: &[(&str, u64, u64, bool)]) -> Scene {
     const STATES: &[Key] = &[
         Key {
@@ -297,7 +297,7 @@ fn negative_values_lie_below_zero_and_inside_the_frame() {
             .find(|text| text.0 == wanted)
             .map(|text| text.2.center().y)
     };
-    let expected = [0.25, 80.0 / 120.0].map(|it| frame.top + frame.height() * it);
+    let expected = [0.25, 80.0 / 120.0].map(|share| frame.top + frame.height() * share);
     for (tick, expected) in ["0", "−50"].into_iter().zip(expected) {
         assert!((level(tick).unwrap() - expected).abs() < 0.01, "{tick}");
     }

@@ -1,4 +1,5 @@
-//! The tree of values that were relayed to one node.
+//! Draws the tree of values that were relayed to one node, with one row for each number of hops.
+//! Buttons below the tree choose the receiving node.
 
 use super::{Frame, LINE, SMALL, block, clipped, label_block, legend, text_width};
 use crate::geometry::{at, rect};
@@ -7,6 +8,7 @@ use quorumscope_engine::declarations::chart::Tree;
 use quorumscope_engine::t;
 use quorumscope_session::target::Target;
 
+/// Draws each branch as a block, labelled with the longest form of its name that fits.
 pub(super) fn draw(scene: &mut Scene, shape: &Tree, frame: Frame) {
     legend(scene, shape.keys, frame);
     selector(scene, shape, frame);

@@ -1,4 +1,12 @@
-//! Draws the facts of a violation, each at its node, and joins two that conflict.
+//! Draws the facts of a violation, each beside its node, and joins two facts that conflict.
+//!
+//! A *fact* is one node's part in a violation, such as the value that the node decided. Each fact
+//! gets a label, with a line to its node. Two facts that contradict each other are joined by a
+//! dashed red line with the sign ≠. If the nodes already show their facts on their cards or in
+//! their notes, only that line is drawn.
+//!
+//! Most of this module places the labels. It tries positions all around a node, gives each a cost
+//! for what it would cover or wrongly suggest, and takes the cheapest.
 
 use super::{CHIP, ValueChip, draw_unequal_sign, note};
 use crate::conflict::LookStyle;
@@ -18,24 +26,29 @@ use quorumscope_engine::text::times::rounded;
 use quorumscope_session::conflict::{Conflict, ConflictFact};
 use quorumscope_session::present::Present;
 
-/// The largest and the smallest radius of the sign between two facts.
+/// The largest and the smallest radius of the sign ≠ between two facts.
 const SIGN: f32 = 12.0;
 const MIN_SIGN: f32 = 7.0;
-/// The widest label; a longer fact takes its short form.
+/// The maximum width of a label. A longer fact takes its short form.
 const MAX_WIDTH: f32 = 250.0;
-/// The distances from its node at which a label may stand, and the number of directions.
+/// The distances from its node at which a label may stand, and the number of directions that are
+/// tried.
 const GAPS: [f32; 4] = [7.0, 24.0, 48.0, 80.0];
 const DIRECTIONS: u8 = 16;
-/// Farther from its node, a label seems to be about what lies between them.
+/// The greatest distance at which a label still seems to belong to its node, and not to what lies
+/// between them.
 const MAX_NEAR: f32 = 40.0;
-/// A label that takes more of the nodes' width than this leaves them no room.
+/// The largest fraction of the stage's width that a figure's label may take. A wider label leaves
+/// the nodes no room.
 const MAX_SHARE: f32 = 0.8;
-/// How many of its best places each of two labels offers to the pair.
+/// How many of each label's best places are tried when two labels are placed as a pair.
 const SHORTLIST: usize = 20;
-/// Labels keep clear of up to this many messages. More leave no free place.
+/// Labels keep clear of messages only if at most this many are in flight. More messages would leave
+/// no free place.
 const MAX_AVOIDED: usize = 24;
 
-/// What a place costs, in pixels of distance from the node.
+/// The penalties for the drawbacks of a label's place. The unit is one pixel of distance from the
+/// node.
 mod cost {
     pub(super) const SHORT_FORM: f32 = 110.0;
     pub(super) const COVERED_TEXT: f32 = 90.0;
@@ -48,7 +61,7 @@ mod cost {
     pub(super) const AGAINST_READING_ORDER: f32 = 12.0;
     pub(super) const NO_SIGN: f32 = 300.0;
     pub(super) const OVERLAP: f32 = 1e5;
-    /// For each pixel of the line between two labels.
+    /// The cost of each pixel of the line between two labels.
     pub(super) const LENGTH: f32 = 0.08;
 }
 
@@ -78,6 +91,7 @@ pub(super) fn draw(
     let Some(conflict) = present.board.conflict.as_ref() else {
         return;
     };
+    // If every node shows its own fact, on its card or in its note, no labels are needed.
     let has_row = |fact: &ConflictFact| {
         let mut slots = present.board.arrangement.slots().zip(&present.board.cards);
         let is_own = slots.any(|(slot, card)| slot.nodes == [fact.node] && !card.rows.is_empty());
@@ -87,7 +101,8 @@ pub(super) fn draw(
         join_cards([nodes, above], conflict, layout, taken);
         return;
     }
-    // Two nodes keep their different values. Any other violation passes, and fades in its last half.
+    // Two nodes that disagree keep their values, so those labels stay. Any other violation is a
+    // passing event, whose labels fade during the second half of their time on screen.
     let age = (view.now.since(conflict.at).0 as f64 / view.fact_micros) as f32;
     let strength = if conflict.replaces_rows {
         1.0
@@ -105,7 +120,8 @@ pub(super) fn draw(
     let joined = as_one(conflict, &apart, present, layout);
     let labels = (joined.as_ref()).map_or(apart, |one| place(one, present, layout, obstacles));
     let conflict = joined.as_ref().unwrap_or(conflict);
-    // A figure's sentence tells the facts too, and its reader cannot look under a label.
+    // A figure omits labels that would hide its nodes. Its sentence states the facts too, and its
+    // reader cannot look under a label.
     if view.is_figure && labels.iter().any(|label| is_cramped(label.area, layout)) {
         return;
     }
@@ -134,7 +150,7 @@ pub(super) fn draw(
         if !layout.cards.iter().any(|card| card.intersects(sign)) {
             erase([below, nodes, above], sign);
         }
-        // A violation of the past is dated, because the nodes have moved on.
+        // Show the time of a past violation, because the nodes have moved on since.
         if conflict.at < present.now {
             draw_time(above, sign, conflict, layout, taken);
         }
@@ -148,13 +164,14 @@ pub(super) fn draw(
     }
 }
 
-/// Whether a label lies on a node, or fills the width that the nodes have.
+/// Returns whether a label lies on a node, or takes most of the stage's width.
 fn is_cramped(label: Rect, layout: &Layout) -> bool {
     let is_under = |node: &NodePlace| node.bounds().intersects(label);
     label.w > MAX_SHARE * layout.size.0 || layout.nodes.iter().any(is_under)
 }
 
-/// Where the messages are in a figure that rests on the violation. While they move, a label stays.
+/// Returns the positions of the messages in a figure that is paused at the violation. Returns none
+/// while messages move, so that the labels stay still.
 fn resting_messages(
     conflict: &Conflict,
     present: &Present,
@@ -172,7 +189,9 @@ fn resting_messages(
     positions.collect()
 }
 
-/// Two facts of one node in one label, if one of their own labels would stand at something else.
+/// Merges two facts of the same node into one, if either of their separate `labels` would seem to
+/// belong to something else. Returns `None` if merging is unnecessary or the joint label would be
+/// too wide.
 fn as_one(
     conflict: &Conflict,
     labels: &[FactLabel],
@@ -203,7 +222,7 @@ fn as_one(
     (width <= MAX_WIDTH).then_some(joined)
 }
 
-/// Whether a label's middle is nearer to one of these areas than to its own node.
+/// Returns whether a label's centre is nearer to one of the `others` than to its `own` node.
 fn is_nearer_to_another(label: Rect, own: Rect, others: &[Rect]) -> bool {
     let middle = Rect::from_center(label.center(), (0.0, 0.0));
     let is_nearer = |other: &Rect| other.gap(middle) < own.gap(middle);
@@ -212,7 +231,7 @@ fn is_nearer_to_another(label: Rect, own: Rect, others: &[Rect]) -> bool {
 
 /// Removes the texts that would lie under an area.
 fn erase(layers: [&mut Scene; 3], area: Rect) {
-    let is_under = |mark: &Mark| mark.text_bounds().is_some_and(|it| it.intersects(area));
+    let is_under = |mark: &Mark| mark.text_bounds().is_some_and(|text| text.intersects(area));
     for scene in layers {
         scene.marks.retain(|mark| !is_under(mark));
     }
@@ -239,7 +258,7 @@ fn draw_stem(scene: &mut Scene, node: NodePlace, label: Rect, ink: Ink) -> &mut 
     scene.line(start, end, ink, 2.0)
 }
 
-/// The ends of the line from a node to its label.
+/// Returns the ends of the line from a node to its label.
 fn stem(node: NodePlace, label: Rect) -> [Point; 2] {
     let x = node.at.x.max(label.x + 8.0).min(label.right() - 8.0);
     let end = at(x, label.center().y);
@@ -251,7 +270,7 @@ fn stem(node: NodePlace, label: Rect) -> [Point; 2] {
     [start, end]
 }
 
-/// Whether the line from a node to its label passes through a text between them.
+/// Returns whether the visible part of the line from a node to its label passes through a text.
 fn strikes_text(node: NodePlace, label: Rect, layout: &Layout, texts: &[Rect]) -> bool {
     const STEPS: u8 = 12;
     let [start, end] = stem(node, label);
@@ -264,7 +283,7 @@ fn strikes_text(node: NodePlace, label: Rect, layout: &Layout, texts: &[Rect]) -
     visible.any(|point| texts.iter().any(|text| text.contains(point)))
 }
 
-/// The ends of the line between two labels.
+/// Returns the ends of the line between two labels.
 fn ends(a: Rect, b: Rect) -> [Point; 2] {
     [a.edge_towards(b.center()), b.edge_towards(a.center())]
 }
@@ -273,15 +292,17 @@ fn square(centre: Point, radius: f32) -> Rect {
     Rect::from_center(centre, (2.0 * radius, 2.0 * radius))
 }
 
-/// The largest free place for the sign on a path, as near to its middle as possible.
+/// Returns the largest free place for the sign ≠ on a path, as near to the path's middle as
+/// possible. `path` maps a fraction from 0 to 1 to a point.
 fn sign_place(path: &dyn Fn(f32) -> Point, layout: &Layout, taken: &[Rect]) -> Option<Rect> {
     let along = [0.5, 0.42, 0.58, 0.33, 0.67, 0.22, 0.78];
     let sizes = [SIGN, 9.0, MIN_SIGN].into_iter();
-    let mut all = sizes.flat_map(|radius| along.map(|it| square(path(it), radius)));
-    all.find(|it| is_free(*it, layout, taken))
+    let mut all = sizes.flat_map(|radius| along.map(|fraction| square(path(fraction), radius)));
+    all.find(|area| is_free(*area, layout, taken))
 }
 
-/// Draws the sign on a path, and returns its bounds.
+/// Draws the sign ≠ on a path, and returns its bounds. If no place is free, draws the smallest sign
+/// at the middle.
 fn draw_sign(
     scene: &mut Scene,
     path: &dyn Fn(f32) -> Point,
@@ -326,7 +347,8 @@ fn draw_time(
     }
 }
 
-/// The best places for all labels. Those of a pair leave room for the sign between them.
+/// Returns the best place for each fact's label. The two labels of a pair are chosen together, so
+/// that they leave room for the sign between them.
 fn place(
     conflict: &Conflict,
     present: &Present,
@@ -344,7 +366,7 @@ fn place(
             for other in &others {
                 let own = one.cost + other.cost + overlap(&one, other);
                 let total = (own < least).then(|| own + line_cost([one.area, other.area], layout));
-                if let Some(total) = total.filter(|it| *it < least) {
+                if let Some(total) = total.filter(|total| *total < least) {
                     (least, placed) = (total, vec![one.clone(), other.clone()]);
                 }
             }
@@ -367,14 +389,15 @@ fn place(
     placed
 }
 
-/// The cost of the line between two labels.
+/// Returns the cost of the line between two labels. A good line is short but not too short, runs in
+/// reading order, crosses no card, and has room for a large sign.
 fn line_cost(labels: [Rect; 2], layout: &Layout) -> f32 {
     let [from, to] = ends(labels[0], labels[1]);
     let path = |along| from.lerp(to, along);
-    let crosses = |card: &&Rect| (1..12_u8).any(|it| card.contains(path(f32::from(it) / 12.0)));
+    let crosses = |card: &&Rect| (1..12_u8).any(|step| card.contains(path(f32::from(step) / 12.0)));
     let crossed = layout.cards.iter().filter(crosses).count() as f32;
     let obstacles = [&layout.cards, &labels[..]].concat();
-    let sign = sign_place(&path, layout, &obstacles).map_or(0.0, |it| it.w / 2.0);
+    let sign = sign_place(&path, layout, &obstacles).map_or(0.0, |area| area.w / 2.0);
     // The line must show on both sides of the sign.
     let short_by = (56.0 - from.distance(to)).max(0.0);
     let is_backwards = to.x + to.y < from.x + from.y;
@@ -385,7 +408,8 @@ fn line_cost(labels: [Rect; 2], layout: &Layout) -> f32 {
         + (1.0 - sign / SIGN) * cost::NO_SIGN
 }
 
-/// The best places for a fact: around its node and clear of all cards, or else on its own card.
+/// Returns the best places for a fact's label, the cheapest first. The places lie around the node
+/// and clear of all cards, or else on the node's own card.
 fn options(
     fact: &ConflictFact,
     present: &Present,
@@ -403,8 +427,8 @@ fn options(
     let own = node.bounds();
     let mut all = Vec::<FactLabel>::new();
     let mut add = |area: Rect, text: &Text, cost: f32| {
-        let place = all.partition_point(|it| it.cost <= cost);
-        if place < SHORTLIST && all.iter().all(|it| it.area != area) {
+        let place = all.partition_point(|label| label.cost <= cost);
+        if place < SHORTLIST && all.iter().all(|label| label.area != area) {
             all.insert(
                 place,
                 FactLabel {
@@ -418,18 +442,22 @@ fn options(
     };
     let paths = paths(fact.node, layout);
     let forms = [(&fact.text.full, 0.0), (&fact.text.short, cost::SHORT_FORM)];
-    for (form, penalty) in forms.into_iter().filter(|it| !it.0.is_empty()) {
+    for (form, penalty) in forms
+        .into_iter()
+        .filter(|candidate| !candidate.0.is_empty())
+    {
         let text = Text::from(format!("{name}: {form}"));
         let room = MAX_WIDTH.min(stage.w);
         let size = (ValueChip::new(fact.look, &text, f32::MAX).width(), CHIP);
         // Only a user's own value can be too long in both forms.
         let penalty = penalty + f32::from(size.0 > room) * cost::NO_SIGN;
-        for area in around(own, (size.0.min(room), CHIP)).map(|it| it.clamp_to(stage)) {
+        for area in around(own, (size.0.min(room), CHIP)).map(|area| area.clamp_to(stage)) {
             if layout.cards.iter().all(|card| card.gap(area) >= 2.0) {
                 let is_struck = strikes_text(node, area, layout, obstacles.texts);
                 let covered = covering_cost(area, layout, obstacles)
                     + f32::from(is_struck) * cost::COVERED_TEXT;
-                // Paths do not move, so the label stays where it is while messages pass.
+                // Avoid the paths of messages. Unlike the messages themselves, paths do not move,
+                // so the label stays still while messages pass.
                 let in_the_way = f32::from(is_crossed(area, &paths)) * cost::ON_A_PATH;
                 let misleading = f32::from(is_nearer_to_another(area, own, &layout.cards))
                     * cost::NEARER_TO_ANOTHER;
@@ -458,7 +486,7 @@ fn options(
     all
 }
 
-/// The cost of what a label would hide.
+/// Returns the cost of the texts, nodes and messages that a label in `area` would hide.
 fn covering_cost(area: Rect, layout: &Layout, obstacles: Obstacles<'_>) -> f32 {
     let texts = obstacles.texts.iter().filter(|text| text.intersects(area));
     let is_under = |node: &&NodePlace| node.bounds().gap(area) < 2.0;
@@ -467,7 +495,8 @@ fn covering_cost(area: Rect, layout: &Layout, obstacles: Obstacles<'_>) -> f32 {
         + f32::from(is_crossed(area, obstacles.messages)) * cost::COVERED_MESSAGE
 }
 
-/// Points on the lanes to and from a node. Of many other nodes, a sample is taken.
+/// Returns points along the lanes to and from a node. If there are many other nodes, only a sample
+/// of their lanes is used.
 fn paths(node: NodeId, layout: &Layout) -> Vec<Point> {
     const SAMPLE: usize = 12;
     let others = (0..layout.nodes.len() as u16).step_by(layout.nodes.len() / SAMPLE + 1);
@@ -479,12 +508,12 @@ fn paths(node: NodeId, layout: &Layout) -> Vec<Point> {
     lanes.flat_map(points).collect()
 }
 
-/// Whether a message at one of these points would touch an area.
+/// Returns whether a message at one of the points in `paths` would touch an area.
 fn is_crossed(area: Rect, paths: &[Point]) -> bool {
     paths.iter().any(|point| area.inflate(8.0).contains(*point))
 }
 
-/// Areas of a size in all directions around a node.
+/// Returns rectangles of this size around a node, in every direction and at each of the `GAPS`.
 fn around(node: Rect, size: (f32, f32)) -> impl Iterator<Item = Rect> {
     let reach = Rect::from_center(node.center(), (node.w + size.0, node.h + size.1));
     GAPS.into_iter().flat_map(move |gap| {

@@ -17,7 +17,7 @@ use quorumscope_session::conflict::SentValue;
 use quorumscope_session::present::Present;
 use quorumscope_session::target::Target;
 
-/// With more spokes than this, only one traitor has its spokes drawn.
+/// If there would be more spokes than this, only one traitor's spokes are drawn.
 const MAX_SPOKES: usize = 6;
 /// A value that was told to more nodes than this has one label for all its spokes.
 const MAX_LABELS: usize = 3;
@@ -25,11 +25,12 @@ const MAX_LABELS: usize = 3;
 const LABEL_AT: [f32; 7] = [0.45, 0.33, 0.57, 0.68, 0.24, 0.78, 0.86];
 const MAX_LABEL_WIDTH: f32 = 130.0;
 
-/// One thing that a traitor has told some nodes.
+/// A value or a lie that a traitor has sent to some nodes.
 struct Statement {
     from: NodeId,
     sent: SentValue,
-    /// Whether it is a proposal or a vote, which has the look of its value. Any other lie is red.
+    /// Whether the statement is a proposal or a vote, which is drawn in the look of its value. Any
+    /// other lie is red.
     is_value: bool,
 }
 
@@ -47,6 +48,7 @@ pub(super) fn draw(
         .iter()
         .map(|statement| statement.sent.to.len())
         .sum();
+    // The more spokes there are, the thinner each one is.
     let width = (14.0 / count.max(1) as f32).clamp(0.8, 3.0);
     for (index, statement) in statements.iter().enumerate() {
         let sent = &statement.sent;
@@ -86,7 +88,8 @@ pub(super) fn draw(
     }
 }
 
-/// Returns what all running traitors have told, or what one of them has if that would be too much.
+/// Returns what all running traitors have sent. If that needs more than `MAX_SPOKES` spokes,
+/// returns only one traitor's statements.
 fn shown_statements(present: &Present, view: &StageView<'_>) -> Vec<Statement> {
     let board = &present.board;
     let mut all = Vec::new();
@@ -113,7 +116,7 @@ fn shown_statements(present: &Present, view: &StageView<'_>) -> Vec<Statement> {
     }
     let count: usize = all.iter().map(|statement| statement.sent.to.len()).sum();
     if count > MAX_SPOKES {
-        // The selected traitor comes first, and then the first one that tells the most stories.
+        // Prefer the selected traitor, and otherwise the first traitor with the most statements.
         let rank = |own: &[Statement]| (view.focus.node == Some(own[0].from), own.len());
         let traitors = all.chunk_by(|one, next| one.from == next.from);
         let chosen = traitors
@@ -133,7 +136,8 @@ fn spoke(layout: &Layout, from: NodeId, to: NodeId, shift: f32) -> [Point; 2] {
     [start, end].map(|point| point.offset((start.y - end.y) * scale, (end.x - start.x) * scale))
 }
 
-/// Writes the label of a spoke where it covers nothing, and returns its area.
+/// Draws the label of a spoke where it covers nothing, and returns its area. Returns `None` if the
+/// spoke has no free place.
 fn write_label(
     scene: &mut Scene,
     statement: &Statement,
@@ -150,7 +154,8 @@ fn write_label(
         let area = areas.find(|area| is_free(area.inflate(1.0), layout, taken))?;
         Some((chip, area))
     };
-    // A short spoke gets the short name, so that its colour is not all that tells its value.
+    // If the full name has no room, try the short one, so that colour is not the only clue to the
+    // spoke's value.
     let short = Some(Text::from(&*sent.name.short)).filter(|short| !short.is_empty());
     let (chip, area) = place(&sent.name).or_else(|| place(&short?))?;
     if statement.is_value {

@@ -1,4 +1,4 @@
-//! Lies and violations are drawn, legibly, and only where the observer may see them.
+//! Tests that lies and violations are drawn legibly, and only where the viewer may see them.
 
 use super::*;
 use crate::description::describe;
@@ -123,7 +123,7 @@ fn a_vote_has_the_colour_of_its_value_and_the_shape_of_its_type() {
     assert!(seen[0] > 3 && seen[1] > 3, "{seen:?}");
 }
 
-/// The bounds of a closed outline: a disc, a rounded rectangle, or a rectangle with spikes.
+/// Returns the bounds of a closed outline: a disc, a rounded rectangle, or a rectangle with spikes.
 fn outline(segs: &[Seg]) -> Option<Rect> {
     match *segs {
         [Seg::Arc(centre, radius, from, to)]
@@ -131,7 +131,7 @@ fn outline(segs: &[Seg]) -> Option<Rect> {
             let is_circle = to - from > std::f32::consts::PI;
             is_circle.then(|| Rect::from_center(centre, (2.0 * radius, 2.0 * radius)))
         }
-        // The outline of spikes reaches the corner opposite to its first one after half its way.
+        // Halfway along, the outline of spikes reaches the corner opposite its first one.
         [Seg::Move(first), .., Seg::Close] if segs.len() > 34 => match segs[segs.len() / 2 - 1] {
             Seg::Line(far) => Some(rect(first.x, first.y, far.x - first.x, far.y - first.y)),
             _ => None,
@@ -147,7 +147,7 @@ fn outline(segs: &[Seg]) -> Option<Rect> {
     }
 }
 
-/// Whether a node has the frame or the fill of a fault.
+/// Returns whether a node has the frame or the fill of a fault.
 fn looks_faulty(scene: &Scene, place: NodePlace) -> bool {
     let own = place.bounds();
     scene.marks.iter().any(|mark| {
@@ -157,8 +157,9 @@ fn looks_faulty(scene: &Scene, place: NodePlace) -> bool {
         else {
             return false;
         };
-        let mut inks = fill.iter().chain(stroke.iter().map(|it| &it.0));
-        // The queue of a machine lies before its frame.
+        let mut inks = fill.iter().chain(stroke.iter().map(|outline| &outline.0));
+        // A machine's bounds include its queue, which lies left of its frame, so compare only the
+        // other edges.
         let is_body = |area: Rect| {
             (area.right() - own.right()).abs() + (area.y - own.y).abs() + (area.h - own.h).abs()
                 < 0.1
@@ -170,7 +171,7 @@ fn looks_faulty(scene: &Scene, place: NodePlace) -> bool {
     })
 }
 
-/// Whether one label has both facts, with the sign between them.
+/// Returns whether one label has both facts, with the sign ≠ between them.
 fn share_a_label(conflict: &Conflict, scene: &Scene) -> bool {
     let facts = Vec::from_iter(conflict.facts.iter().map(|fact| &*fact.text.full));
     let both = facts.join(" ≠ ");
@@ -190,13 +191,14 @@ fn the_facts_of_one_miner_do_not_stand_over_the_next() {
     }
 }
 
-/// What the stage lacks or gets wrong at an instant.
+/// Lists what the stage lacks or gets wrong at an instant.
 fn flaws(present: &Present, size: (f32, f32)) -> Vec<String> {
     let (layout, scene) = render(present, size);
     let mut flaws = Vec::new();
     for (actor, place) in present.actors.iter().zip(&layout.nodes) {
         let is_correct = actor.status.up && actor.status.honest;
-        // The frame of a shared card is about all of its nodes.
+        // The frame of a shared card stands for all of its nodes, so only a node with its own card
+        // is checked.
         let is_alone = layout
             .nodes
             .iter()
@@ -216,12 +218,12 @@ fn flaws(present: &Present, size: (f32, f32)) -> Vec<String> {
         );
         let forms = [&fact.text.full, &fact.text.short]
             .into_iter()
-            .filter(|it| !it.is_empty());
+            .filter(|form| !form.is_empty());
         // Two facts of one node may share a label.
         let parts = near.iter().flat_map(|text| text.split(['≠', '·']));
         let parts = Vec::from_iter(parts.map(str::trim_end).chain(near.iter().copied()));
         let shows = |form: &String| parts.iter().any(|part| part.ends_with(form.as_str()));
-        let is_abridged = conflict.replaces_rows && near.iter().any(|it| it.ends_with('…'));
+        let is_abridged = conflict.replaces_rows && near.iter().any(|text| text.ends_with('…'));
         if !forms.clone().any(shows) && !is_abridged {
             flaws.push(format!("`{}` is not at its node", fact.text.full));
         }
@@ -301,7 +303,7 @@ fn a_local_view_is_the_same_without_what_only_the_observer_knows() {
     for mut session in runs {
         let present = at(&mut session, 200);
         let mut plain = present.clone();
-        plain.board.conflict.take_if(|it| !it.is_fixed);
+        plain.board.conflict.take_if(|conflict| !conflict.is_fixed);
         if let Some(conflict) = &mut plain.board.conflict {
             conflict.facts.clear();
             conflict

@@ -1,4 +1,8 @@
-//! Draws the arrows between nodes, and their labels.
+//! Draws an illustration's arrows between nodes, and their labels.
+//!
+//! An arrow follows the rim of the ring, curves through its inside, or takes the same lane as a
+//! message. Every route is sampled into a list of points, so that the code for arrowheads and
+//! labels treats all three alike.
 
 use super::IllustrationDrawing;
 use super::orbit::clockwise;
@@ -9,10 +13,10 @@ use crate::shapes::colour;
 use crate::{Align, Ink, Seg};
 use quorumscope_engine::drawing::illustration::{Arrow, Route, Shape};
 
-/// A smaller ring has no room for labels beside their arrows.
+/// A ring with a smaller radius than this has no room for labels beside their arrows.
 const MIN_ROOMY_RADIUS: f32 = 100.0;
 
-/// The points of a curve that is defined from 0 to 1.
+/// Returns `steps + 1` evenly spaced points of a curve that is defined from 0 to 1.
 fn sample(steps: u8, curve: &dyn Fn(f32) -> Point) -> Vec<Point> {
     (0..=steps)
         .map(|step| curve(f32::from(step) / f32::from(steps)))
@@ -20,7 +24,8 @@ fn sample(steps: u8, curve: &dyn Fn(f32) -> Point) -> Vec<Point> {
 }
 
 impl IllustrationDrawing<'_> {
-    /// An arrow's path between the outlines of its nodes; `None` if there is no room for it.
+    /// Returns an arrow's path between the outlines of its nodes, or `None` if there is no room for
+    /// it.
     fn route(&self, arrow: &Arrow) -> Option<Vec<Point>> {
         let from = self.node(arrow.from)?;
         let to = self.node(arrow.to)?;
@@ -32,6 +37,7 @@ impl IllustrationDrawing<'_> {
             (Route::Rim, Some((tail, head))) => {
                 let start = positions[tail].shown;
                 let angle = clockwise(start, positions[head].shown);
+                // An arrow that skips nodes arches over them, outside the ring.
                 let skips = (tail + 1) % positions.len() != head;
                 let height = if skips { from.radius + 8.0 } else { 0.0 };
                 sample((4.0 + angle * 240.0) as u8, &|along| {
@@ -40,10 +46,13 @@ impl IllustrationDrawing<'_> {
                 })
             }
             (Route::Inward, Some(_)) => {
+                // The further apart the nodes are, the deeper the curve dips towards the middle.
                 let depth = (0.3 + from.at.distance(to.at) / self.layout.radii.0 * 0.4).min(0.8);
                 let control = from.at.lerp(to.at, 0.5).lerp(self.layout.middle, depth);
-                sample(64, &|it| {
-                    from.at.lerp(control, it).lerp(control.lerp(to.at, it), it)
+                sample(64, &|along| {
+                    from.at
+                        .lerp(control, along)
+                        .lerp(control.lerp(to.at, along), along)
                 })
             }
             _ => {
@@ -57,6 +66,8 @@ impl IllustrationDrawing<'_> {
         (points.len() > 1).then_some(points)
     }
 
+    /// Draws an arrow, which is red and dashed if the observer knows it to be wrong. Returns `None`
+    /// if it has no room.
     pub(super) fn arrow(&mut self, arrow: &Arrow) -> Option<()> {
         let mut points = self.route(arrow)?;
         let is_wrong = arrow.wrong && self.observes();
@@ -65,12 +76,14 @@ impl IllustrationDrawing<'_> {
             Some(hue) => Ink::Kind(colour(hue.0)),
             None => Ink::Edge,
         };
-        // The emphasis of a wrong arrow would reveal it.
+        // If the viewer may not know that an arrow is wrong, the arrow is not bold either, because
+        // the emphasis would give it away.
         let is_bold = arrow.bold && is_wrong == arrow.wrong;
         let (line, head) = if is_bold { (3.0, 11.0) } else { (1.5, 8.0) };
         let tail = points[0];
         let tip = points.pop()?;
         let head = (tail.distance(tip) * 0.8).min(head);
+        // End the shaft at the base of the head, so that it does not blunt the tip.
         points.truncate(
             points
                 .iter()
@@ -101,7 +114,7 @@ impl IllustrationDrawing<'_> {
         Some(())
     }
 
-    /// The paths of the labelled arrows among some shapes.
+    /// Returns the paths of the labelled arrows among `shapes`.
     pub(super) fn labelled_routes(&self, shapes: &[Shape]) -> Vec<Vec<Point>> {
         let route = |shape: &Shape| match shape {
             Shape::LabelledArrow(arrow, _) => self.route(arrow),
@@ -134,9 +147,10 @@ impl IllustrationDrawing<'_> {
                 .iter()
                 .filter(|route| **route != points)
                 .flatten()
-                .any(|it| area.contains(*it))
+                .any(|point| area.contains(*point))
         };
-        // On a small ring, a plain label among other arrows could belong to any of them.
+        // On a small ring, a plain label that is not clear of other arrows could belong to any of
+        // them, so it is left out. Otherwise a label may also move towards the middle.
         let is_tight = !arrow.bold && self.layout.radii.0 < MIN_ROOMY_RADIUS;
         let shifts: &[f32] = if is_tight { &[] } else { &[0.0, 0.12, 0.24] };
         let shifted = shifts

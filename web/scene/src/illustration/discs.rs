@@ -1,4 +1,7 @@
-//! Draws nodes as discs, with their crowns, timers and captions.
+//! Draws an illustration's nodes as discs, with their names, crowns, timers and captions.
+//!
+//! The discs use the same marks for faults as the round nodes of the standard stage. A caption is a
+//! short text beside a disc, on the side that faces away from the middle if there is room.
 
 use super::IllustrationDrawing;
 use crate::card::Status;
@@ -14,7 +17,7 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_session::target::Target;
 use std::f32::consts::PI;
 
-/// A node's disc, found in constant time if the discs are in the order of their nodes.
+/// Finds a node's disc. This takes constant time if the discs are in the order of their nodes.
 pub(super) fn disc_of(discs: &[Disc], node: NodeId) -> Option<&Disc> {
     discs
         .get(node.index())
@@ -24,6 +27,7 @@ pub(super) fn disc_of(discs: &[Disc], node: NodeId) -> Option<&Disc> {
 }
 
 impl IllustrationDrawing<'_> {
+    /// Returns whether a node gets texts beside it, which requires it to be large or selected.
     pub(super) fn is_annotated(&self, node: NodeId) -> bool {
         let is_large = self
             .node(node)
@@ -31,6 +35,8 @@ impl IllustrationDrawing<'_> {
         is_large || self.view.focus.node == Some(node)
     }
 
+    /// Draws every node as a disc with its name. A node that is down, or that the viewer knows
+    /// nothing about, gets a plain disc.
     pub(super) fn discs(&mut self, discs: &[Disc]) {
         for (actor, place) in self.present.actors.iter().zip(&self.layout.nodes) {
             let status = Status::of(self.present, &[actor.id], self.view);
@@ -39,7 +45,9 @@ impl IllustrationDrawing<'_> {
             let known = own.filter(|_| self.view.knows(actor.id) && !status.down);
             let disc = known.unwrap_or(&plain);
             self.outline(disc, *place, &status);
-            let name = own.map(|it| it.name.clone()).filter(|it| !it.is_empty());
+            let name = own
+                .map(|disc| disc.name.clone())
+                .filter(|name| !name.is_empty());
             let name = name.unwrap_or_else(|| match self.present.membership.given_name(actor.id) {
                 None if self.present.board.is_field() => actor.id.to_string(),
                 _ => self.present.short(actor),
@@ -65,6 +73,8 @@ impl IllustrationDrawing<'_> {
         }
     }
 
+    /// Draws one disc without its name or crown: the fill, the marks of faults, the timer and the
+    /// tint.
     pub(super) fn outline(&mut self, disc: &Disc, place: NodePlace, status: &Status<'_>) {
         let centre = place.at;
         let radius = place.radius;
@@ -86,6 +96,7 @@ impl IllustrationDrawing<'_> {
         }
     }
 
+    /// Draws a crown above a node, in red if `is_wrong`, and reserves its area.
     pub(super) fn crown(&mut self, place: NodePlace, is_wrong: bool) {
         let centre = place.at.offset(0.0, -place.radius - 7.0);
         node::crown(self.above, centre, 1.0);
@@ -95,10 +106,10 @@ impl IllustrationDrawing<'_> {
         self.taken.push(Rect::from_center(centre, (22.0, 18.0)));
     }
 
-    /// Writes each node's caption and its first fault beside it.
+    /// Writes each node's caption and its first fault beside the node.
     ///
     /// On a crowded ring, captions would move inwards and cover the arrows. A caption that all
-    /// nodes of one colour share then stands only once.
+    /// nodes of one colour share is then written only once.
     pub(super) fn captions(&mut self, discs: &[Disc]) {
         let count = discs.iter().filter(|disc| !disc.caption.is_empty()).count();
         let pitch = PI * (self.layout.radii.0 + self.layout.radii.1) / count.max(1) as f32;
@@ -116,20 +127,21 @@ impl IllustrationDrawing<'_> {
                 }
                 _ if status.down => None,
                 _ => disc_of(discs, node).and_then(|disc| {
-                    let is_alike = |it: &&Disc| (it.fill, it.shade) == (disc.fill, disc.shade);
-                    let agrees = |it: &Disc| {
+                    let is_alike =
+                        |other: &&Disc| (other.fill, other.shade) == (disc.fill, disc.shade);
+                    let agrees = |other: &Disc| {
                         let is_hidden = self
                             .present
                             .actors
-                            .get(it.node.index())
+                            .get(other.node.index())
                             .is_some_and(|actor| !actor.status.up);
-                        is_hidden || it.caption.is_empty() || it.caption == disc.caption
+                        is_hidden || other.caption.is_empty() || other.caption == disc.caption
                     };
                     let width = Pen::LINE.measure(&disc.caption, &disc.caption.full).width;
                     let is_repeated = width > pitch
                         && written
                             .iter()
-                            .filter(|it| !it.caption.is_empty())
+                            .filter(|earlier| !earlier.caption.is_empty())
                             .any(is_alike)
                         && discs.iter().filter(is_alike).all(agrees);
                     written.push(disc);
@@ -139,7 +151,7 @@ impl IllustrationDrawing<'_> {
             let texts = caption
                 .iter()
                 .chain(status.tags.first())
-                .filter(|it| self.shows(it));
+                .filter(|text| self.shows(text));
             let room = self.layout.size.0 / 4.0;
             let lines = Vec::from_iter(texts.filter_map(|text| Pen::LINE.fit(text, room)));
             let width = lines.iter().map(|line| line.width).fold(0.0, f32::max);

@@ -1,4 +1,9 @@
-//! Draws a large population and its messages, with one path for all lines of the same style.
+//! Draws a *field*: a large population of nodes, such as that of a gossip protocol, and its
+//! messages.
+//!
+//! Up to 20 nodes form a ring, and more fill a spiral as dots. A field can have very many lines, so
+//! all lines of the same style are joined into one path, and lines become thinner or shorter as
+//! their number grows.
 
 use super::IllustrationDrawing;
 use super::discs::disc_of;
@@ -19,15 +24,15 @@ use std::f32::consts::TAU;
 pub(super) const MAX_RING: usize = 20;
 /// The height of the key at the bottom of the stage.
 pub(super) const KEY_HEIGHT: f32 = 18.0;
-/// More lines than this would hide the nodes, so they are thinner or shorter.
+/// More lines than this would hide the nodes, so they are then drawn thinner or shorter.
 const MAX_LINES: usize = 128;
 /// Up to a pixel ratio of 2, browsers paint lines of this width several times faster than wider ones.
 const HAIRLINE: f32 = 0.5;
 /// The golden angle, as a fraction of a turn.
 const GOLDEN_TURN: f32 = 0.381_966;
 
-/// Fills an area with all nodes: a ring of a few, or else a sunflower spiral around node 0. Unlike a
-/// grid, a spiral has no rows along which lines would coincide.
+/// Places all nodes in an area: a few in a ring, and more in a sunflower spiral around node 0.
+/// Unlike a grid, a spiral has no rows along which lines would coincide.
 pub(super) fn place(area: Rect, layout: &mut Layout) {
     let count = layout.nodes.len() as f32;
     let is_ring = layout.nodes.len() <= MAX_RING;
@@ -46,6 +51,7 @@ pub(super) fn place(area: Rect, layout: &mut Layout) {
     let (sine, up) = on_circle(if is_ring { 1.0 / count } else { GOLDEN_TURN }, 1.0);
     let (mut x, mut y) = (0.0, -1.0);
     for (index, place) in layout.nodes.iter_mut().enumerate() {
+        // The square root gives every node of the spiral the same share of the area.
         let out = if is_ring {
             1.0
         } else {
@@ -57,6 +63,7 @@ pub(super) fn place(area: Rect, layout: &mut Layout) {
             outward: (x, y),
             card: None,
         };
+        // Rotate the direction by one step, for the next node.
         (x, y) = (-x * up - y * sine, x * sine - y * up);
     }
 }
@@ -66,13 +73,14 @@ struct Batches<S>(Vec<(S, Vec<Seg>)>);
 
 impl<S: PartialEq> Batches<S> {
     fn add(&mut self, style: S, segs: &[Seg]) {
-        match self.0.iter_mut().find(|it| it.0 == style) {
+        match self.0.iter_mut().find(|batch| batch.0 == style) {
             Some(batch) => batch.1.extend(segs),
             None => self.0.push((style, segs.to_vec())),
         }
     }
 }
 
+/// Returns the segments of a circle, as a subpath that can be joined with others.
 fn circle(centre: Point, radius: f32) -> [Seg; 2] {
     [
         Seg::Move(centre.offset(radius, 0.0)),
@@ -80,7 +88,7 @@ fn circle(centre: Point, radius: f32) -> [Seg; 2] {
     ]
 }
 
-/// The fill and the outline of a dot.
+/// Returns the fill and the outline of a dot. A dot without a colour is hollow.
 fn dot_style(hue: Option<Hue>) -> (Option<Ink>, Option<(Ink, f32)>) {
     let fill = hue.map(|hue| Ink::Kind(colour(hue.0)));
     (fill, fill.is_none().then_some((Ink::Ink, HAIRLINE)))
@@ -92,7 +100,8 @@ pub(super) fn dot(scene: &mut Scene, centre: Point, hue: Option<Hue>) {
 }
 
 impl IllustrationDrawing<'_> {
-    /// Draws the nodes as dots without names: a cross if crashed, and ringed by any other fault.
+    /// Draws the nodes as dots without names. A crashed node is a cross, and a node with any other
+    /// fault has a ring.
     pub(super) fn dots(&mut self, discs: &[Disc]) {
         let mut batches = Batches(Vec::new());
         let is_global = self.view.viewpoint.is_none();
@@ -111,7 +120,7 @@ impl IllustrationDrawing<'_> {
             } else {
                 let disc = disc_of(discs, actor.id).filter(|_| self.view.knows(actor.id));
                 batches.add(
-                    dot_style(disc.and_then(|it| it.fill)),
+                    dot_style(disc.and_then(|disc| disc.fill)),
                     &circle(centre, radius),
                 );
             }
@@ -173,6 +182,7 @@ impl IllustrationDrawing<'_> {
     pub(super) fn calls(&mut self) {
         let labels = &self.present.board.labels;
         let view = self.view;
+        // When many messages are bold, they become streaks too.
         let are_few = labels.iter().filter(|label| !label.faint).count() <= MAX_LINES / 3;
         let mut faint = Batches(Vec::new());
         let mut bold = Batches(Vec::new());
@@ -186,7 +196,8 @@ impl IllustrationDrawing<'_> {
             let along = progress(flight, &lane, self.present, self.layout, view);
             let head = lane.at(along);
             let streak = [Seg::Move(lane.at((along - 0.07).max(0.0))), Seg::Line(head)];
-            // A sender does not know whether its message is news.
+            // From one node's viewpoint nothing is faint, because a sender does not know whether
+            // its message is news.
             if view.is_faint(&flight.transit, label.faint) && view.viewpoint.is_none() {
                 faint.add(ink, &streak);
             } else if are_few {
@@ -209,7 +220,7 @@ impl IllustrationDrawing<'_> {
         }
     }
 
-    /// Explains the fills in a line at the bottom of the stage.
+    /// Draws the key that explains the colours of the dots, in one line at the bottom of the stage.
     pub(super) fn key(&mut self, entries: &[(Option<Hue>, Text)]) {
         const SPACE: f32 = 22.0;
         let (w, h) = self.layout.size;

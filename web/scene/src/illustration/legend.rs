@@ -1,4 +1,8 @@
-//! Legend entries for the shapes of illustrations.
+//! Builds the legend entries for the shapes of illustrations.
+//!
+//! Each entry is a tiny illustration with two sample nodes, drawn by the same code as the real one,
+//! so the legend always matches the stage. The samples are grouped by topic, and an illustration's
+//! placement and panel decide which groups it needs.
 
 use super::orbit::Orbit;
 use super::{IllustrationDrawing, field, plot, tree};
@@ -16,7 +20,7 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::{t, text};
 use quorumscope_session::present::Present;
 
-/// A description, and how to draw what it describes.
+/// The description of a legend entry, and a function that draws its sample.
 type Sample = (&'static str, fn(&mut IllustrationDrawing<'_>));
 
 const MIDDLE: Point = at(SIZE.0 / 2.0, SIZE.1 / 2.0);
@@ -25,60 +29,62 @@ const RIGHT: NodeId = NodeId(1);
 const ARROW: Arrow = Arrow::new(LEFT, RIGHT, Route::Direct);
 
 const RING: &[Sample] = &[
-    (text!("a tinted node is active"), |it| {
-        disc(it, |disc| {
+    (text!("a tinted node is active"), |drawing| {
+        disc(drawing, |disc| {
             disc.shade = Tone::Active;
         });
     }),
     (
         text!("considers itself leader; red if another node does too"),
-        |it| {
-            let place = disc(it, |_| {});
-            it.crown(place, false);
+        |drawing| {
+            let place = disc(drawing, |_| {});
+            drawing.crown(place, false);
         },
     ),
-    (text!("struck out: what a node has discarded"), |it| {
-        between(it, Shape::Discarded(LEFT, "3".into(), 0.0));
+    (text!("struck out: what a node has discarded"), |drawing| {
+        between(drawing, Shape::Discarded(LEFT, "3".into(), 0.0));
     }),
 ];
 
 const POINTERS: &[Sample] = &[
     (
         text!("a pointer to another node, such as a successor or a vote"),
-        |it| between(it, Shape::Arrow(ARROW)),
+        |drawing| between(drawing, Shape::Arrow(ARROW)),
     ),
-    (text!("a key or a token that a node holds"), |it| {
-        between(it, Shape::Tags(LEFT, vec!["K7".into()]));
+    (text!("a key or a token that a node holds"), |drawing| {
+        between(drawing, Shape::Tags(LEFT, vec!["K7".into()]));
     }),
 ];
 
 const CIRCLE: &[Sample] = &[
     (
         text!("a pointer that only the observer knows to be wrong"),
-        |it| between(it, Shape::Arrow(ARROW.wrong(true))),
+        |drawing| between(drawing, Shape::Arrow(ARROW.wrong(true))),
     ),
-    (text!("a numbered hop of a lookup"), |it| {
+    (text!("a numbered hop of a lookup"), |drawing| {
         between(
-            it,
+            drawing,
             Shape::LabelledArrow(ARROW.bold(true).hue(Some(Hue::SKY)), "1".into()),
         );
     }),
-    (text!("the identifiers that a node owns"), |it| {
-        it.shapes(&[Shape::Scale(8), Shape::Sector(0.1, 0.4)]);
+    (text!("the identifiers that a node owns"), |drawing| {
+        drawing.shapes(&[Shape::Scale(8), Shape::Sector(0.1, 0.4)]);
     }),
-    (text!("a node that has not joined"), |it| {
-        _ = disc(it, |disc| disc.hollow = true);
+    (text!("a node that has not joined"), |drawing| {
+        _ = disc(drawing, |disc| disc.hollow = true);
     }),
 ];
 
-const GRID: &[Sample] = &[(text!("the row and the column of a voting set"), |it| {
-    between(it, Shape::Band(vec![LEFT, RIGHT], Hue::SKY));
-})];
+const GRID: &[Sample] = &[
+    (text!("the row and the column of a voting set"), |drawing| {
+        between(drawing, Shape::Band(vec![LEFT, RIGHT], Hue::SKY));
+    }),
+];
 
 const RESOURCE: &[Sample] = &[(
     text!("who is in the critical section; red if there are several"),
-    |it| {
-        it.resource(
+    |drawing| {
+        drawing.resource(
             Rect::from_center(MIDDLE, (64.0, 40.0)),
             &"".into(),
             &["N1".into()],
@@ -89,70 +95,83 @@ const RESOURCE: &[Sample] = &[(
 const FIELD: &[Sample] = &[
     (
         text!("hollow: lacks the update; filled: has it; grey: has stopped spreading it"),
-        |it| {
+        |drawing| {
             for (x, hue) in [
                 (-18.0, None),
                 (0.0, Some(Hue::ORANGE)),
                 (18.0, Some(Hue::SLATE)),
             ] {
-                field::dot(it.above, MIDDLE.offset(x, 0.0), hue);
+                field::dot(drawing.above, MIDDLE.offset(x, 0.0), hue);
             }
         },
     ),
     (
         text!("a call that brought news; together, these form the infection tree"),
-        |it| {
-            between(it, Shape::Edges(vec![(LEFT, RIGHT)], Hue::ORANGE));
+        |drawing| {
+            between(drawing, Shape::Edges(vec![(LEFT, RIGHT)], Hue::ORANGE));
         },
     ),
 ];
 
-const CONFLICT: &[Sample] = &[(text!("two nodes that should agree, but do not"), |it| {
-    between(it, Shape::Conflict(LEFT, RIGHT, "≠".into()));
-})];
+const CONFLICT: &[Sample] = &[(
+    text!("two nodes that should agree, but do not"),
+    |drawing| {
+        between(drawing, Shape::Conflict(LEFT, RIGHT, "≠".into()));
+    },
+)];
 
-const PLOT: &[Sample] = &[(text!("solid: this run; dashed: the prediction"), |it| {
-    let points = [
-        at(8.0, 56.0),
-        at(30.0, 48.0),
-        at(52.0, 16.0),
-        at(76.0, 10.0),
-    ];
-    plot::curve(it.above, &points, None);
-    plot::curve(
-        it.above,
-        &[points[0], at(30.0, 52.0), at(50.0, 30.0)],
-        Some(Hue::ORANGE),
-    );
-})];
+const PLOT: &[Sample] = &[(
+    text!("solid: this run; dashed: the prediction"),
+    |drawing| {
+        let points = [
+            at(8.0, 56.0),
+            at(30.0, 48.0),
+            at(52.0, 16.0),
+            at(76.0, 10.0),
+        ];
+        plot::curve(drawing.above, &points, None);
+        plot::curve(
+            drawing.above,
+            &[points[0], at(30.0, 52.0), at(50.0, 30.0)],
+            Some(Hue::ORANGE),
+        );
+    },
+)];
 
 const TREE: &[Sample] = &[
-    (text!("a confirmed block, in its miner's colour"), |it| {
-        block(it, BranchKind::Main, "");
-    }),
+    (
+        text!("a confirmed block, in its miner's colour"),
+        |drawing| {
+            block(drawing, BranchKind::Main, "");
+        },
+    ),
     (
         text!("a block with two of the three confirmations that it needs"),
-        |it| block(it, BranchKind::Main, "2/3"),
+        |drawing| block(drawing, BranchKind::Main, "2/3"),
     ),
-    (text!("a stale block, which no miner extends"), |it| {
-        block(it, BranchKind::Stale, "");
+    (text!("a stale block, which no miner extends"), |drawing| {
+        block(drawing, BranchKind::Stale, "");
     }),
-    (text!("a block that a reorganization dropped"), |it| {
-        block(it, BranchKind::Dropped, "");
+    (text!("a block that a reorganization dropped"), |drawing| {
+        block(drawing, BranchKind::Dropped, "");
     }),
-    (text!("a block that an attacker withholds"), |it| {
-        block(it, BranchKind::Hidden, "");
+    (text!("a block that an attacker withholds"), |drawing| {
+        block(drawing, BranchKind::Hidden, "");
     }),
-    (text!("a miner, next to the block that it extends"), |it| {
-        tree::marker(
-            it.above,
-            Rect::from_center(MIDDLE, (26.0, 15.0)),
-            "M1",
-            Some(Hue::SKY),
-        );
-    }),
+    (
+        text!("a miner, next to the block that it extends"),
+        |drawing| {
+            tree::marker(
+                drawing.above,
+                Rect::from_center(MIDDLE, (26.0, 15.0)),
+                "M1",
+                Some(Hue::SKY),
+            );
+        },
+    ),
 ];
 
+/// Draws one sample disc in the middle, after `setup` has styled it, and returns its place.
 fn disc(drawing: &mut IllustrationDrawing<'_>, setup: fn(&mut Disc)) -> NodePlace {
     let place = NodePlace {
         at: MIDDLE,
@@ -165,7 +184,7 @@ fn disc(drawing: &mut IllustrationDrawing<'_>, setup: fn(&mut Disc)) -> NodePlac
     place
 }
 
-/// Draws a shape with both sample nodes.
+/// Draws both sample nodes, and a shape between them.
 fn between(drawing: &mut IllustrationDrawing<'_>, shape: Shape) {
     for place in &drawing.layout.nodes {
         drawing.outline(&Disc::new(LEFT), *place, &Status::default());
@@ -173,6 +192,7 @@ fn between(drawing: &mut IllustrationDrawing<'_>, shape: Shape) {
     drawing.shapes(&[shape]);
 }
 
+/// Draws a sample block of a tree. `count` gives its confirmations, and is empty for a solid block.
 fn block(drawing: &mut IllustrationDrawing<'_>, branch: BranchKind, count: &str) {
     let mut block = TreeBlock::default();
     (block.name, block.count) = ("1.4".into(), count.into());
@@ -184,7 +204,7 @@ fn block(drawing: &mut IllustrationDrawing<'_>, branch: BranchKind, count: &str)
     );
 }
 
-/// The entries for the shapes that go with a picture's placement and panel.
+/// Returns the legend entries for the shapes that go with a picture's placement and panel.
 pub(super) fn entries(picture: &Illustration, present: &Present) -> Vec<Entry> {
     let groups: &[&[Sample]] = match (&picture.placement, &picture.panel) {
         (_, Some(Panel::Tree(_))) => &[TREE],

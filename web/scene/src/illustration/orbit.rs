@@ -1,4 +1,9 @@
-//! The ellipse on which nodes lie. Angles are fractions of a turn, clockwise from the top.
+//! Places an illustration's nodes on an ellipse, called the orbit. Angles are fractions of a turn,
+//! clockwise from the top.
+//!
+//! A system may ask for a particular angle for each node, such as its identifier on a hash ring.
+//! Nodes that would then be too close are pushed apart. Every other angle, such as that of a key,
+//! is shifted to match, so that it still lies between the same two nodes.
 
 use crate::geometry::Point;
 use crate::layout::Layout;
@@ -17,7 +22,7 @@ pub(super) struct OrbitPosition {
     pub(super) node: NodeId,
     /// The angle that the system asks for.
     wanted: f32,
-    /// The angle at which it is drawn.
+    /// The angle at which the node is drawn.
     pub(super) shown: f32,
 }
 
@@ -28,18 +33,21 @@ pub(super) struct Orbit {
     pub(super) positions: Vec<OrbitPosition>,
 }
 
-/// The clockwise angle between two angles, in (0, 1].
+/// Returns the clockwise angle from `from` to `to`, in (0, 1]. Equal angles are a full turn apart.
 pub(super) fn clockwise(from: f32, to: f32) -> f32 {
     let back = from - to;
     1.0 - (back - back.floor())
 }
 
-/// The least angle between two of `count` nodes on a circle with this radius.
+/// Returns the minimum angle between two of `count` nodes on a circle with this radius. The angle
+/// shrinks if the nodes would otherwise not fit.
 pub(super) fn min_angle(count: usize, radius: f32) -> f32 {
     (SPACING / (TAU * radius)).min(0.85 / count.max(1) as f32)
 }
 
 impl Orbit {
+    /// Returns the orbit for a placement. The orbit has no nodes unless the placement is a ring or
+    /// a list of angles.
     pub(super) fn of(placement: &Placement, layout: &Layout) -> Self {
         let position = |node, wanted| OrbitPosition {
             node,
@@ -68,7 +76,7 @@ impl Orbit {
         }
     }
 
-    /// The point at an angle, this many pixels outside the ellipse.
+    /// Returns the point at an angle, `outside` pixels beyond the ellipse.
     pub(super) fn point(&self, angle: f32, outside: f32) -> Point {
         let (x, y) = on_circle(angle, 1.0);
         let rx = self.radii.0 + outside;
@@ -76,7 +84,8 @@ impl Orbit {
         self.middle.offset(x * rx, y * ry)
     }
 
-    /// Where an angle is drawn. It moves with the nodes around it, so that their order is kept.
+    /// Returns the angle at which `angle` is drawn. The angle moves with the two nodes around it,
+    /// so that it stays between them.
     pub(super) fn shown(&self, angle: f32) -> f32 {
         let next = self.positions.iter().cycle().skip(1);
         for (from, to) in self.positions.iter().zip(next) {
@@ -91,8 +100,9 @@ impl Orbit {
 
 /// Sorts the nodes, and moves neighbours at least `gap` apart.
 fn spread(positions: &mut Vec<OrbitPosition>, gap: f32) {
-    insertion_sort_by_key(positions, |it| it.wanted);
-    // The circle is cut open in the middle of its widest gap.
+    insertion_sort_by_key(positions, |position| position.wanted);
+    // Cut the circle open in the middle of its widest gap, so that the nodes can be spread along a
+    // line.
     let count = positions.len();
     let mut first = 0;
     let mut widest = 0.0;

@@ -1,4 +1,7 @@
-//! Draws the panel: the box of a shared resource, a table, a plot or a tree.
+//! Draws an illustration's panel: the box of a shared resource, a table, a plot or a tree.
+//!
+//! The placement has already reserved an area for the panel. This module draws resources and tables
+//! itself, and passes plots and trees on to their own modules.
 
 use super::IllustrationDrawing;
 use super::shapes::{first_tags, tags_width};
@@ -10,17 +13,18 @@ use quorumscope_engine::drawing::illustration::Panel;
 use quorumscope_engine::drawing::stage::Text;
 use quorumscope_engine::t;
 
-/// The size of a resource with its queue below it.
+/// The size of a resource whose queue is below it.
 pub(super) const RESOURCE_SIZE: (f32, f32) = (136.0, 66.0);
-/// The height of a resource with its queue beside it.
+/// The height of a resource whose queue is beside it.
 pub(super) const STRIP_HEIGHT: f32 = 40.0;
 const ROW_HEIGHT: f32 = 17.0;
 /// Each column's offset from the middle and its width, as fractions of the table's width.
 const COLUMNS: [(f32, f32); 2] = [(-0.21, 0.52), (0.27, 0.44)];
-/// The most waiting nodes that are named.
+/// The maximum number of waiting nodes that are named.
 const MAX_WAITING: usize = 8;
 
 impl IllustrationDrawing<'_> {
+    /// Draws the panel in its area, unless it would reveal what the viewer may not know.
     pub(super) fn panel(&mut self, panel: &Panel) {
         let area = self.layout.panel.unwrap_or_default();
         match panel {
@@ -62,6 +66,8 @@ impl IllustrationDrawing<'_> {
         }
     }
 
+    /// Draws a shared resource with the names of its holders: green for one holder, and red for
+    /// several.
     pub(super) fn resource(&mut self, frame: Rect, title: &Text, holders: &[String]) {
         let (fill, edge, ink) = match holders.len() {
             0 => (Ink::Paper, (Ink::Edge, 1.0), Ink::Muted),
@@ -87,6 +93,7 @@ impl IllustrationDrawing<'_> {
         );
     }
 
+    /// Lists the waiting nodes from `left` onwards, naming as many as fit in `room` pixels.
     fn queue(&mut self, left: Point, room: f32, waiting: &[String]) {
         let waiting = Vec::from_iter(waiting.iter().map(|name| Text::from(name.as_str())));
         let label = Pen::NOTE.measure(&Text::default(), t!("waiting"));
@@ -101,6 +108,8 @@ impl IllustrationDrawing<'_> {
         }
     }
 
+    /// Draws a table with two columns. If not all rows fit, shows those around the highlighted row,
+    /// or else the last ones, and counts the rest.
     fn table(
         &mut self,
         area: Rect,
@@ -117,7 +126,7 @@ impl IllustrationDrawing<'_> {
             rows.len()
         };
         let hidden = rows.len() - count;
-        let first = highlighted.map_or(hidden, |it| it.saturating_sub(count / 2).min(hidden));
+        let first = highlighted.map_or(hidden, |row| row.saturating_sub(count / 2).min(hidden));
         let height = (rows.len().min(capacity) + 2) as f32 * ROW_HEIGHT + 8.0;
         let frame = Rect::from_center(area.center(), (area.w, height));
         self.above

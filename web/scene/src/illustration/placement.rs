@@ -1,4 +1,8 @@
 //! Fits the nodes and the panel of an illustration to the stage.
+//!
+//! The stage is first divided between the nodes and the panel. If the system asks for cards, this
+//! module tries them from the largest size to the smallest, and takes the first size that fits.
+//! Otherwise, or if none fits, the nodes become discs.
 
 use super::field;
 use super::orbit::{Orbit, min_angle};
@@ -17,9 +21,9 @@ use std::f32::consts::TAU;
 
 const MARGIN: f32 = 8.0;
 const MAX_RADIUS: f32 = 23.0;
-/// The least gap between cards, which leaves room for an arrow.
+/// The minimum gap between cards, which leaves room for an arrow.
 const CARD_GAP: f32 = 18.0;
-/// The same in a grid, where arrows must also pass between the cards.
+/// The minimum gap between cards in a grid, where arrows must also pass between the cards.
 const GRID_GAP: f32 = 36.0;
 const MIN_CARD_WIDTH: f32 = 92.0;
 
@@ -57,6 +61,7 @@ pub(super) fn place(picture: &Illustration, board: &Board, layout: &mut Layout) 
         }
     }
     layout.cards.clear();
+    // Put a shared resource in the middle of the ring of discs, unless it would touch them.
     if has_resource && matches!(placement, Placement::Ring(_)) {
         discs(placement, area, layout);
         let centre = Rect::from_center(layout.middle, RESOURCE_SIZE);
@@ -73,7 +78,8 @@ pub(super) fn place(picture: &Illustration, board: &Board, layout: &mut Layout) 
     discs(placement, rest, layout);
 }
 
-/// Whether a figure can have cards at every position of its sliders.
+/// Returns whether cards may be used. A figure gets cards only if they also fit its largest run, so
+/// that it has them at every position of its sliders.
 fn suits_cards(staging: &Staging, layout: &Layout) -> bool {
     let Staging::Like(largest) = staging else {
         return true;
@@ -86,7 +92,8 @@ fn suits_cards(staging: &Staging, layout: &Layout) -> bool {
     !trial.cards.is_empty()
 }
 
-/// Divides an area between the nodes and the panel.
+/// Divides an area between the nodes and the panel, and returns the two parts in that order. The
+/// panel goes at the right, except that a resource on a narrow stage goes in a strip at the bottom.
 fn split(area: Rect, panel: Option<&Panel>) -> (Rect, Rect) {
     let Rect { x, y, w, h } = area;
     let (width, max_aspect) = match panel {
@@ -109,9 +116,11 @@ fn split(area: Rect, panel: Option<&Panel>) -> (Rect, Rect) {
     )
 }
 
-/// The sizes of all cards to try, the largest first.
+/// Returns the sets of card sizes to try, the largest first. The cards first become narrower, and
+/// then lose up to two lines.
 fn card_sizes(board: &Board) -> impl Iterator<Item = Vec<(f32, f32)>> {
-    let variants = (0..3).flat_map(|hidden| [1.1, 1.0, 0.88, 0.76, 0.66].map(|it| (hidden, it)));
+    let variants =
+        (0..3).flat_map(|hidden| [1.1, 1.0, 0.88, 0.76, 0.66].map(|scale| (hidden, scale)));
     let variants = variants.filter(|_| !board.cards.is_empty());
     variants.map(|(hidden, scale)| {
         let mut sizes = Vec::new();
@@ -127,7 +136,8 @@ fn card_sizes(board: &Board) -> impl Iterator<Item = Vec<(f32, f32)>> {
     })
 }
 
-/// Places cards of these sizes, around the panel if it has no area yet. Returns whether they fit.
+/// Places cards of these sizes in a ring or a grid, and returns whether they fit. If `panel` is
+/// `None`, the panel goes in the middle of the ring.
 fn cards(
     placement: &Placement,
     board: &Board,
@@ -150,7 +160,8 @@ fn cards(
         grid(nodes, *columns, 0.0, layout);
     }
     let positions = Orbit::of(placement, layout).positions;
-    // The ring is stretched to the edges, because cards need its corners.
+    // Stretch the ring towards a rectangle, because the cards need the room in the corners of the
+    // area.
     let directions = Vec::from_iter(
         positions
             .iter()
@@ -185,13 +196,14 @@ fn cards(
     layout.cards.extend(panel.is_none().then_some(centre));
     layout.cards.iter().enumerate().all(|(index, card)| {
         let mut earlier = layout.cards[..index].iter();
-        card.clamp_to(area.inflate(1.0)) == *card && earlier.all(|it| it.gap(*card) >= gap)
+        card.clamp_to(area.inflate(1.0)) == *card && earlier.all(|other| other.gap(*card) >= gap)
     })
 }
 
-/// Places the cards in a row below the panel, which keeps most of the area. Returns whether they fit.
+/// Places the cards in a row below the panel, which keeps most of the area. Returns whether they
+/// fit.
 fn card_row(board: &Board, sizes: &[(f32, f32)], area: Rect, layout: &mut Layout) -> bool {
-    /// The room for the messages, which arch above the cards.
+    /// The height reserved for the messages, which arch above the cards.
     const ARCS: f32 = 30.0;
     const GAP: f32 = 5.0;
     const MIN_WIDTH: f32 = 68.0;
@@ -225,6 +237,7 @@ fn card_row(board: &Board, sizes: &[(f32, f32)], area: Rect, layout: &mut Layout
     true
 }
 
+/// Places the nodes as discs: in a grid, at given angles on a circle, or evenly on an ellipse.
 fn discs(placement: &Placement, area: Rect, layout: &mut Layout) {
     let area = side_column(placement, area, 2.0 * MAX_RADIUS, MAX_RADIUS, layout);
     let half_w = area.w / 2.0;
@@ -248,18 +261,19 @@ fn discs(placement: &Placement, area: Rect, layout: &mut Layout) {
         }
     };
     let orbit = Orbit::of(placement, layout);
-    for it in &orbit.positions {
+    for position in &orbit.positions {
         put(
             layout,
-            it.node,
-            orbit.point(it.shown, 0.0),
+            position.node,
+            orbit.point(position.shown, 0.0),
             radius,
-            on_circle(it.shown, 1.0),
+            on_circle(position.shown, 1.0),
         );
     }
 }
 
-/// Places the omitted nodes in a column of this width at the left, and returns the remaining area.
+/// Places the nodes that `placement` does not mention in a column of this width at the left, and
+/// returns the remaining area.
 fn side_column(
     placement: &Placement,
     area: Rect,
@@ -268,7 +282,7 @@ fn side_column(
     layout: &mut Layout,
 ) -> Rect {
     let is_omitted = |node: &NodeId| match placement {
-        Placement::Angles(nodes) => nodes.iter().all(|it| it.0 != *node),
+        Placement::Angles(nodes) => nodes.iter().all(|entry| entry.0 != *node),
         Placement::Ring(nodes) | Placement::CardRing(nodes) | Placement::CardGrid(nodes, _) => {
             !nodes.contains(node)
         }
@@ -314,6 +328,7 @@ fn grid(nodes: &[NodeId], columns: usize, max_radius: f32, layout: &mut Layout) 
     }
 }
 
+/// Places one node as a disc. Ignores a node that the layout does not have.
 fn put(layout: &mut Layout, node: NodeId, at: Point, radius: f32, outward: (f32, f32)) {
     if let Some(place) = layout.nodes.get_mut(node.index()) {
         *place = NodePlace {

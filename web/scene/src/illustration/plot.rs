@@ -1,4 +1,5 @@
-//! Draws a measured curve over its prediction.
+//! Draws an illustration's plot, which compares a curve measured in this run with its theoretical
+//! prediction.
 
 use super::IllustrationDrawing;
 use crate::geometry::{Point, Rect, at, rect};
@@ -11,10 +12,11 @@ use quorumscope_engine::drawing::stage::{Hue, Text};
 use quorumscope_engine::t;
 
 const LINE: f32 = 15.0;
-/// The least distance between two labels of the x axis.
+/// The minimum distance between two labels of the x axis.
 const TICK_SPACING: f32 = 30.0;
 
-/// Draws a measured curve in its colour, or a dashed prediction if it has none.
+/// Draws a measured curve in the colour `hue`, with a dot at its end. Without a hue, draws a dashed
+/// prediction.
 pub(super) fn curve(scene: &mut Scene, points: &[Point], hue: Option<Hue>) {
     let [first, others @ ..] = points else {
         return;
@@ -31,6 +33,7 @@ pub(super) fn curve(scene: &mut Scene, points: &[Point], hue: Option<Hue>) {
 }
 
 impl IllustrationDrawing<'_> {
+    /// Draws the plot with its title, key and axes.
     pub(super) fn plot(&mut self, area: Rect, plot: &PredictionPlot) {
         let area = Rect::from_center(area.center(), (area.w, area.h.min(area.w + 70.0)));
         let title = at(area.center().x, area.y + 7.0);
@@ -43,6 +46,7 @@ impl IllustrationDrawing<'_> {
             area.right() - left - 8.0,
             area.bottom() - top - 2.0 * LINE,
         );
+        // The x axis spans at least five steps, even while the curves are shorter.
         let steps = plot.measured.len().max(plot.predicted.len()).max(6) - 1;
         let point = |step: usize, value: f32| {
             let level = (value / plot.max_y.max(1) as f32).min(1.0);
@@ -61,6 +65,7 @@ impl IllustrationDrawing<'_> {
             );
             self.axis_label(start.offset(-5.0, 0.0), &value.to_string(), Align::End);
         }
+        // Label the x axis at the smallest round interval that keeps the labels apart.
         let is_sparse = |every: &u32| *every as f32 * frame.w >= TICK_SPACING * steps as f32;
         let every = [1, 2, 5, 10, 20, 50, 100]
             .into_iter()
@@ -68,7 +73,7 @@ impl IllustrationDrawing<'_> {
             .unwrap_or(200);
         for (step, x) in (0..=steps)
             .zip(plot.first_x..)
-            .filter(|it| it.1 % every == 0)
+            .filter(|tick| tick.1 % every == 0)
         {
             let foot = point(step, 0.0);
             self.below.line(foot, foot.offset(0.0, 3.0), Ink::Edge, 1.0);
@@ -89,7 +94,8 @@ impl IllustrationDrawing<'_> {
         self.taken.push(area);
     }
 
-    /// Names the two curves below the title, and returns the y of the last line.
+    /// Draws the key of the two curves below the title, and returns the y coordinate of its last
+    /// line. A plot without a prediction has no key.
     fn plot_key(&mut self, area: Rect, plot: &PredictionPlot) -> f32 {
         const SAMPLE: f32 = 24.0;
         let mut y = area.y + 7.0;

@@ -1,4 +1,8 @@
-//! Draws the shapes of an illustration.
+//! Draws the shapes that a system adds to its illustration, such as tags beside nodes, bands behind
+//! them, and marks on the rim of a ring.
+//!
+//! Lines are always drawn. A text is drawn only if it finds a free place, and the later shapes in
+//! the list get the first choice.
 
 use super::IllustrationDrawing;
 use super::orbit::clockwise;
@@ -17,10 +21,10 @@ const TAG: Pen = Pen::new(SMALL, false, Ink::Ink);
 const TAG_HEIGHT: f32 = 16.0;
 /// The padding and margin that a tag adds to the width of its text.
 const TAG_SPACE: f32 = 9.0;
-/// The most tags shown beside one node.
+/// The maximum number of tags shown beside one node.
 const MAX_TAGS: usize = 3;
 
-/// The first `count` tags, followed by the number of the others.
+/// Returns the first `count` tags, followed by a tag such as "+2" if there are more.
 pub(super) fn first_tags(tags: &[Text], count: usize) -> Vec<Text> {
     let more = (tags.len() > count).then(|| format!("+{}", tags.len() - count).into());
     tags.iter().take(count).cloned().chain(more).collect()
@@ -33,8 +37,8 @@ pub(super) fn tags_width(tags: &[Text]) -> f32 {
 }
 
 impl IllustrationDrawing<'_> {
-    /// Draws lines from back to front, and then texts from front to back. Each method returns
-    /// `None` where it leaves something out.
+    /// Draws the lines of all shapes from back to front, and then their texts from front to back.
+    /// The methods that this calls return `None` when they leave something out.
     pub(super) fn shapes(&mut self, shapes: &[Shape]) {
         for shape in shapes {
             match shape {
@@ -59,6 +63,8 @@ impl IllustrationDrawing<'_> {
         }
     }
 
+    /// Joins two nodes that disagree with a red line, labelled with the longest form of `text` that
+    /// has room.
     fn conflict(&mut self, a: NodeId, b: NodeId, text: &Text) -> Option<()> {
         let lane = Lane::between(self.layout, a, b)?;
         self.below
@@ -78,6 +84,7 @@ impl IllustrationDrawing<'_> {
             })
     }
 
+    /// Tints the rectangle around some nodes, such as a row of a grid.
     fn band(&mut self, nodes: &[NodeId], hue: Hue) {
         let areas = nodes
             .iter()
@@ -99,6 +106,7 @@ impl IllustrationDrawing<'_> {
         }
     }
 
+    /// Draws the ring as a circle with `ticks` tick marks, and a longer, labelled mark at zero.
     fn scale(&mut self, ticks: u32) {
         let layout = self.layout;
         let orbit = &self.orbit;
@@ -120,6 +128,7 @@ impl IllustrationDrawing<'_> {
         }
     }
 
+    /// Highlights the part of the ring that runs clockwise from one angle to another.
     fn sector(&mut self, from: f32, to: f32) {
         let from = self.orbit.shown(from);
         let to = self.orbit.shown(to);
@@ -131,7 +140,7 @@ impl IllustrationDrawing<'_> {
             .faded(0.25);
     }
 
-    /// A wedge that points at the rim from outside, clear of any node there.
+    /// Draws a labelled wedge that points at the rim from outside, clear of any node at that angle.
     fn point(&mut self, angle: f32, text: &Text) {
         let angle = self.orbit.shown(angle);
         let rim = self.orbit.point(angle, 0.0);
@@ -143,7 +152,7 @@ impl IllustrationDrawing<'_> {
             .find(|node| node.at.distance(rim) < node.radius);
         let base = self
             .orbit
-            .point(angle, covering.map_or(0.0, |it| it.radius) + 12.0);
+            .point(angle, covering.map_or(0.0, |node| node.radius) + 12.0);
         let ink = ink_of(text.tone).unwrap_or(Ink::Accent);
         self.above.polygon(
             base,
@@ -160,6 +169,7 @@ impl IllustrationDrawing<'_> {
         }
     }
 
+    /// Draws as many of a node's tags beside it as there is room for, and counts the rest.
     fn node_tags(&mut self, node: NodeId, tags: &[Text]) -> Option<()> {
         let tags = Vec::from_iter(tags.iter().filter(|tag| self.shows(tag)).cloned());
         let place = self.node(node).filter(|_| self.is_annotated(node))?;
@@ -189,6 +199,8 @@ impl IllustrationDrawing<'_> {
         }
     }
 
+    /// Draws a struck-out text on the inner side of a node, for something that the node has
+    /// discarded. The text fades as `age` goes from 0 to 1.
     fn discarded(&mut self, node: NodeId, text: &str, age: f32) -> Option<()> {
         let place = self
             .node(node)

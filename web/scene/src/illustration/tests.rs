@@ -1,4 +1,5 @@
-//! Illustrations are legible at every size, keep the order of angles, and hide what they must.
+//! Tests that illustrations are legible at every size, keep the order of angles, and hide what the
+//! viewer may not know.
 
 mod field;
 mod tree;
@@ -26,7 +27,7 @@ fn open(fields: &str) -> Session {
     Session::open(&Scenario::parse(&format!("{{ {fields} }}")).unwrap())
 }
 
-/// Four nodes with this picture.
+/// Returns an instant with four nodes and this picture.
 fn showing(picture: Illustration) -> Present {
     let mut present = open(r#""protocol": "election", "nodes": 4"#).present(Span::ZERO);
     present.board.illustration = Some(Rc::new(picture));
@@ -44,8 +45,11 @@ fn has_text(scene: &Scene, wanted: &str) -> bool {
 #[test]
 fn nodes_and_texts_stay_apart_at_every_size() {
     let mut illustrated = systems::known();
-    illustrated.retain(|it| it.illustration.is_some());
-    for mut document in illustrated.iter().flat_map(|it| configurations(it.name)) {
+    illustrated.retain(|spec| spec.illustration.is_some());
+    for mut document in illustrated
+        .iter()
+        .flat_map(|spec| configurations(spec.name))
+    {
         for nodes in [3, 4, 5, 9, 16, 25] {
             document["nodes"] = nodes.into();
             let mut session = Session::open(&read(&document));
@@ -167,7 +171,7 @@ fn a_stay_ends_at_the_exit_or_at_a_crash() {
         assert!(all.iter().all(|stay| !stay.overlaps));
         let longest = all
             .iter()
-            .map(|it| it.times)
+            .map(|stay| stay.times)
             .max_by_key(|[from, to]| to.since(*from));
         longest.unwrap()
     };
@@ -194,7 +198,7 @@ fn each_illustrated_system_has_a_legend_of_distinct_shapes() {
             assert!(
                 entries[..index]
                     .iter()
-                    .all(|it| it.picture != entry.picture),
+                    .all(|earlier| earlier.picture != entry.picture),
                 "{}",
                 entry.description
             );

@@ -1,4 +1,9 @@
-//! Draws a tree of blocks, with height from left to right.
+//! Draws a tree of blocks, such as a blockchain with its forks.
+//!
+//! Each column holds the blocks of one height, increasing from left to right. The main chain runs
+//! along one row, and forks take the rows above and below it; the `grid` module assigns both. An
+//! arrow leads from each block to its parent, and a *marker* beside a block names a node that is
+//! extending it.
 
 mod grid;
 
@@ -21,14 +26,15 @@ const LINE: f32 = 16.0;
 const MARKER_ROOM: f32 = 64.0;
 /// A short chain is drawn up to this much larger, to fill the stage.
 const MAX_ZOOM: f32 = 1.5;
-/// A narrower tree has no room for its key beside its note.
+/// A tree narrower than this has no room for its key beside its note.
 const NARROW: f32 = 400.0;
-/// The sides of a block.
+/// The directions from a block to its three free sides.
 const RIGHT: (f32, f32) = (1.0, 0.0);
 const ABOVE: (f32, f32) = (0.0, -1.0);
 const BELOW: (f32, f32) = (0.0, 1.0);
 
-/// Draws a block's box.
+/// Draws a block's box with its name and count. A stale or dropped block is faded, a dropped block
+/// is also struck out, and a withheld block is dashed.
 pub(super) fn block(scene: &mut Scene, area: Rect, block: &TreeBlock) {
     let hue = colour(block.hue.0);
     let fill = Ink::Kind(hue);
@@ -71,7 +77,7 @@ pub(super) fn block(scene: &mut Scene, area: Rect, block: &TreeBlock) {
     }
 }
 
-/// Draws a node's marker, or the count of further markers if it has no colour.
+/// Draws a node's marker. Without a hue, draws the plain marker that counts further nodes.
 pub(super) fn marker(scene: &mut Scene, area: Rect, name: &str, hue: Option<Hue>) {
     let hue = hue.map(|hue| colour(hue.0));
     scene.rounded_rect(area, LINE, Some(hue.map_or(Ink::Raised, Ink::Kind)), None);
@@ -83,7 +89,8 @@ pub(super) fn marker(scene: &mut Scene, area: Rect, name: &str, hue: Option<Hue>
     );
 }
 
-/// Draws the arrow from a block to its parent. It changes rows in the gap next to the parent.
+/// Draws the arrow from a block to its parent. The arrow changes rows in the gap next to the
+/// parent.
 fn parent_arrow(scene: &mut Scene, tail: Point, tip: Point, gap: f32, branch: BranchKind) {
     let (ink, line) = match branch {
         BranchKind::Main => (Ink::Ink, 2.5),
@@ -109,6 +116,8 @@ fn parent_arrow(scene: &mut Scene, tail: Point, tip: Point, gap: f32, branch: Br
 }
 
 impl IllustrationDrawing<'_> {
+    /// Draws as much of the tree as fits in `area`, with a note that counts the blocks for which
+    /// there is no row.
     pub(super) fn tree(&mut self, area: Rect, tree: &BlockTree) {
         let blocks = self.known_blocks(tree);
         let below_key = self.tree_key(area, tree);
@@ -126,7 +135,8 @@ impl IllustrationDrawing<'_> {
         let heights = grid::heights(&blocks, columns.clamp(1, BlockTree::HEIGHTS as usize));
         let body = rect(area.x, area.y + 12.0, area.w, area.h - 12.0);
         let rows = grid::rows(&blocks, &heights, (body.h / (BLOCK_HEIGHT + 4.0)) as i16);
-        // Where there is room, the main chain does not move for the first fork on either side.
+        // If there is room, keep a spare row on each side, so that the main chain does not move
+        // when the first fork appears.
         let spare = i16::from(body.h >= 3.0 * (BLOCK_HEIGHT + LINE + 4.0));
         let top = rows.iter().flatten().fold(-spare, |top, row| top.min(*row));
         let bottom = rows
@@ -161,8 +171,8 @@ impl IllustrationDrawing<'_> {
         }
     }
 
-    /// Writes the key and the note in a line at the top of an area, and returns what remains; `None`
-    /// if there is no key, or a fork needs that room.
+    /// Writes the key and the note in a line at the top of an area, and returns the area that
+    /// remains. Returns `None` if there is no key, or if forks need that room.
     fn tree_key(&mut self, area: Rect, tree: &BlockTree) -> Option<Rect> {
         const MIN_HEIGHT: f32 = 3.0 * (BLOCK_HEIGHT + 4.0) + 12.0 + LINE;
         if tree.key.is_empty() || area.h < MIN_HEIGHT {
@@ -199,7 +209,8 @@ impl IllustrationDrawing<'_> {
         Some(rest)
     }
 
-    /// The blocks that may be shown. The markers of a hidden block move to its public ancestor.
+    /// Returns the blocks that the viewer may see. The markers of a hidden block move to its
+    /// nearest public ancestor.
     fn known_blocks(&self, tree: &BlockTree) -> Vec<TreeBlock> {
         let mut known = Vec::<TreeBlock>::new();
         let mut indices = Vec::<Option<usize>>::new();
@@ -231,11 +242,13 @@ impl IllustrationDrawing<'_> {
             } else if heights[column - 1] + 1 < *height {
                 self.axis_label(anchor(column), &format!("… {height}"), Align::Middle);
             }
-            // The bare number appears only if its place is still free.
+            // Try the bare number too. It appears only if no longer label has taken its place.
             self.axis_label(anchor(column), &height.to_string(), Align::Middle);
         }
     }
 
+    /// Draws the blocks that have a box, with their arrows, markers and notes. Three dots replace
+    /// the arrow to a parent that is not shown.
     fn blocks(&mut self, blocks: &[TreeBlock], boxes: &[Option<Rect>], gap: f32) {
         let shown = || {
             blocks
@@ -243,15 +256,15 @@ impl IllustrationDrawing<'_> {
                 .zip(boxes)
                 .filter_map(|(block, area)| Some((block, (*area)?)))
         };
-        for (it, area) in shown() {
+        for (child, area) in shown() {
             let tail = at(area.x, area.center().y);
-            match it.parent.and_then(|parent| boxes[parent]) {
+            match child.parent.and_then(|parent| boxes[parent]) {
                 Some(parent) => {
                     let y = parent.center().y;
                     let tip = at(parent.right(), y + (tail.y - y).clamp(-9.0, 9.0));
-                    parent_arrow(self.below, tail, tip, gap, it.branch);
+                    parent_arrow(self.below, tail, tip, gap, child.branch);
                 }
-                None if it.height == 0 => {}
+                None if child.height == 0 => {}
                 None => {
                     for step in [0.28, 0.5, 0.72] {
                         self.below
@@ -259,10 +272,10 @@ impl IllustrationDrawing<'_> {
                     }
                 }
             }
-            block(self.above, area, it);
+            block(self.above, area, child);
             self.taken.push(area);
         }
-        for (block, area) in shown().rev().filter(|it| !it.0.markers.is_empty()) {
+        for (block, area) in shown().rev().filter(|entry| !entry.0.markers.is_empty()) {
             self.markers(area, &block.markers);
         }
         for (block, area) in shown().rev() {
@@ -293,7 +306,8 @@ impl IllustrationDrawing<'_> {
         areas.into_iter().find(|area| self.reserve(*area))
     }
 
-    /// Draws the markers next to their block. Those without room are counted.
+    /// Draws the markers in a small grid next to their block. If not all fit, the last place counts
+    /// the rest.
     fn markers(&mut self, block: Rect, markers: &[(NodeId, Hue)]) -> Option<()> {
         let membership = self.present.membership;
         let names = Vec::from_iter(

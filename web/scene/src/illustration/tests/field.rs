@@ -1,9 +1,9 @@
-//! A field of dots takes few paths, and shows only what its viewer can know.
+//! Tests that a field of dots takes few paths, and shows only what its viewer can know.
 
 use super::*;
 use crate::Seg;
 
-/// The segments of all paths with a style.
+/// Returns the segments of all paths whose style is `wanted`.
 fn segments(scene: &Scene, wanted: fn(Option<Ink>, f32) -> bool) -> Vec<Seg> {
     let paths = scene.marks.iter().filter_map(|mark| match mark {
         Mark::Path {
@@ -14,7 +14,7 @@ fn segments(scene: &Scene, wanted: fn(Option<Ink>, f32) -> bool) -> Vec<Seg> {
     paths.flatten().copied().collect()
 }
 
-/// A push epidemic while the calls of its fifth round are in flight.
+/// Returns an instant of a push epidemic at which the calls of its fifth round are in flight.
 fn epidemic() -> Present {
     let fields = r#""protocol": "gossip", "nodes": 1000, "settings": { "spread": "push" }"#;
     seek(&mut open(fields), Time(1_001_000))
@@ -36,7 +36,9 @@ fn a_thousand_calls_take_few_paths_and_only_news_is_bold() {
     let bold = segments(&scene, |_, width| width > 2.0);
     assert!((1..=16).contains(&news), "{news}");
     assert_eq!(
-        bold.iter().filter(|it| matches!(it, Seg::Quad(..))).count(),
+        bold.iter()
+            .filter(|segment| matches!(segment, Seg::Quad(..)))
+            .count(),
         news
     );
 }

@@ -1,41 +1,47 @@
 //! Assigns the blocks of a tree to columns and rows.
+//!
+//! Each column shows one height, and old heights are dropped when there are too few columns. The
+//! main chain has row 0. Every side chain keeps to a single row, as near to the main chain as
+//! possible.
 
 use quorumscope_engine::base::sorted::insertion_sort_by_key;
-use quorumscope_engine::model::illustration::{Branch, TreeBlock};
+use quorumscope_engine::drawing::illustration::{BranchKind, TreeBlock};
 
-/// The heights to show, in ascending order: the highest, but with up to half of the columns for
-/// older blocks that have a marker or a note.
+/// Returns the heights to show, in ascending order. The newest heights are preferred, but up to
+/// half of the columns go to older blocks that have a marker or a note.
 pub(super) fn heights(blocks: &[TreeBlock], columns: usize) -> Vec<u32> {
     let mut all: Vec<(u32, bool)> = Vec::new();
     for block in blocks {
         let is_pinned = !block.markers.is_empty() || !block.note.is_empty();
-        match all.binary_search_by_key(&block.height, |it| it.0) {
+        match all.binary_search_by_key(&block.height, |entry| entry.0) {
             Ok(index) => all[index].1 |= is_pinned,
             Err(index) => all.insert(index, (block.height, is_pinned)),
         }
     }
     while all.len() > columns {
         let older = &all[..all.len() - columns.div_ceil(2)];
-        all.remove(older.iter().position(|it| !it.1).unwrap_or(0));
+        all.remove(older.iter().position(|entry| !entry.1).unwrap_or(0));
     }
-    all.iter().map(|it| it.0).collect()
+    all.iter().map(|entry| entry.0).collect()
 }
 
 /// Consecutive blocks beside the main chain, which share a row.
 struct Chain {
     blocks: Vec<usize>,
-    /// The heights of its first block and of its last.
+    /// The heights of the chain's first and last blocks.
     span: (u32, u32),
-    /// The kind of its last block.
-    branch: Branch,
+    /// The kind of the chain's last block.
+    branch: BranchKind,
 }
 
+/// Groups the blocks beside the main chain into chains. A block continues a chain if its parent is
+/// that chain's last block.
 fn chains(blocks: &[TreeBlock]) -> Vec<Chain> {
     let mut chains: Vec<Chain> = Vec::new();
     for (index, block) in blocks
         .iter()
         .enumerate()
-        .filter(|it| it.1.branch != Branch::Main)
+        .filter(|entry| entry.1.branch != BranchKind::Main)
     {
         match chains
             .iter_mut()
@@ -55,7 +61,8 @@ fn chains(blocks: &[TreeBlock]) -> Vec<Chain> {
     chains
 }
 
-/// The row of each block: 0 for the main chain, negative above it, and `None` without room.
+/// Returns the row of each block: 0 for the main chain, negative above it and positive below it. A
+/// block for which there is no room gets `None`.
 pub(super) fn rows(blocks: &[TreeBlock], heights: &[u32], max_rows: i16) -> Vec<Option<i16>> {
     let mut chains = chains(blocks);
     chains.retain(|chain| {
@@ -63,12 +70,13 @@ pub(super) fn rows(blocks: &[TreeBlock], heights: &[u32], max_rows: i16) -> Vec<
             .iter()
             .any(|height| (chain.span.0..=chain.span.1).contains(height))
     });
-    // Older chains keep their rows, unless that leaves a chain out.
+    // Older chains keep their rows, unless that leaves a chain out. In that case, hidden chains and
+    // live forks are placed first.
     let mut found = pack(&chains, max_rows);
     if found.contains(&None) {
-        insertion_sort_by_key(&mut chains, |it| match it.branch {
-            Branch::Hidden => 0,
-            Branch::Fork => 1,
+        insertion_sort_by_key(&mut chains, |chain| match chain.branch {
+            BranchKind::Hidden => 0,
+            BranchKind::Fork => 1,
             _ => 2,
         });
         found = pack(&chains, max_rows);
@@ -76,7 +84,7 @@ pub(super) fn rows(blocks: &[TreeBlock], heights: &[u32], max_rows: i16) -> Vec<
     let mut rows = Vec::from_iter(
         blocks
             .iter()
-            .map(|block| (block.branch == Branch::Main).then_some(0)),
+            .map(|block| (block.branch == BranchKind::Main).then_some(0)),
     );
     for (chain, row) in chains.iter().zip(found) {
         for block in &chain.blocks {
@@ -93,12 +101,15 @@ fn pack(chains: &[Chain], max_rows: i16) -> Vec<Option<i16>> {
     let mut bottom = 0;
     for chain in chains {
         // A free column keeps two chains in one row from looking like one.
-        let is_near = |it: &Chain| it.span.0 <= chain.span.1 + 1 && chain.span.0 <= it.span.1 + 1;
-        let row = (1..max_rows).flat_map(|it| [-it, it]).find(|&row| {
-            let mut placed = chains.iter().zip(&rows);
-            row.max(bottom) - row.min(top) < max_rows
-                && !placed.any(|(other, its)| *its == Some(row) && is_near(other))
-        });
+        let is_near =
+            |other: &Chain| other.span.0 <= chain.span.1 + 1 && chain.span.0 <= other.span.1 + 1;
+        let row = (1..max_rows)
+            .flat_map(|distance| [-distance, distance])
+            .find(|&row| {
+                let mut placed = chains.iter().zip(&rows);
+                row.max(bottom) - row.min(top) < max_rows
+                    && !placed.any(|(other, its)| *its == Some(row) && is_near(other))
+            });
         (top, bottom) = (row.unwrap_or(0).min(top), row.unwrap_or(0).max(bottom));
         rows.push(row);
     }
