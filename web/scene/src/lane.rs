@@ -1,4 +1,8 @@
-//! The curved path of a message between two nodes.
+//! Computes the *lane* of a message: the curved path on which it travels between two nodes.
+//!
+//! A lane bends to the right of its direction of travel, so that messages in opposite directions
+//! pass each other. Between cards, a lane starts and ends on their edges, and bends further where
+//! it must avoid other cards. Links and arrows use the same lanes as messages.
 
 mod detour;
 
@@ -8,16 +12,17 @@ use crate::geometry::{Point, Rect, at};
 use quorumscope_engine::drawing::stage::Flow;
 use quorumscope_engine::model::protocol::NodeId;
 
-/// How far a link curves to the right, which separates its two directions.
+/// How far a lane bends to the right, as a fraction of its length. The bend separates the two
+/// directions of a link.
 const BEND: f32 = 0.10;
-/// The curvature between cards, which leave less room.
+/// The bend between cards, which leave less room.
 const CARD_BEND: f32 = 0.05;
 
 /// Between nodes with rings, a message stays close to the line of its link. The two directions of a
 /// link are at most this far apart.
 const MAX_CLEARANCE: f32 = 16.0;
 
-/// A quadratic curve.
+/// The path of a message, as a quadratic Bézier curve.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Lane {
     from: Point,
@@ -26,7 +31,7 @@ pub(crate) struct Lane {
 }
 
 impl Lane {
-    /// The path from one node to another; `None` if they share a card.
+    /// Returns the lane from one node to another, or `None` if they share a card.
     pub(super) fn between(layout: &Layout, from: NodeId, to: NodeId) -> Option<Self> {
         let a = layout.nodes.get(from.index())?;
         let b = layout.nodes.get(to.index())?;
@@ -46,8 +51,8 @@ impl Lane {
         Some(Self::bent(from, to, bend.min(BEND)))
     }
 
-    /// The path between two cards. Cards in different tiers (rows or columns) are joined by their
-    /// facing sides; cards in the same tier are joined by an arc beside that tier.
+    /// Returns the lane between two cards. Cards in different tiers (rows or columns) are joined by
+    /// their facing sides. Cards in the same tier are joined by an arc beside that tier.
     pub(super) fn between_cards(layout: &Layout, a: CardPlace, b: CardPlace, bend: f32) -> Self {
         let here = a.rect.center();
         let there = b.rect.center();
@@ -65,7 +70,8 @@ impl Lane {
         }
         if a.tier != b.tier {
             let direction = if a.tier < b.tier { 1.0 } else { -1.0 };
-            // In a schematic, all paths meet where a queue has its mouth.
+            // In a schematic, all lanes meet at the mouth of a queue. Swapping the centres aims
+            // each port at its own card, which puts it in the middle of the side.
             let (here, there) = if layout.schematic.is_some() && !vertical {
                 (there, here)
             } else {
@@ -91,7 +97,8 @@ impl Lane {
         Self::arc(a, b, vertical, direction, bend)
     }
 
-    /// Whether every two cards of `ring` have a path that crosses none of the stage's cards.
+    /// Returns whether every two cards of `ring` are joined by a lane that crosses none of the
+    /// stage's `cards`.
     pub(super) fn all_clear(layout: &Layout, cards: &[Rect], ring: &[Rect]) -> bool {
         let is_clear = |a, b| {
             a == b
@@ -100,7 +107,8 @@ impl Lane {
         ring.iter().all(|a| ring.iter().all(|b| is_clear(*a, *b)))
     }
 
-    /// The straightest path between two cards that crosses no other card, if there is one.
+    /// Returns the straightest lane between two cards that crosses no other card. Falls back to the
+    /// direct lane if every detour is blocked.
     fn across_ring(layout: &Layout, cards: &[Rect], a: Rect, b: Rect, bend: f32) -> Self {
         const DETOURS: [f32; 7] = [0.06, 0.12, 0.2, 0.3, 0.42, 0.56, 0.75];
         let direct = Self::passing(a.edge_towards(b.center()), b.edge_towards(a.center()), bend);
@@ -125,7 +133,7 @@ impl Lane {
         direct
     }
 
-    /// Whether the path stays on the stage and avoids all cards but its endpoints.
+    /// Returns whether the lane stays on the stage and avoids all cards except its two `ends`.
     fn is_clear(&self, layout: &Layout, cards: &[Rect], ends: [Rect; 2]) -> bool {
         const STEPS: u8 = 24;
         (1..STEPS).all(|step| {
@@ -135,7 +143,8 @@ impl Lane {
         })
     }
 
-    /// An arc that leaves and enters two cards on the same side.
+    /// Returns an arc that leaves and enters two cards on the same side. One of the two directions
+    /// arches further out, so that they do not coincide.
     fn arc(a: CardPlace, b: CardPlace, vertical: bool, direction: f32, bend: f32) -> Self {
         let here = a.rect.center();
         let there = b.rect.center();
@@ -156,13 +165,13 @@ impl Lane {
         }
     }
 
-    /// A path that bends more when short, so that opposing messages can pass.
+    /// Returns a lane that bends more if it is short, so that opposing messages can still pass.
     fn passing(from: Point, to: Point, bend: f32) -> Self {
         let factor = (420.0 / from.distance(to).max(60.0)).max(1.0);
         Self::bent(from, to, bend * factor)
     }
 
-    /// The path between two points, bent to the right by this fraction of its length.
+    /// Returns the lane between two points, bent to the right by the fraction `by` of its length.
     pub(super) fn bent(from: Point, to: Point, by: f32) -> Self {
         let (dx, dy) = ((to.x - from.x) * by, (to.y - from.y) * by);
         let bend = from.lerp(to, 0.5).offset(-dy, dx);
@@ -173,29 +182,32 @@ impl Lane {
         }
     }
 
+    /// Returns the point at a fraction of the lane, from 0 at its start to 1 at its end.
     pub(super) fn at(&self, fraction: f32) -> Point {
         let one = self.from.lerp(self.control, fraction);
         one.lerp(self.control.lerp(self.to, fraction), fraction)
     }
 
+    /// Returns the path from the start of the lane to a fraction of it.
     pub(super) fn up_to(&self, fraction: f32) -> Vec<Seg> {
         self.part(0.0, fraction).into()
     }
 
-    /// The path between two fractions of its length.
+    /// Returns the path between two fractions of the lane.
     pub(super) fn part(&self, start: f32, end: f32) -> [Seg; 2] {
         let bend = self.from.lerp(self.control, end);
         let bend = bend.lerp(self.control.lerp(self.to, end), start);
         [Seg::Move(self.at(start)), Seg::Quad(bend, self.at(end))]
     }
 
-    /// Maps a fraction to the part of the path that keeps `margin` from both ends.
+    /// Maps a fraction to the part of the lane that keeps `margin` pixels from both ends. On a
+    /// short lane, each margin is at most a fifth of the length.
     pub(super) fn inset(&self, fraction: f32, margin: f32) -> f32 {
         let end = (margin / self.from.distance(self.to).max(1.0)).min(0.2);
         end + (1.0 - 2.0 * end) * fraction
     }
 
-    /// An arrowhead at a fraction of the path.
+    /// Returns an open arrowhead at a fraction of the lane.
     pub(super) fn head_at(&self, fraction: f32) -> Vec<Seg> {
         let bend = self.from.lerp(self.control, fraction);
         let to = self.at(fraction);
@@ -207,7 +219,7 @@ impl Lane {
         .head()
     }
 
-    /// An open arrowhead at the end of the path.
+    /// Returns an open arrowhead at the end of the lane.
     pub(super) fn head(&self) -> Vec<Seg> {
         let back = self
             .to
@@ -221,11 +233,11 @@ impl Lane {
     }
 }
 
-/// The attachment point on a card's downstream (`direction` 1) or upstream (-1) side, shifted
-/// towards `target`.
+/// Returns the point at which a lane attaches to a card. The point lies on the downstream side if
+/// `direction` is 1 and on the upstream side if it is -1, shifted a little towards `target`.
 fn port(card: Rect, target: Point, vertical: bool, direction: f32) -> Point {
     let middle = card.center();
-    // The panic message of `clamp` would add float formatting to the first download.
+    // Avoid `clamp`, whose panic message would add float formatting to the first download.
     let lean = |to: f32, length: f32| (to * 0.14).max(-length * 0.36).min(length * 0.36);
     if vertical {
         at(

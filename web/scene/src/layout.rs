@@ -44,9 +44,9 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_session::present::Present;
 
-/// From this many nodes on, a ring uses dots, because cards would block message paths.
+/// From this many nodes on, a ring uses dots, because cards would block the paths of messages.
 const COMPACT: usize = 8;
-/// How far beside a node on its pin a drag may begin.
+/// How far from a small node a drag may begin and still grip the node, in pixels.
 const GRIP: f32 = 12.0;
 /// The least distance of a card from the edge of the stage.
 const MARGIN: f32 = 8.0;
@@ -54,31 +54,31 @@ const MARGIN: f32 = 8.0;
 /// The position and size of a node.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct NodePlace {
-    /// Its centre.
+    /// The centre of the node.
     pub at: Point,
-    /// Its radius, as a dot.
+    /// The radius of the node, when it is drawn round.
     pub radius: f32,
     /// The unit vector pointing out of the ring.
     pub outward: (f32, f32),
-    /// Its card, if it is shown as one.
+    /// The place of the node's card, if the node is shown as a card.
     pub card: Option<CardPlace>,
 }
 
 /// The position of a card.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct CardPlace {
-    /// Its bounds.
+    /// The bounds of the card.
     pub rect: Rect,
-    /// Its index among the slots of the arrangement.
+    /// The index of the card among the slots of the arrangement.
     pub slot: usize,
-    /// The index of its tier.
+    /// The index of the card's tier (row or column).
     pub tier: usize,
     /// Whether the card's tier is the only tier of the layout.
     pub single_tier: bool,
 }
 
 impl NodePlace {
-    /// The rectangle around the node.
+    /// Returns the rectangle around the node.
     #[must_use]
     pub fn bounds(self) -> Rect {
         let dot = Rect::from_center(self.at, (self.radius * 2.0, self.radius * 2.0));
@@ -89,7 +89,7 @@ impl NodePlace {
 /// The positions of all nodes.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Layout {
-    /// Indexed by node.
+    /// The place of each node, indexed by node.
     pub nodes: Vec<NodePlace>,
     /// The middle of the ring.
     pub middle: Point,
@@ -99,7 +99,8 @@ pub struct Layout {
     pub size: (f32, f32),
     /// Whether the top of the stage is reserved for the headline.
     pub has_headline: bool,
-    /// The cards, by slot; none where nodes are dots. A panel in their middle comes last.
+    /// The bounds of the cards, indexed by slot, or empty if nodes are dots. A panel in the middle
+    /// of the cards comes last.
     pub cards: Vec<Rect>,
     /// The frames around groups of cards, with their titles.
     pub frames: Vec<(Rect, String)>,
@@ -107,11 +108,11 @@ pub struct Layout {
     pub flow: Flow,
     /// The area of the illustration's panel, which may be empty; `None` without an illustration.
     pub panel: Option<Rect>,
-    /// Set if the cards are the nodes of a schematic: the area that it fills besides them.
+    /// If the cards are the nodes of a schematic, the area that the schematic fills besides them.
     pub schematic: Option<Rect>,
     /// The area of the panel that shows what one node knows, at the right or below.
     pub node_panel: Option<Rect>,
-    /// The regions, if the nodes stand in theirs.
+    /// The places of the regions, if the nodes are arranged by region.
     pub atlas: Option<Atlas>,
     /// Whether the nodes have rings of votes. The radius of a node then includes its rings.
     pub has_rings: bool,
@@ -132,6 +133,8 @@ impl Layout {
         Self::below(0.0, size, present)
     }
 
+    /// Lays out a stage whose top `top` pixels are reserved for the headline, in the order that the
+    /// module's comment describes.
     fn below(top: f32, size: (f32, f32), present: &Present) -> Self {
         if let Some(table) = node_panel::vote_table(present) {
             return table.layout(present, size);
@@ -170,7 +173,8 @@ impl Layout {
             let mut dots = dots::layout((size.0, size.1 - top), &present.membership);
             dots.nodes.iter_mut().for_each(|place| place.at.y += top);
             dots.middle.y += top;
-            // The nodes of a low stage take more height than it has, but their labels must not.
+            // On a very low stage the dots take more height than there is. Extend the layout only
+            // as far as the nodes reach, so that their labels stay within it.
             let bottoms = dots.nodes.iter().map(|place| place.bounds().bottom());
             dots.size.1 = bottoms.fold(size.1, f32::max);
             dots
@@ -185,13 +189,13 @@ impl Layout {
         *self.notes.get(node.index())?
     }
 
-    /// The room for nodes: below the headline, and within the margins.
+    /// Returns the room for nodes, which is below the headline and within the margins.
     pub(super) fn area(&self) -> Rect {
         let top = headline::HEIGHT * f32::from(self.has_headline);
         rect(0.0, top, self.size.0, self.size.1 - top).inflate(-MARGIN)
     }
 
-    /// The size of the whole stage.
+    /// Returns the size of the whole stage, including the node panel.
     #[must_use]
     pub fn extent(&self) -> (f32, f32) {
         self.node_panel.map_or(self.size, |node_panel| {
@@ -203,7 +207,7 @@ impl Layout {
         })
     }
 
-    /// A layout with all nodes at the origin.
+    /// Creates a layout with all nodes at the origin.
     pub fn empty(size: (f32, f32), membership: &Membership) -> Self {
         Self {
             nodes: vec![NodePlace::default(); membership.services().end.into()],
@@ -223,14 +227,14 @@ impl Layout {
         }
     }
 
-    /// How far it is from a point to the nearest edge of the stage.
+    /// Returns the distance from a point to the nearest edge of the stage.
     #[must_use]
     pub(crate) fn edge_distance(&self, point: Point) -> f32 {
         let (w, h) = self.size;
         point.x.min(w - point.x).min(point.y).min(h - point.y)
     }
 
-    /// The node at a point. In a cluster, that is the nearest one.
+    /// Returns the node at a point. If several nodes are within reach, returns the nearest.
     #[must_use]
     pub fn node_at(&self, point: Point) -> Option<NodeId> {
         let places = (0..).map(NodeId).zip(&self.nodes);
@@ -240,6 +244,6 @@ impl Layout {
             None => place.at.distance(point) <= place.radius.max(GRIP),
         });
         near.min_by_key(|(_, place)| place.at.distance(point).to_bits())
-            .map(|it| it.0)
+            .map(|nearest| nearest.0)
     }
 }

@@ -1,4 +1,8 @@
-//! The legend: every symbol with its meaning, drawn by the same code as on the stage.
+//! Builds the legend, which shows every symbol with its meaning.
+//!
+//! Each entry is a small scene that is drawn by the same code as the stage, from a sample node,
+//! card or message. The legend therefore always matches what the visitor sees. This module also
+//! builds the short strip of keys above the stage.
 
 mod cards;
 mod conflicts;
@@ -34,9 +38,9 @@ const RADIUS: f32 = 14.0;
 /// A mark and what it means.
 #[derive(Clone, Debug)]
 pub struct Entry {
-    /// The mark.
+    /// A small picture of the mark.
     pub picture: Scene,
-    /// What it means.
+    /// What the mark means.
     pub description: String,
 }
 
@@ -51,22 +55,23 @@ pub(super) fn entry(picture: Scene, description: impl Into<String>) -> Entry {
 /// A mark with its name, in the strip above the stage.
 #[derive(Clone, Debug)]
 pub struct Key {
-    /// Its name, in a word or two.
+    /// The name of the mark, in a word or two.
     pub name: &'static str,
     /// The mark, in a square of [`Self::SIDE`].
     icon: Scene,
-    /// A pointer, so that the code loads with the picture that has keys, and not with the stage.
+    /// The function that writes a mark as SVG. This is a pointer, so that the code loads with the
+    /// picture that has keys, and not with the stage.
     write: fn(&mut String, &Mark, &Colours),
 }
 
-/// The CSS value of each colour.
+/// A function that returns the CSS value of each colour.
 type Colours = dyn Fn(Ink) -> String;
 
 impl Key {
     /// The width and the height of an icon.
     const SIDE: f32 = 18.0;
 
-    /// A key whose mark is drawn around the middle of its icon.
+    /// Creates a key. `draw` receives the icon's scene and the middle of the icon.
     pub(super) fn new(name: &'static str, draw: &dyn Fn(&mut Scene, Point)) -> Self {
         let mut icon = Scene::default();
         draw(&mut icon, at(Self::SIDE / 2.0, Self::SIDE / 2.0));
@@ -77,7 +82,7 @@ impl Key {
         }
     }
 
-    /// The icon, as a decorative SVG element.
+    /// Returns the icon as an SVG element that screen readers ignore.
     #[must_use]
     pub fn svg(&self, colours: &Colours) -> String {
         let mut out = String::from(r#"<svg viewBox="0 0 18 18" aria-hidden="true">"#);
@@ -91,9 +96,9 @@ impl Key {
 /// How the stage draws the kinds of message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kinds {
-    /// Each has a shape and a letter.
+    /// Each kind has a shape and a letter.
     Lettered,
-    /// Each is an arrow in its colour.
+    /// Each kind is an arrow in its own colour.
     Arrows,
     /// A schematic draws messages by what they carry, and has keys for them.
     Replaced,
@@ -102,20 +107,20 @@ pub enum Kinds {
 /// What the strip above the stage lists.
 #[derive(Clone, Debug)]
 pub struct LegendStrip {
-    /// How it shows the kinds of message.
+    /// How the strip shows the kinds of message.
     pub kinds: Kinds,
     /// The keys of the system's own picture.
     pub keys: Vec<Key>,
 }
 
 impl LegendStrip {
-    /// That of a stage without a picture of the system's own, and of the space-time diagram.
+    /// The strip for a stage without a picture of the system's own, and for the space-time diagram.
     pub const PLAIN: Self = Self {
         kinds: Kinds::Lettered,
         keys: Vec::new(),
     };
 
-    /// That of a stage.
+    /// Returns the strip for a stage.
     #[must_use]
     pub fn of(present: &Present, layout: &Layout) -> Self {
         let mut strip = Self::PLAIN;
@@ -134,7 +139,8 @@ impl LegendStrip {
     }
 }
 
-/// The marks of the system's own picture; none if it has only cards.
+/// Returns the entries for the marks of the system's own picture or panel. The list is empty if the
+/// system has only cards.
 #[must_use]
 pub fn illustration(present: &Present) -> Vec<Entry> {
     let own =
@@ -148,7 +154,7 @@ pub fn illustration(present: &Present) -> Vec<Entry> {
 /// Puts a sample node into the state to illustrate.
 type NodeSetup = fn(&mut SmallNode<'_>);
 
-/// How a small node looks in each of its states.
+/// Returns the entries that show a small node in each of its states.
 #[must_use]
 pub fn nodes(present: &Present) -> Vec<Entry> {
     let spec = present.spec;
@@ -164,14 +170,14 @@ pub fn nodes(present: &Present) -> Vec<Entry> {
             Some(round) => t!("the {leader} of the {round}", leader, round),
             None => t!("the {leader}", leader),
         };
-        all.push((description, |it| it.status.leads = true));
+        all.push((description, |node| node.status.leads = true));
     }
     if !spec.behaviours.is_empty() {
         let description = match spec.why_no_false_messages {
             "" => t!("a Byzantine {one}: it may behave arbitrarily", one),
             _ => t!("a faulty {one}: it misbehaves, but forges nothing", one),
         };
-        all.push((description, |it| it.status.byzantine = true));
+        all.push((description, |node| node.status.byzantine = true));
     }
     let radius = if has_rings { rings::RADIUS } else { RADIUS };
     let sample = SmallNode {
@@ -192,20 +198,20 @@ pub fn nodes(present: &Present) -> Vec<Entry> {
     entries
 }
 
-/// How a node without rings shows its value.
+/// The ways in which a node without rings shows its value.
 const VALUE_STATES: [(&str, NodeSetup); 5] = [
     (text!("idle"), |_| ()),
-    (text!("has a value, such as a proposal"), |it| {
-        it.main_value = MainValue::new("", Hue::BLUE, 0.0);
+    (text!("has a value, such as a proposal"), |node| {
+        node.main_value = MainValue::new("", Hue::BLUE, 0.0);
     }),
-    (text!("the fill shows its progress, or its load"), |it| {
-        it.main_value = MainValue::new("", Hue::BLUE, 0.5);
+    (text!("the fill shows its progress, or its load"), |node| {
+        node.main_value = MainValue::new("", Hue::BLUE, 0.5);
     }),
-    (text!("full: the value is final"), |it| {
-        it.main_value = MainValue::new("", Hue::BLUE, 1.0);
+    (text!("full: the value is final"), |node| {
+        node.main_value = MainValue::new("", Hue::BLUE, 1.0);
     }),
-    (text!("another colour and shape: another value"), |it| {
-        it.main_value = MainValue::new("", Hue::ORANGE, 1.0);
+    (text!("another colour and shape: another value"), |node| {
+        node.main_value = MainValue::new("", Hue::ORANGE, 1.0);
     }),
 ];
 
@@ -215,12 +221,15 @@ const COMMON_STATES: [(&str, NodeSetup); 5] = [
         text!("a running timer: when the pie is full, the node times out"),
         |node| node.status.timeout = Some(0.35),
     ),
-    (text!("crashed"), |it| it.status.down = true),
-    (text!("silenced: cannot send"), |it| it.status.silent = true),
+    (text!("crashed"), |node| node.status.down = true),
+    (text!("silenced: cannot send"), |node| {
+        node.status.silent = true
+    }),
     (text!("paused"), |node| node.status.paused = true),
-    (text!("selected"), |it| it.status.selected = true),
+    (text!("selected"), |node| node.status.selected = true),
 ];
 
+/// Returns a layout the size of a legend picture, with a round node at each centre and radius.
 pub(super) fn layout_of(places: &[(Point, f32)]) -> Layout {
     let place = |&(at, radius): &(Point, f32)| NodePlace {
         at,
@@ -238,7 +247,7 @@ fn still_view(present: &Present) -> StageView<'static> {
     StageView::still(present.now)
 }
 
-/// How links and messages look.
+/// Returns the entries for messages, for faulty links and for the line of a partition.
 #[must_use]
 pub fn links_and_messages(present: &Present) -> Vec<Entry> {
     let faults = LINK_FAULTS.map(|(fault, description)| {
@@ -329,11 +338,12 @@ fn flash(present: &mut Present, what: FlashKind) {
     present.flashes.push(Flash { at, kind: what });
 }
 
-/// Two nodes, one at each side.
+/// Returns a layout with two nodes, one at each side of the picture.
 fn two_nodes(present: &Present) -> Layout {
     let y = SIZE.1 / 2.0;
     let has_rings = present.board.has_rings();
-    // A glyph between nodes with rings has a size to match them.
+    // A message between nodes with rings is sized to match them, so the sample nodes are larger,
+    // and move outwards to make room.
     let (outside, radius) = if has_rings { (10.0, 23.0) } else { (0.0, 13.0) };
     let ends = [at(2.0 - outside, y), at(SIZE.0 - 8.0 + outside, y)];
     Layout {
@@ -342,6 +352,7 @@ fn two_nodes(present: &Present) -> Layout {
     }
 }
 
+/// Draws one message halfway between two nodes, in the state that `setup` gives it.
 fn message_sample(present: &Present, setup: MessageSetup) -> Scene {
     let half = Span(10_000);
     let now = Time::ZERO + half;
@@ -391,7 +402,7 @@ fn message_sample(present: &Present, setup: MessageSetup) -> Scene {
     scene
 }
 
-/// The event markers of the space-time diagram.
+/// Returns the entries for the event markers of the space-time diagram.
 #[must_use]
 pub fn markers(spec: &Spec) -> Vec<Entry> {
     let words = spec.words;

@@ -1,12 +1,12 @@
-//! Text and lines for the pictures that are no stage, such as the tables that a figure can show.
+//! Adds text and lines to scenes other than the stage, such as the tables that a figure can show.
 
 use super::measure::{SMALL, abridged, width};
 use super::{Align, Ink, Mark, Scene, Seg};
 use crate::geometry::{Rect, at};
 
 impl Scene {
-    /// Writes one line into an area, in a font of this size and weight. A line that is too long gets
-    /// smaller type, and then loses its middle.
+    /// Writes one line into an area, in a font of this size and weight. A line that is too long
+    /// first gets a smaller font, and then loses its middle.
     pub fn write(
         &mut self,
         text: &str,

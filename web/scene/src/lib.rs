@@ -64,7 +64,7 @@ use quorumscope_engine::base::sorted::insertion_sort_by_key;
 use quorumscope_session::target::Target;
 use std::f32::consts::TAU;
 
-/// Semantic colours, which the theme defines.
+/// A colour, named by its meaning. The theme decides what each one looks like.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ink {
     /// The background.
@@ -103,9 +103,9 @@ pub enum Ink {
     Traitor,
     /// Text and lines on a Byzantine node.
     OnTraitor,
-    /// A kind of message.
+    /// The colour of a kind of message, by its index in the palette.
     Kind(u8),
-    /// The letter on a message glyph.
+    /// The colour of the letter on a message glyph of that kind.
     OnKind(u8),
 }
 
@@ -141,7 +141,7 @@ pub enum Align {
 pub enum Mark {
     /// A path.
     Path {
-        /// Its segments.
+        /// The segments of the path.
         segs: Vec<Seg>,
         /// The fill colour.
         fill: Option<Ink>,
@@ -154,35 +154,35 @@ pub enum Mark {
     },
     /// A line of text.
     Text {
-        /// Its anchor.
+        /// The point to which the text is aligned.
         at: Point,
-        /// Its content.
+        /// The text to draw.
         text: String,
-        /// Its font size.
+        /// The font size, in pixels.
         size: f32,
-        /// Its colour.
+        /// The colour of the text.
         ink: Ink,
-        /// Whether it is bold.
+        /// Whether the text is bold.
         bold: bool,
-        /// Its alignment.
+        /// How the text is aligned to `at`.
         align: Align,
-        /// Whether it has a background-coloured halo.
+        /// Whether the text has a halo in the background colour.
         halo: bool,
     },
 }
 
-/// A region for hit testing: a disc, a line or a rectangle.
+/// An area that responds to the pointer: a disc, a line or a rectangle.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct HitRegion {
     /// The centre of a disc, the start of a line, or the top left of a rectangle.
     pub at: Point,
     /// The opposite end or corner; equal to `at` for a disc.
     pub to: Point,
-    /// Its hit radius.
+    /// How far from the centre or the line the pointer may be, in pixels.
     pub radius: f32,
-    /// The target that it selects.
+    /// The target that a hit selects.
     pub target: Target,
-    /// Whether its two points are opposite corners of a rectangle.
+    /// Whether `at` and `to` are opposite corners of a rectangle.
     pub is_rect: bool,
 }
 
@@ -191,7 +191,8 @@ impl HitRegion {
         self.at != self.to && !self.is_rect
     }
 
-    /// The distance from a point to the region's centre or line.
+    /// Returns the distance from a point to the region's centre or line. For a rectangle, the
+    /// distance is zero inside and `f32::MAX` outside.
     fn distance(&self, point: Point) -> f32 {
         let (dx, dy) = (self.to.x - self.at.x, self.to.y - self.at.y);
         if self.is_rect {
@@ -204,19 +205,22 @@ impl HitRegion {
     }
 }
 
-/// A picture: marks from back to front.
+/// A picture, as a list of marks from back to front, with the areas that respond to the pointer.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Scene {
     /// The primitives, in paint order.
     pub marks: Vec<Mark>,
     /// The regions that respond to the pointer.
     pub hit_regions: Vec<HitRegion>,
-    /// The symbols that explain themselves.
+    /// The positions of the symbols for which the page can show an explanation.
     symbols: Vec<(Point, signs::Symbol)>,
 }
 
 impl Scene {
-    /// The targets under a point, ordered by kind (lines last), then distance, then topmost first.
+    /// Returns the targets under a point, each only once, with the best match first.
+    ///
+    /// Discs and rectangles come before lines. Within each group the nearest comes first, and a tie
+    /// goes to the topmost.
     #[must_use]
     pub fn hits(&self, point: Point) -> Vec<Target> {
         let mut near: Vec<(bool, f32, Target)> = self
@@ -289,6 +293,7 @@ impl Scene {
         &mut self.marks[last]
     }
 
+    /// Adds a circle with an optional fill and outline.
     fn disc(
         &mut self,
         middle: Point,
@@ -332,6 +337,7 @@ impl Scene {
         )
     }
 
+    /// Adds a closed polygon. The `corners` are offsets from `middle`, in multiples of `radius`.
     fn polygon(
         &mut self,
         middle: Point,
@@ -351,6 +357,7 @@ impl Scene {
         self.path(segs, fill, stroke)
     }
 
+    /// Adds text of regular weight, with a halo in the background colour.
     fn text(&mut self, at: Point, text: impl Into<String>, size: f32, ink: Ink, align: Align) {
         self.marks.push(Mark::Text {
             at,
@@ -381,7 +388,8 @@ impl Scene {
         });
     }
 
-    /// The scene with a bar in place of each text, for a picture that is too small to be read.
+    /// Returns the scene with a bar in place of each text, for a picture that is too small to be
+    /// read.
     #[must_use]
     pub fn without_text(self) -> Self {
         let mut scene = Self::default();

@@ -1,4 +1,8 @@
-//! Draws links and their faults. A fault is an arrow, because it may affect one direction only.
+//! Draws the links between nodes, and their faults.
+//!
+//! A working link is a faint line, and is drawn only where it explains the topology, because a
+//! large mesh would hide the messages. A link that is not drawn can often still be clicked. A fault
+//! is an arrow, because it may affect only one direction.
 
 pub(super) mod network;
 
@@ -18,25 +22,26 @@ use quorumscope_session::link_faults::MAX_DRAWN_SERVERS;
 use quorumscope_session::present::Present;
 use quorumscope_session::target::Target;
 
-/// With more servers, a link is selected only by a drag between its nodes.
+/// With more servers than this, a link can be selected only by a drag between its nodes.
 const MAX_MESH_NODES: usize = 16;
-/// The links of a mesh of cards are drawn if they are no more than those among five nodes.
+/// The links of a mesh of cards are drawn only up to this number, which is that of five nodes.
 const MAX_MESH_LINES: usize = 10;
 /// The maximum number of link faults drawn.
 const MAX_FAULTS: usize = 120;
-/// The same, in a figure that shows a violation.
+/// A figure that rests on a violation draws link faults only if there are at most this many.
 const MAX_BESIDE_CONFLICT: usize = 4;
-/// If more links than this have the same fault, only one names it, and the others are faint.
+/// If more links than this have the same fault, only one is labelled, and the others are faint.
 const MAX_NAMED_ALIKE: usize = 3;
-/// The pointer tolerance around a line.
+/// How far from a line the pointer may be and still hit it, in pixels.
 const HIT_RADIUS: f32 = 6.0;
 
 /// The maximum number of links drawn between two tiers.
 const MAX_BETWEEN_TIERS: usize = 64;
-/// Links to a tier of at most this many nodes show redundancy, and are no mesh yet.
+/// Links to a tier of at most this many nodes show redundancy, and do not yet count as a mesh.
 const MAX_REDUNDANT: usize = 3;
 
-/// Where on its link a label stands, and where that of a fault may, the best place first.
+/// The fraction of a link at which its label stands, and the fractions that a fault's label tries,
+/// the best first.
 const LABEL_AT: f32 = 0.55;
 const FAULT_LABEL_AT: [f32; 5] = [0.62, 0.5, 0.75, 0.35, 0.2];
 
@@ -54,7 +59,7 @@ pub(super) fn draw(
     }
     if view.viewpoint.is_none() {
         let faults = link_faults(present);
-        // Many arrows would bury the disagreement on which a figure rests.
+        // When a figure pauses on a disagreement, many arrows would bury it.
         let is_background = view.is_figure
             && view.is_resting
             && faults.len() > MAX_BESIDE_CONFLICT
@@ -76,12 +81,13 @@ pub(super) fn draw(
     }
 }
 
-/// The node pairs whose links respond to the pointer. Large meshes are omitted.
+/// Returns the pairs of nodes whose links respond to the pointer. Large meshes are omitted.
 fn pairs(present: &Present, layout: &Layout) -> Vec<(NodeId, NodeId)> {
     let Arrangement { flow, tiers, links } = &present.board.arrangement;
     let firsts = |tier: &Vec<Group>| -> Vec<NodeId> {
         let slots = tier.iter().flat_map(|group| &group.slots);
-        // Small nodes share no card.
+        // A card needs only one link, for its first node. Small nodes share no card, so each has
+        // its own.
         let each = if layout.cards.is_empty() {
             usize::MAX
         } else {
@@ -121,7 +127,7 @@ fn pairs(present: &Present, layout: &Layout) -> Vec<(NodeId, NodeId)> {
     pairs
 }
 
-/// The undirected line between two nodes.
+/// Returns the undirected line between two nodes, or `None` if they share a card.
 pub(super) fn line(layout: &Layout, from: NodeId, to: NodeId) -> Option<Lane> {
     let a = layout.nodes.get(from.index())?;
     let b = layout.nodes.get(to.index())?;
@@ -132,14 +138,16 @@ pub(super) fn line(layout: &Layout, from: NodeId, to: NodeId) -> Option<Lane> {
     })
 }
 
-/// The links from one server to all others.
+/// Returns the links from one server to all others.
 fn star(hub: NodeId, servers: usize) -> Vec<(NodeId, NodeId)> {
     let others = (0..servers as u16).map(NodeId).filter(|node| *node != hub);
     others.map(|node| (hub, node)).collect()
 }
 
-/// Makes links selectable, and draws the working ones: declared links, a small mesh, and tiers that
-/// form a tree or would do so without a redundant node. A large mesh would only hide the messages.
+/// Makes links selectable, and draws those that show the topology.
+///
+/// Three kinds are drawn: links that the system declares, a small mesh, and tiers that form a tree
+/// or would do so without a redundant node. A large mesh would only hide the messages.
 fn draw_lines(scene: &mut Scene, present: &Present, layout: &Layout, view: &StageView<'_>) {
     let hub = present
         .node_panel(view.viewer())
@@ -150,8 +158,9 @@ fn draw_lines(scene: &mut Scene, present: &Present, layout: &Layout, view: &Stag
     );
     let Arrangement { flow, links, tiers } = &present.board.arrangement;
     let is_tree = pairs.len() < present.board.arrangement.slots().count();
-    let is_narrow =
-        |tier: &Vec<Group>| tier.iter().map(|it| it.slots.len()).sum::<usize>() <= MAX_REDUNDANT;
+    let is_narrow = |tier: &Vec<Group>| {
+        tier.iter().map(|group| group.slots.len()).sum::<usize>() <= MAX_REDUNDANT
+    };
     let is_chain = tiers.len() > 2 && tiers.windows(2).all(|pair| pair.iter().any(is_narrow));
     let has_only_cards = !layout.cards.is_empty() && layout.panel.or(layout.schematic).is_none();
     let is_small_mesh = *flow == Flow::Ring && has_only_cards && pairs.len() <= MAX_MESH_LINES;
@@ -160,7 +169,7 @@ fn draw_lines(scene: &mut Scene, present: &Present, layout: &Layout, view: &Stag
         && (links.is_some() || is_small_mesh || *flow != Flow::Ring && (is_tree || is_chain));
     let alpha = match pairs.len() {
         41.. => 0.14,
-        // In a schematic, the links are a part of the point.
+        // In a schematic, the links are part of what the picture explains, so they are stronger.
         _ if layout.schematic.is_some() => 0.7,
         _ => 0.3,
     };
@@ -168,6 +177,7 @@ fn draw_lines(scene: &mut Scene, present: &Present, layout: &Layout, view: &Stag
         let Some(lane) = line(layout, from, to) else {
             continue;
         };
+        // Two straight hit regions approximate the curve.
         for half in [0.0, 0.5] {
             let link = Target::Link(from, to);
             scene.hit_line(lane.at(half), lane.at(half + 0.5), HIT_RADIUS, link);
@@ -189,7 +199,7 @@ pub(super) fn labels(scene: &mut Scene, present: &Present, layout: &Layout, take
     }
 }
 
-/// The labels that a system gives its links, each with its anchor.
+/// Returns the labels that a system gives its links, each with its anchor.
 fn declared_labels<'a>(present: &'a Present, layout: &Layout) -> Vec<(Point, &'a str)> {
     let has_room = !layout.cards.is_empty() || layout.has_pins();
     let links = present.board.arrangement.links.iter().flatten();
@@ -204,7 +214,7 @@ fn declared_labels<'a>(present: &'a Present, layout: &Layout) -> Vec<(Point, &'a
         .collect()
 }
 
-/// All areas in which a link or its fault may have a label.
+/// Returns all areas in which a link or its fault may have a label.
 pub(super) fn label_areas(present: &Present, layout: &Layout) -> Vec<Rect> {
     let mut labels = declared_labels(present, layout);
     for (from, to, fault) in link_faults(present) {
@@ -226,8 +236,11 @@ fn cut_both_ways(present: &Present, a: NodeId, b: NodeId) -> bool {
     cut(a, b) && cut(b, a)
 }
 
-/// Whether the picture has a way between two nodes. A client talks to no other client, and of a
-/// tier only to the nodes that it is linked to, or else to all of a neighbouring one.
+/// Returns whether the picture shows a route between two nodes.
+///
+/// Two servers are always linked, and two clients never are. A client is linked to the nodes of a
+/// tier that the system declares as its peers. If it has none in that tier, it is linked to all of
+/// them, provided that the tier is next to its own.
 fn are_linked(present: &Present, from: NodeId, to: NodeId) -> bool {
     let is_client = |node: NodeId| present.actors[node.index()].client;
     let (client, server) = match (is_client(from), is_client(to)) {
@@ -253,7 +266,7 @@ fn are_linked(present: &Present, from: NodeId, to: NodeId) -> bool {
     peers.contains(&server) || peers.is_empty() && near.abs_diff(far) <= 1
 }
 
-/// Each faulty link with its worst fault, excluding network-wide faults.
+/// Returns each faulty link with its worst fault, excluding faults of the whole network.
 fn link_faults(present: &Present) -> Vec<(NodeId, NodeId, LinkFaultKind)> {
     let mut found: Vec<(NodeId, NodeId, LinkFaultKind)> = Vec::new();
     let few = present.servers() <= MAX_DRAWN_SERVERS;
@@ -266,6 +279,7 @@ fn link_faults(present: &Present) -> Vec<(NodeId, NodeId, LinkFaultKind)> {
     let is_targeted = |rule: &&Impairment| rule.from.is_some() || rule.to.is_some();
     for rule in present.impairments.iter().filter(is_targeted) {
         let is_of_node = rule.from.is_none() || rule.to.is_none();
+        // In a large cluster, a fault on all links of one node would add too many arrows.
         if !few && is_of_node {
             continue;
         }
@@ -288,7 +302,7 @@ fn link_faults(present: &Present) -> Vec<(NodeId, NodeId, LinkFaultKind)> {
     found
 }
 
-/// The colour and the label of a link's fault.
+/// Returns the colour and the label of a link's fault.
 fn fault_look(fault: LinkFaultKind) -> (Ink, &'static str) {
     match fault {
         LinkFaultKind::Cut => (Ink::Bad, t!("down")),
@@ -299,7 +313,8 @@ fn fault_look(fault: LinkFaultKind) -> (Ink, &'static str) {
     }
 }
 
-/// Draws one of many links with the same fault. Strong arrows would hide the messages on them.
+/// Draws one of many links with the same fault, faintly and without a label. Strong arrows would
+/// hide the messages on them.
 fn draw_unnamed_fault(scene: &mut Scene, lane: Lane, fault: LinkFaultKind, target: Target) {
     if fault == LinkFaultKind::Cut {
         network::draw_cut(scene, lane);
@@ -356,7 +371,7 @@ pub(super) fn draw_fault(
     is_named
 }
 
-/// The selected link: a broad band, and an arrow for its direction.
+/// Draws the selected link as a broad band, with an arrow for its direction.
 pub(super) fn draw_selected(scene: &mut Scene, layout: &Layout, from: NodeId, to: NodeId) {
     let Some(lane) = Lane::between(layout, from, to) else {
         return;
@@ -366,10 +381,10 @@ pub(super) fn draw_selected(scene: &mut Scene, layout: &Layout, from: NodeId, to
     scene.path(lane.head(), None, Some((Ink::Accent, 2.5)));
 }
 
-/// Draws a line being dragged from a node. It snaps to the node under the pointer, or ends in an
-/// arrowhead.
+/// Draws a line that is being dragged from a node. The line snaps to the node under the pointer, or
+/// else ends in an arrowhead.
 pub(super) fn draw_drag(scene: &mut Scene, from: Point, to: Point, layout: &Layout) {
-    let target = layout.node_at(to).map(|it| layout.nodes[it.index()]);
+    let target = layout.node_at(to).map(|node| layout.nodes[node.index()]);
     let end = target.map_or(to, |place| place.at);
     scene.line(from, end, Ink::Accent, 3.0);
     if let Some(place) = target {
@@ -403,7 +418,7 @@ mod tests {
     use quorumscope_systems as systems;
     use serde_json::{Value, json};
 
-    /// The nodes to which an arrow leads if the first client is slow.
+    /// Returns the nodes to which an arrow leads if the first client is slow.
     fn targets(query: &str) -> Vec<u16> {
         let mut document = link::open(query).unwrap().0.to_value();
         let open = |document: &Value| {
@@ -423,7 +438,7 @@ mod tests {
         assert_eq!(targets("?protocol=cache").len(), 1, "its own cache");
     }
 
-    /// The first instant of a system's run with this script.
+    /// Returns the first instant of a system's run with this script.
     fn under(system: &str, script: &[&Value]) -> Present {
         let document = json!({ "protocol": system, "script": script });
         let scenario = Scenario::parse(&document.to_string()).expect(system);
@@ -450,7 +465,8 @@ mod tests {
                 let down = [(from, to, LinkFaultKind::Cut)];
                 assert_eq!(link_faults(&both), down, "{}", spec.name);
 
-                // Within one side of a partition, it neither blocks a direction nor splits the side.
+                // Within one side of a partition, the filter neither blocks a direction nor splits
+                // the side.
                 let within = under(spec.name, &[&filter, &partition]);
                 assert_eq!(within.one_way, [], "{}", spec.name);
                 let side = |node: NodeId| within.actors[node.index()].status.side;

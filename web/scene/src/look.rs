@@ -1,21 +1,22 @@
-//! How each grade looks, in a verdict and in the table of failure models.
+//! Maps each grade of an outcome to an icon, a CSS class and a colour, for verdicts and for the
+//! table of failure models.
 
 use crate::Ink;
 use quorumscope_explain::outcome::Grade;
 
-/// The look of a grade.
+/// How a grade is shown.
 #[derive(Clone, Copy, Debug)]
 pub struct Look {
-    /// The name of its icon.
+    /// The name of the icon, or in a table the character that serves as the icon.
     pub icon: &'static str,
-    /// Its CSS class.
+    /// The CSS class on the page.
     pub class: &'static str,
-    /// Its colour in a picture.
+    /// The colour in a picture.
     pub ink: Ink,
 }
 
 impl Look {
-    /// That of a verdict, where red is kept for violations.
+    /// Returns the look of a grade in a verdict, where red is reserved for violations.
     #[must_use]
     pub const fn of(grade: Grade) -> Self {
         let (icon, class, ink) = match grade {
@@ -27,7 +28,7 @@ impl Look {
         Self { icon, class, ink }
     }
 
-    /// That of a cell, which says whether the system survived. Its icon is a character.
+    /// Returns the look of a grade in a table cell, which says whether the system survived.
     #[must_use]
     pub const fn in_table(grade: Grade) -> Self {
         let (icon, class, ink) = match grade {

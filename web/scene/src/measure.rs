@@ -20,7 +20,7 @@ pub const BASELINE: f32 = 0.35;
 /// signs that the typeface lacks make up the difference.
 const TOLERANCE: f32 = 0.25;
 
-/// The estimated advances of the printable ASCII characters, in hundredths of the size.
+/// The estimated advance widths of the printable ASCII characters, in hundredths of the font size.
 const ADVANCES: [u8; 95] = [
     30, 36, 44, 72, 61, 90, 72, 26, 37, 37, 48, 70, 30, 38, 30, 34, 61, 61, 61, 61, 61, 61, 61, 61,
     61, 61, 31, 31, 70, 70, 70, 51, 95, 66, 66, 68, 73, 60, 56, 73, 72, 28, 40, 63, 54, 84, 72, 75,
@@ -35,7 +35,8 @@ thread_local! {
     static USES_TYPEFACE: Cell<bool> = const { Cell::new(false) };
 }
 
-/// Records the page's typeface. `advance` gives a regular or bold character's width in font sizes.
+/// Records the page's typeface. `advance` returns a character's width in font sizes, given the
+/// character and whether it is bold.
 pub fn set_typeface(advance: &dyn Fn(char, bool) -> f32) {
     let both = |letter: char| {
         if letter.is_control() {
@@ -59,6 +60,7 @@ pub(crate) fn with_estimates<R>(lay_out: impl FnOnce() -> R) -> R {
     measuring(false, lay_out)
 }
 
+/// Calls `work` with the typeface switched on or off, and then restores the previous setting.
 fn measuring<R>(uses_typeface: bool, work: impl FnOnce() -> R) -> R {
     let before = USES_TYPEFACE.replace(uses_typeface);
     let result = work();
@@ -66,7 +68,7 @@ fn measuring<R>(uses_typeface: bool, work: impl FnOnce() -> R) -> R {
     result
 }
 
-/// The width of a text in pixels.
+/// Returns the width of a text in pixels.
 #[must_use]
 pub fn width(text: &str, size: f32, bold: bool) -> f32 {
     let estimated = estimate(text, size, bold);
@@ -83,13 +85,14 @@ pub fn width(text: &str, size: f32, bold: bool) -> f32 {
     estimated.min(real * size)
 }
 
-/// The width beyond which a canvas condenses a text, in pixels.
+/// Returns the width beyond which a canvas condenses a text, in pixels.
 #[must_use]
 pub fn max_width(text: &str, size: f32, bold: bool) -> f32 {
     let tolerance = if USES_TYPEFACE.get() { TOLERANCE } else { 0.0 };
     width(text, size, bold) + tolerance * size
 }
 
+/// Estimates the width of a text in pixels, for any common font. Bold text counts as 8% wider.
 fn estimate(text: &str, size: f32, bold: bool) -> f32 {
     let advance = |letter: char| match letter {
         ' '..='~' => ADVANCES[letter as usize - 32].into(),
@@ -104,11 +107,13 @@ fn estimate(text: &str, size: f32, bold: bool) -> f32 {
     hundredths as f32 * size * if bold { 0.0108 } else { 0.01 }
 }
 
-/// A name in at most `room` pixels; `None` if too little of it would be left.
+/// Shortens a name to at most `room` pixels. Returns `None` if fewer than three characters would be
+/// left.
 #[must_use]
 pub fn abridged(name: &str, size: f32, bold: bool, room: f32) -> Option<String> {
     const MIN_CHARS: usize = 3;
-    // No letter is narrower than a quarter of the size, and a word may have thousands.
+    // Limit the lengths to try, since a word may have thousands of letters. No letter is narrower
+    // than a quarter of the font size.
     let most = (4.0 * room / size) as usize;
     let shortened = (MIN_CHARS..name.chars().count().min(most.saturating_add(1)))
         .rev()
@@ -129,7 +134,7 @@ pub fn short_name(name: &str) -> String {
     abridged(name, SMALL, false, 84.0).unwrap_or_default()
 }
 
-/// The bounding box of a text anchored at a point.
+/// Returns the bounding box of a text that is anchored at a point.
 #[must_use]
 pub fn bounds(at: Point, text: &str, size: f32, bold: bool, align: Align) -> Rect {
     let width = width(text, size, bold);
@@ -142,7 +147,7 @@ pub fn bounds(at: Point, text: &str, size: f32, bold: bool, align: Align) -> Rec
 }
 
 impl Mark {
-    /// The bounding box, if this mark is text.
+    /// Returns the bounding box of a text mark, or `None` for a path.
     #[must_use]
     pub fn text_bounds(&self) -> Option<Rect> {
         match self {

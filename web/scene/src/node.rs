@@ -1,9 +1,9 @@
-//! Draws a node without a card. Colour and shape give its value, and its name and its label stay
-//! for as long as they have room.
+//! Draws a *small node*: a node without a card. Its colour and shape show its value, and it keeps
+//! its name and its label for as long as they have room.
 //!
-//! In a system that counts votes, every node has this form at every size: `voter` adds its rings, and
-//! `note` the text beside it. In any other system, a node takes this form where its card does not
-//! fit, and its fill gives its progress.
+//! In a system that counts votes, every node has this form at every size: `voter` adds the rings,
+//! and `note` adds the text beside them. In any other system, a node takes this form when its card
+//! does not fit, and the level of its fill shows its progress.
 
 mod labels;
 mod note;
@@ -24,20 +24,21 @@ use quorumscope_session::present::{Actor, Present};
 use quorumscope_session::target::Target;
 use voter::Voter;
 
-/// A smaller node is a dot, without a name.
+/// A node with a smaller radius than this is a dot, without a name.
 pub(super) const MIN_NAMED_RADIUS: f32 = 8.0;
 
-/// What a small node shows.
+/// Everything needed to draw one small node.
 #[derive(Clone, Default)]
 pub(super) struct SmallNode<'a> {
     pub(super) place: NodePlace,
     pub(super) name: String,
     pub(super) main_value: MainValue,
     pub(super) status: Status<'a>,
-    /// The letter of its role.
+    /// The letter of the node's role.
     pub(super) role: char,
     pub(super) is_client: bool,
-    /// Whether its colour is no value, and so gives no shape.
+    /// Whether the node stays round whatever its colour, because the colour does not stand for a
+    /// value.
     pub(super) is_round: bool,
     /// The votes of the node, if the system draws them as rings.
     pub(super) voter: Option<Voter<'a>>,
@@ -59,15 +60,16 @@ pub(super) fn draw_all(
     for ((node, actor), rings) in nodes.iter_mut().zip(&present.actors).zip(all_rings) {
         node.add_votes(actor.id, rings, rings_of_inputs, present, view);
     }
-    // The nodes of a role all have their letter, or none has.
+    // The nodes of a role all keep the role's letter in their names, or all lose it. The last node
+    // has the longest number, so it decides.
     for (_, range) in present.membership.role_ranges() {
         let role = &mut nodes[usize::from(range.start)..usize::from(range.end)];
         let is_cut = |node: &SmallNode<'_>| {
             fit_name(&node.name, node.name_radius()).is_some_and(|fit| fit.0 != node.name)
         };
         if role.last().is_some_and(is_cut) {
-            for node in role.iter_mut().filter(|it| it.status.name.is_none()) {
-                node.name.retain(|it| it.is_ascii_digit());
+            for node in role.iter_mut().filter(|node| node.status.name.is_none()) {
+                node.name.retain(|letter| letter.is_ascii_digit());
             }
         }
     }
@@ -80,6 +82,8 @@ pub(super) fn draw_all(
         );
     }
     let followed = voter::followed_server(present, view).filter(|_| layout.has_rings);
+    // A node with room for a note draws that. All other nodes get short labels, which similar nodes
+    // share.
     let mut labelled = Vec::new();
     for (mut node, actor) in nodes.into_iter().zip(&present.actors) {
         if layout.note(actor.id).is_some() {
@@ -93,7 +97,8 @@ pub(super) fn draw_all(
             && !node.status.down
             && !node.status.byzantine
         {
-            // Servers with a heading share it as one label, and few of them count votes.
+            // Servers with the same heading share it as one label. The few that are counting votes
+            // show their count instead.
             let has_heading = !rings.heading.is_empty();
             if has_heading && rings.rounds.is_empty() {
                 node.main_value.text = rings.heading.clone();
@@ -103,7 +108,8 @@ pub(super) fn draw_all(
         }
         labelled.push(node);
     }
-    // Across the line of a partition, a label would seem to belong to the other side.
+    // Keep labels off the line of a partition, across which they would seem to belong to the other
+    // side. The line counts as taken only while the labels are placed.
     let start = taken.len();
     if let Some(painter) = super::conflict::painter().filter(|_| view.viewpoint.is_none()) {
         taken.append(&mut painter.line_areas(present, layout));
@@ -114,6 +120,7 @@ pub(super) fn draw_all(
 }
 
 impl<'a> SmallNode<'a> {
+    /// Describes an actor as a small node, showing only what the viewer may know.
     fn of(present: &'a Present, actor: &Actor, place: NodePlace, view: &StageView<'_>) -> Self {
         let board = &present.board;
         let node = actor.id;
@@ -135,7 +142,7 @@ impl<'a> SmallNode<'a> {
             None if status.down || status.byzantine => main_value = MainValue::default(),
             None => {}
         }
-        // While values conflict, a node shows its side of the conflict.
+        // While values conflict, a node takes the look of its side of the conflict.
         if let Some(conflict) = status
             .conflict
             .filter(|conflict| !conflict.is_fixed && main_value.hue.is_some() && !board.has_rings())
@@ -145,10 +152,10 @@ impl<'a> SmallNode<'a> {
                 .look_named(&text.short)
                 .or(conflict.look_named(&text.full));
             let held = conflict.parts.get(node.index()).and_then(|part| part.holds);
-            let look = status.fact.map(|it| it.look).or(own.and(held)).or(own);
+            let look = status.fact.map(|fact| fact.look).or(own.and(held)).or(own);
             if let Some(name) = look
                 .filter(|_| look != own)
-                .and_then(|it| conflict.name_of(it))
+                .and_then(|look| conflict.name_of(look))
             {
                 (main_value.text, main_value.level) = (name.clone(), 1.0);
             }
@@ -187,12 +194,13 @@ impl<'a> SmallNode<'a> {
             None => self.body(scene),
         };
         self.draw_face(scene, ink);
+        // The sign of a pause or a timeout sits at the upper right of the node.
         let sign_radius = (self.place.radius * 0.45).clamp(2.5, timer::RADIUS);
         let mut shift = 0.85 * reach;
         if voter.is_some() {
             // A body without rings is small, and the sign must not cover its name.
             shift = shift.max(0.7 * reach + 0.6 * sign_radius);
-            // The note begins just beyond the rings.
+            // The sign must not reach the note, which begins just beyond the rings.
             shift = shift.min(self.place.radius + 3.0 - sign_radius);
         }
         let corner = middle.offset(shift, -shift);
@@ -233,7 +241,8 @@ impl<'a> SmallNode<'a> {
                 scene.plain_text(anchor, name, SMALL, false, Ink::Muted);
             }
         } else {
-            // The note beside the node has the whole of a long name.
+            // A long name shrinks to its initial, because the note beside the node has the whole
+            // name.
             let initial = self.name.chars().take(1).filter(|_| self.has_long_name());
             let initial = String::from_iter(initial);
             let name = if initial.is_empty() {
@@ -260,7 +269,7 @@ impl<'a> SmallNode<'a> {
         }
     }
 
-    /// Returns the radius of the room for the name. All nodes of a role have the same.
+    /// Returns the radius of the room for the name, which is the same for all nodes of a role.
     fn name_radius(&self) -> f32 {
         let Some(voter) = &self.voter else {
             return self.place.radius;
@@ -276,9 +285,11 @@ impl<'a> SmallNode<'a> {
         self.voter.is_some() && self.status.name.is_some_and(is_cut)
     }
 
-    /// Its rounded box and the radius of the corners, for an outline of this width.
+    /// Returns the node's rounded box and the radius of its corners, inset for an outline of width
+    /// `line`.
     fn shape(&self, line: f32) -> (Rect, f32) {
-        // The shapes of two conflicting values are a square and a circle.
+        // Two conflicting values differ in shape as well as colour: blue is a square, and orange is
+        // a circle.
         let (half, roundness) = match self.main_value.hue.filter(|_| !self.is_round) {
             None if self.is_client => (0.95, 0.3),
             None | Some(Hue::ORANGE) => (1.0, 1.0),
@@ -290,7 +301,8 @@ impl<'a> SmallNode<'a> {
         (bounds, half * roundness)
     }
 
-    /// Draws its outline and its fill, and returns the colour of a text on them.
+    /// Draws the outline and the fill of a node that has no rings or is faulty, and returns the
+    /// colour for text on top of it.
     fn body(&self, scene: &mut Scene) -> Ink {
         let status = &self.status;
         let middle = self.place.at;
@@ -329,7 +341,7 @@ impl<'a> SmallNode<'a> {
             Ink::Node
         };
         let fill = own.filter(|_| level >= 1.0).unwrap_or(plain);
-        let edge = own.map_or((Ink::Edge, line.min(1.25)), |it| (it, line));
+        let edge = own.map_or((Ink::Edge, line.min(1.25)), |ink| (ink, line));
         // A light colour alone has too little contrast with the background.
         if matches!(hue, Some(Hue::YELLOW | Hue::SKY | Hue::ORANGE)) && !status.silent {
             scene.rounded_rect(
@@ -345,7 +357,7 @@ impl<'a> SmallNode<'a> {
         }
         match fill {
             Ink::Kind(hue) => return Ink::OnKind(hue),
-            // A name stays legible on a tint.
+            // Fill the node up to its level with a tint, on which the name stays legible.
             _ if own.is_some() && level > 0.0 => {
                 let strength = if radius < MIN_NAMED_RADIUS { 0.8 } else { 0.45 };
                 scene
@@ -357,19 +369,22 @@ impl<'a> SmallNode<'a> {
         Ink::Ink
     }
 
-    /// What is written beside it: its main value, and what was done to it.
+    /// Returns the two texts that may stand beside the node: its main value, and its most important
+    /// fault.
     fn label(&self) -> [Option<&Text>; 2] {
         [
-            Some(&self.main_value.text).filter(|it| !it.is_empty()),
+            Some(&self.main_value.text).filter(|text| !text.is_empty()),
             self.status.tags.first(),
         ]
     }
 }
 
-/// The outline of a rounded box up to a fraction of its height.
+/// Returns the outline of a rounded box from its bottom up to the fraction `level` of its height.
 fn lower_part(bounds: Rect, corner: f32, level: f32) -> Vec<Seg> {
     let inner = bounds.inflate(-corner);
     let height = bounds.h * level;
+    // Sample the right side from bottom to top, as pairs of an outward offset and a height. The
+    // left side is its mirror image.
     let mut side = Vec::new();
     for step in 0..=12_u8 {
         let (x, y) = on_circle(0.5 - f32::from(step.min(6)) / 24.0, corner);
@@ -380,7 +395,7 @@ fn lower_part(bounds: Rect, corner: f32, level: f32) -> Vec<Seg> {
             (x, bounds.h - corner - y)
         });
     }
-    side.truncate(side.partition_point(|it| it.1 < height) + 1);
+    side.truncate(side.partition_point(|point| point.1 < height) + 1);
     let y = |up: f32| bounds.bottom() - up.min(height);
     let mut segs = vec![Seg::Move(at(inner.x, bounds.bottom()))];
     segs.extend(
@@ -395,7 +410,8 @@ fn lower_part(bounds: Rect, corner: f32, level: f32) -> Vec<Seg> {
     segs
 }
 
-/// The text and font size of a name in a disc: `N28`, or else `28`.
+/// Returns the text and the font size for a name in a disc: `N28`, or else `28`, or else an
+/// abbreviation. Returns `None` if the disc is too small.
 pub(super) fn fit_name(name: &str, radius: f32) -> Option<(String, f32)> {
     let room = (2.0 * radius - 3.0).max(2.0 * MIN_NAMED_RADIUS);
     let fit = |name: &str| {
@@ -405,7 +421,7 @@ pub(super) fn fit_name(name: &str, radius: f32) -> Option<(String, f32)> {
     };
     let found = fit(name).or_else(|| fit(name.trim_start_matches(char::is_alphabetic)));
     let found = found.or_else(|| Some((abridged(name, SMALL, true, room)?, SMALL)));
-    found.filter(|it| radius >= MIN_NAMED_RADIUS && !it.0.is_empty())
+    found.filter(|fitted| radius >= MIN_NAMED_RADIUS && !fitted.0.is_empty())
 }
 
 /// Draws the two bars of a paused node, on a disc.

@@ -1,5 +1,8 @@
-//! The places of controls on the stage: the menu of a node, and the buttons on the links of a traitor.
-//! Also that of the hint that nodes can be broken.
+//! Finds places for the page's controls above the stage: the menu of a node, the buttons on a
+//! traitor's links, and the hint that nodes can be broken.
+//!
+//! The page draws these controls itself. This module only returns rectangles, chosen from a few
+//! candidates so that they cover as little of the picture as possible.
 
 use super::card::{height_steps, open_place};
 use super::conflict::TELLS_HEIGHT;
@@ -9,7 +12,8 @@ use crate::geometry::{Rect, rect};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_session::present::Present;
 
-/// The bounds of a node's card once it is open, if that card is built. A schematic opens none.
+/// Returns the bounds that a node's card has when it is open. Returns `None` if that card has not
+/// been built, or in a schematic, which opens no cards.
 #[must_use]
 pub fn open_card(node: NodeId, present: &Present, layout: &Layout) -> Option<Rect> {
     let board = layout.schematic.is_none().then_some(&present.board)?;
@@ -24,7 +28,8 @@ pub fn open_card(node: NodeId, present: &Present, layout: &Layout) -> Option<Rec
     Some(open_place(place, (slot.width.into(), height), layout))
 }
 
-/// Where a button of this size touches a node's card or dot, and covers the least of other nodes.
+/// Returns the place for a button of this size that touches a node's card or dot, and covers the
+/// least of the other nodes.
 #[must_use]
 pub fn place(
     node: NodeId,
@@ -37,7 +42,7 @@ pub fn place(
     let anchor = match (own.card, open) {
         (Some(card), Some(open)) => union(card.rect, open).inflate(2.0),
         (Some(card), None) => card.rect.inflate(2.0),
-        // A tap near a small dot selects it too.
+        // Keep further away from a small dot, because a tap near the dot selects it too.
         _ => own.bounds().inflate((16.0 - own.radius).max(4.0)),
     };
     let start = anchor.x;
@@ -56,19 +61,19 @@ pub fn place(
     ];
     let stage = rect(0.0, 0.0, layout.size.0, layout.size.1).inflate(-2.0);
     let places = corners.map(|(x, y)| rect(x, y, width, height).clamp_to(stage));
-    // Where the middle of a node is covered, that node could not be selected.
+    // Covering the middle of a node costs extra, because that node could then not be selected.
     let cost = |place: &Rect| {
         let others = layout.nodes.iter().map(|node| {
             overlap(*place, node.bounds()) + f32::from(place.contains(node.at)) * width * height
         });
         let own = [Some(anchor), open].into_iter().flatten();
-        (others.sum::<f32>() + 2.0 * own.map(|it| overlap(*place, it)).sum::<f32>()) as u32
+        (others.sum::<f32>() + 2.0 * own.map(|area| overlap(*place, area)).sum::<f32>()) as u32
     };
     places.into_iter().min_by_key(cost)
 }
 
-/// For each recipient, where a button of this size lies on the link from a node, and covers the
-/// least of the nodes. `None` if the buttons would cover each other.
+/// Returns, for each recipient, the place for a button of this size on the link from a node,
+/// covering the least of the nodes. Returns `None` if the buttons would cover each other.
 #[must_use]
 pub fn on_links(
     from: NodeId,
@@ -100,8 +105,9 @@ pub fn on_links(
     (stage.h > size.1).then_some(places)
 }
 
-/// The lowest place for a hint of this size that covers nothing, if the stage has one. A place in
-/// the way of messages is the last choice, and none if the stage `is_busy` with them.
+/// Returns the lowest place for a hint of this size that covers nothing, if the stage has one. A
+/// place in the way of messages is the last choice, and is ruled out if the stage `is_busy` with
+/// messages.
 #[must_use]
 pub fn free_place(
     (width, height): (f32, f32),
@@ -109,13 +115,13 @@ pub fn free_place(
     layout: &Layout,
     is_busy: bool,
 ) -> Option<Rect> {
-    /// The steps upwards. They end below the headline.
+    /// The number of heights to try, from the bottom upwards. The last is still below the headline.
     const STEPS: u8 = 8;
     let right = layout.size.0 - width - 4.0;
     let bottom = layout.size.1 - height - 2.0;
     let rows = (0..STEPS).map(|step| bottom * (1.0 - f32::from(step) / 10.0));
     let places = rows.flat_map(|y| [4.0, right, right / 2.0].map(|x| rect(x, y, width, height)));
-    // A dot has its label beside it.
+    // Keep further away from dots, which have their labels beside them.
     let margin = if layout.cards.is_empty() { 14.0 } else { 2.0 };
     let labels = links::label_areas(present, layout);
     let mut free = places.filter(|place| {
@@ -137,21 +143,23 @@ pub fn free_place(
     aside.or_else(|| free.next().filter(|_| !is_busy))
 }
 
-/// Whether a straight line between two nodes leads through or near an area. Of many nodes, a sample is tried.
+/// Returns whether a straight line between two nodes leads through or near an area. If there are
+/// many nodes, only a sample is checked.
 fn is_on_a_path(area: Rect, layout: &Layout) -> bool {
     const SAMPLE: usize = 12;
-    // Paths bend, and a label is wider than its message.
+    // Enlarge the area, because paths bend and a label is wider than its message.
     let area = Rect::from_center(area.center(), (area.w + 48.0, area.h + 48.0));
     let nodes = || (layout.nodes.iter()).step_by(layout.nodes.len() / SAMPLE + 1);
     nodes().any(|from| {
         nodes().any(|to| {
             [0.3, 0.5]
                 .iter()
-                .any(|it| area.contains(from.at.lerp(to.at, *it)))
+                .any(|along| area.contains(from.at.lerp(to.at, *along)))
         })
     })
 }
 
+/// Returns the smallest rectangle that holds both rectangles.
 fn union(a: Rect, b: Rect) -> Rect {
     let (x, y) = (a.x.min(b.x), a.y.min(b.y));
     rect(
@@ -162,7 +170,7 @@ fn union(a: Rect, b: Rect) -> Rect {
     )
 }
 
-/// The area that two rectangles share.
+/// Returns the area that two rectangles share, in square pixels.
 fn overlap(a: Rect, b: Rect) -> f32 {
     let across = a.right().min(b.right()) - a.x.max(b.x);
     across.max(0.0) * (a.bottom().min(b.bottom()) - a.y.max(b.y)).max(0.0)

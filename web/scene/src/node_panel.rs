@@ -1,8 +1,10 @@
-//! The panels beside the ordinary stage: the grid of logs, and what one node knows of
-//! votes or blocks.
+//! Connects the stage to its panels: the grid of logs, and what one node knows of votes or blocks.
 //!
-//! The stage reaches this code only through a hook that a system's part installs, so each kind
-//! of panel loads with the systems that have it.
+//! A panel takes a strip below the nodes or an area to their right, and the nodes are laid out in
+//! what remains. Each kind of panel implements `PanelContent` in a submodule.
+//!
+//! The stage reaches that code only through a hook that a system's part installs, so each kind of
+//! panel loads with the systems that have it.
 
 mod chain;
 mod log_grid;
@@ -28,37 +30,39 @@ use std::any::Any;
 pub(super) const MARGIN: f32 = 8.0;
 /// The padding at the left and right of a panel.
 const PAD: f32 = 8.0;
-/// A narrower stage has no panel.
+/// A stage narrower than this has no panel.
 const MIN_WIDTH: f32 = 340.0;
-/// On a narrower stage, a panel beside the nodes leaves them tiny.
+/// On a stage narrower than this, a panel beside the nodes leaves them tiny.
 const ROOMY_WIDTH: f32 = 1.5 * MIN_WIDTH;
-/// The least height that a panel below them leaves to a few nodes, and to more.
+/// The minimum height left for the nodes above a panel: for up to four servers, and for more.
 const MIN_HEIGHTS: (f32, f32) = (150.0, 200.0);
 
-/// The least room for nodes beside a panel.
+/// The minimum width and height left for the nodes beside a panel.
 const MIN_NODES: (f32, f32) = (160.0, 120.0);
 
-/// What a kind of panel does.
+/// The operations that each kind of panel provides.
 pub(crate) trait PanelContent {
-    /// Its place, if a stage has room for it below `top`. It must depend only on the scenario.
+    /// Divides a stage between the nodes and the panel, or returns `None` if there is no room below
+    /// `top`. The result must depend only on the scenario.
     fn place(&self, size: (f32, f32), top: f32, servers: usize) -> Option<StageDivision>;
-    /// Draws it on the layer of the nodes.
+    /// Draws the panel on the layer of the nodes.
     fn draw(&self, scene: &mut Scene, present: &Present, layout: &Layout, view: &StageView<'_>);
-    /// What its marks mean.
+    /// Returns the legend entries for the panel's marks.
     fn legend(&self) -> Vec<Entry>;
 }
 
-/// How a stage is divided.
+/// The division of a stage between the nodes and a panel.
 #[derive(Clone, Copy)]
 pub(crate) struct StageDivision {
     /// The size that is left for the nodes, at the top left.
     pub(super) nodes: (f32, f32),
-    /// The panel.
+    /// The area of the panel.
     pub(super) panel: Rect,
 }
 
 impl StageDivision {
-    /// A panel of this height at the right of a low stage, if that leaves the servers enough room.
+    /// Places a panel of this height at the right of a low stage, if that leaves the servers enough
+    /// room.
     fn beside(stage_size: (f32, f32), top: f32, servers: usize, height: f32) -> Option<Self> {
         let (stage_width, stage_height) = stage_size;
         let left = (stage_width * 0.5 - 20.0).floor().max(MIN_NODES.0);
@@ -67,7 +71,7 @@ impl StageDivision {
         let fits = has_width && stage_height - top >= MIN_NODES.1;
         fits.then_some(Self {
             nodes: (left, stage_height),
-            // The nearest node's timer reaches beyond the room of the nodes.
+            // Leave a gap, because the nearest node's timer reaches beyond the room of the nodes.
             panel: rect(
                 left + MARGIN / 2.0,
                 y,
@@ -77,7 +81,7 @@ impl StageDivision {
         })
     }
 
-    /// A strip of this height below the nodes, if it leaves them enough room.
+    /// Places a panel of this height in a strip below the nodes, if that leaves them enough room.
     fn below(stage_size: (f32, f32), top: f32, servers: usize, height: f32) -> Option<Self> {
         let (stage_width, stage_height) = stage_size;
         let rest = stage_height - height - MARGIN / 2.0;
@@ -99,24 +103,27 @@ fn read<T: PanelContent + 'static>(data: &dyn Any) -> Option<&dyn PanelContent> 
     Some(data.downcast_ref::<T>()?)
 }
 
-/// The table of who voted for what, which a figure can have in place of its nodes.
+/// Draws the table of who voted for what, which a figure can show in place of its nodes.
 pub(crate) trait TablePainter {
     /// Places each voter at the head of its column, and no other node.
     fn layout(&self, present: &Present, size: (f32, f32)) -> Layout;
-    /// Draws it in the middle of a picture of this size.
+    /// Draws the table in the middle of a picture of this size.
     fn draw(&self, present: &Present, size: (f32, f32)) -> Scene;
 }
 
-/// The painter of that table, if it is the picture of `present`.
+/// Returns the painter of the table of votes, if `present` is shown as that table and the painter
+/// has loaded.
 pub(super) fn vote_table(present: &Present) -> Option<&'static dyn TablePainter> {
     let painter = hooks::installed().vote_table;
     painter.filter(|_| present.board.is_vote_table())
 }
 
-/// Draws the tally of a change of view in an area, if it is one and fits.
+/// Draws the tally (the table of votes) of a view change in an area. Returns `None` if the tally is
+/// not of a view change, or does not fit.
 pub(crate) type HandoverPainter = fn(&mut Scene, &Tally, Rect, &Present) -> Option<()>;
 
-/// The table of the change of view that is under way, as a picture of its own, and in words.
+/// Returns the table of the view change that is under way, as a picture of its own and as a
+/// description in words.
 #[must_use]
 pub fn view_change_picture(
     present: &Present,
@@ -129,14 +136,15 @@ pub fn view_change_picture(
     Some((scene, present.names().sentence(&tally.description)))
 }
 
-// For `hooks` alone: any other use would link the panel into the caller's part.
+// Only `hooks` may use these constants. Any other use would link the panel into the caller's part
+// of the download.
 pub(crate) const DRAW_HANDOVER: HandoverPainter = table::handover::draw;
 pub(crate) const VOTE_TABLE: &dyn TablePainter = &table::TallyTable;
 pub(crate) const READ_VOTES: PanelReader = read::<VoteTable>;
 pub(crate) const READ_CHAIN: PanelReader = read::<ChainDiagram>;
 pub(crate) const READ_LOGS: PanelReader = read::<LogGrid>;
 
-/// The system's own panel, unless it shows what the viewpoint node cannot know.
+/// Returns the system's own panel, unless it shows what the viewpoint node cannot know.
 pub(super) fn own(present: &Present, viewpoint: Option<NodeId>) -> Option<&dyn PanelContent> {
     let data = &*present.node_panel(viewpoint)?.data;
     let hooks = hooks::installed();

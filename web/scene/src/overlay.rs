@@ -1,4 +1,5 @@
-//! What a feature draws over the stage and the diagram. As a trait object, its code loads with it.
+//! Lets a feature draw over the stage and the space-time diagram. An overlay is a trait object, so
+//! that its code loads with the feature that uses it.
 
 use super::Scene;
 use super::layout::Layout;
@@ -7,15 +8,16 @@ use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
 use std::fmt;
 
-/// A part of the run that both pictures highlight.
+/// A part of the run that both the stage and the diagram highlight.
 pub trait Overlay {
-    /// Its first and last instant.
+    /// Returns the first and the last instant of the highlighted part.
     fn interval(&self) -> (Time, Time);
 
-    /// Draws it on the stage, with labels outside the areas that are `taken`.
+    /// Draws the overlay on the stage, with its labels outside the areas that are `taken`.
     fn on_stage(&self, scene: &mut Scene, layout: &Layout, taken: &mut Vec<Rect>);
 
-    /// Draws it in the diagram, whose lanes begin at `left`.
+    /// Draws the overlay in the diagram, whose lanes begin at `left`. `point` gives the position of
+    /// a node at a time.
     fn on_diagram(&self, scene: &mut Scene, point: &dyn Fn(Time, NodeId) -> Point, left: f32);
 }
 

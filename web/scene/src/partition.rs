@@ -1,5 +1,11 @@
-//! The line of a network partition: straight if that separates its two sides, and otherwise the
-//! border between the regions that are nearest to each side.
+//! Finds and draws the line that shows a network partition on the stage.
+//!
+//! If a straight line can separate the two sides, the line is straight. Otherwise it follows the
+//! points that are equally far from the nearest nodes of different sides, traced on a grid. Either
+//! way, the line is a list of short straight pieces.
+//!
+//! The line is also where a blocked message stops, and it has a place for a label or a button. The
+//! last two lines are cached, so that they are not computed again for each frame.
 
 #[cfg(test)]
 mod tests;
@@ -20,22 +26,23 @@ use std::rc::Rc;
 const STEP: f32 = 6.0;
 /// The width of the double line.
 const WIDTH: f32 = 6.0;
-/// The least distance between two sides that a straight line may pass through.
+/// The minimum gap between two sides that a straight line may pass through.
 const MIN_MARGIN: f32 = 8.0;
 /// The sizes of the line's label: with room for a long name, and for a short one.
 const LABELS: [(f32, f32); 2] = [(120.0, 34.0), (58.0, 34.0)];
 
 /// A straight piece of the line.
 type Piece = [Point; 2];
-/// The area of a node, and its side.
+/// The area of a node, and the side of the partition that the node is on.
 type NodeSite = (Rect, u8);
 
 /// The line of a partition.
 #[derive(Debug, PartialEq)]
 pub struct Border {
-    /// Its pieces, in no order.
+    /// The pieces of the line, in no particular order.
     pub pieces: Vec<Piece>,
-    /// The place of its label or button: on the line if there is room, and clear of all nodes.
+    /// The place of the line's label or button: on the line if there is room, and clear of all
+    /// nodes.
     pub label: Rect,
 }
 
@@ -47,12 +54,13 @@ struct Cached {
 }
 
 thread_local! {
-    /// The borders of the latest stages; two can be shown side by side.
+    /// The two most recent borders, since two stages can be shown side by side.
     static CACHE: RefCell<Vec<Cached>> = const { RefCell::new(Vec::new()) };
 }
 
 impl Border {
-    /// The line between the sides of the network, if it has several.
+    /// Returns the line between the sides of the network, or `None` if the network is not
+    /// partitioned.
     #[must_use]
     pub fn of(present: &Present, layout: &Layout) -> Option<Rc<Self>> {
         let sites = sites(present, layout);
@@ -60,7 +68,7 @@ impl Border {
         CACHE.with_borrow_mut(|cache| {
             if let Some(known) = cache
                 .iter()
-                .find(|it| it.sites == sites && it.layout == *layout)
+                .find(|cached| cached.sites == sites && cached.layout == *layout)
             {
                 return known.border.clone();
             }
@@ -79,6 +87,7 @@ impl Border {
         })
     }
 
+    /// Computes the line between the sites, and finds a place for its label.
     fn new(sites: &[NodeSite], layout: &Layout) -> Option<Self> {
         let top = if layout.has_headline {
             headline::HEIGHT
@@ -87,7 +96,8 @@ impl Border {
         };
         let stage = rect(0.0, top, layout.size.0, layout.size.1 - top);
         let mut pieces = pieces_around(sites, layout, stage);
-        // A panel beside the nodes, such as a tree of blocks, belongs to no side.
+        // A panel beside the nodes, such as a tree of blocks, belongs to no side, so the line stops
+        // there. A panel near the top or right edge counts as reaching that edge.
         if let Some(panel) = layout.panel.filter(|panel| panel.w > 0.0) {
             let is_at_top = panel.y < top + 4.0 * STEP;
             let above = if is_at_top { panel.y } else { 0.0 };
@@ -101,7 +111,8 @@ impl Border {
             .step_by(pieces.len() / 160 + 1)
             .map(|piece| piece[0]);
         let on_line = Vec::from_iter(on_line);
-        // Where the line winds between dense nodes, a corner of the stage has more room.
+        // Try the long label on the line, then the short one, and then both in the corners of the
+        // stage. The corners have more room where the line winds between dense nodes.
         let corners = [0.0, stage.right()].map(|x| [top, stage.bottom()].map(|y| at(x, y)));
         let tries = [
             (&on_line[..], 0),
@@ -116,32 +127,34 @@ impl Border {
         Some(Self { pieces, label })
     }
 
-    /// Whether the label has room for a long name.
+    /// Returns whether the label has room for a long name.
     #[must_use]
     pub fn has_long_label(&self) -> bool {
         self.label.w > LABELS[1].0
     }
 }
 
-/// The fraction of a lane at which a message touches the line for the first time.
+/// Returns the fraction of a lane at which a message first touches the line, or `None` if it never
+/// does.
 pub(super) fn wall(lane: &Lane, border: &Border) -> Option<f32> {
-    /// The distance from the middle of a message to that of the line.
+    /// The distance between the centres of a message and of the line when they touch.
     const REACH: f32 = 10.0;
     let start = lane.at(0.0);
     let middle = lane.at(0.5);
     let end = lane.at(1.0);
     let radius = start.distance(middle).max(middle.distance(end));
     let near = border.pieces.iter().map(|piece| piece[0]);
-    let near = Vec::from_iter(near.filter(|it| it.distance(middle) < radius + REACH));
+    let near = Vec::from_iter(near.filter(|start| start.distance(middle) < radius + REACH));
     let steps = (2.0 * radius / STEP).ceil().max(1.0);
-    let mut fractions = (0..=steps as u16).map(|it| f32::from(it) / steps);
-    fractions.find(|it| {
-        let point = lane.at(*it);
-        near.iter().any(|it| it.distance(point) < REACH)
+    let mut fractions = (0..=steps as u16).map(|step| f32::from(step) / steps);
+    fractions.find(|fraction| {
+        let point = lane.at(*fraction);
+        near.iter().any(|start| start.distance(point) < REACH)
     })
 }
 
-/// The nodes that have a side. A card whose nodes are on several is divided among them.
+/// Returns the area and the side of each node that has a side. A card whose nodes are on several
+/// sides is divided among those sides.
 fn sites(present: &Present, layout: &Layout) -> Vec<NodeSite> {
     let mut sites = Vec::new();
     for (actor, place) in present.actors.iter().zip(&layout.nodes) {
@@ -153,7 +166,7 @@ fn sites(present: &Present, layout: &Layout) -> Vec<NodeSite> {
         let sides = nodes.filter_map(|node| present.actors[node.index()].status.side);
         let all = sides
             .chain([side])
-            .fold(0_u64, |all, it| all | 1 << (it % 64));
+            .fold(0_u64, |all, side| all | 1 << (side % 64));
         area.w /= all.count_ones() as f32;
         area.x += area.w * (all & ((1 << (side % 64)) - 1)).count_ones() as f32;
         sites.push((area, side));
@@ -164,7 +177,7 @@ fn sites(present: &Present, layout: &Layout) -> Vec<NodeSite> {
     sites
 }
 
-/// The pieces of a line within the stage that separates every two sites of different sides.
+/// Returns the pieces of a line within the stage that separates every two sites of different sides.
 fn pieces(sites: &[NodeSite], stage: Rect) -> Vec<Piece> {
     let mut pieces = straight(sites, stage).unwrap_or_else(|| traced(sites, stage));
     pieces.retain(|piece| {
@@ -173,7 +186,8 @@ fn pieces(sites: &[NodeSite], stage: Rect) -> Vec<Piece> {
     pieces
 }
 
-/// The same, but clear of the nodes without a side too, such as a client that reaches all.
+/// Returns a line like [`pieces`], but one that also avoids the nodes without a side, such as a
+/// client that reaches all servers.
 fn pieces_around(sites: &[NodeSite], layout: &Layout, stage: Rect) -> Vec<Piece> {
     let line = pieces(sites, stage);
     let areas = layout.nodes.iter().map(|node| node.bounds());
@@ -184,7 +198,8 @@ fn pieces_around(sites: &[NodeSite], layout: &Layout, stage: Rect) -> Vec<Piece>
     }
     let mut all = sites.to_vec();
     for area in neutral {
-        // The bits of a distance that is not negative have its order.
+        // Count the node as part of the nearest side. Non-negative floats have the same order as
+        // their bits.
         let nearest = sites
             .iter()
             .min_by_key(|(site, _)| site.gap(area).to_bits());
@@ -194,7 +209,8 @@ fn pieces_around(sites: &[NodeSite], layout: &Layout, stage: Rect) -> Vec<Piece>
     pieces(&all, stage)
 }
 
-/// The straight line with the widest margin between two sides, if there is one.
+/// Returns the straight line with the widest margin between two sides. Returns `None` if there are
+/// more sides, or no straight line separates them.
 fn straight(sites: &[NodeSite], stage: Rect) -> Option<Vec<Piece>> {
     const DIRECTIONS: u8 = 72;
     let first = sites[0].1;
@@ -204,7 +220,8 @@ fn straight(sites: &[NodeSite], stage: Rect) -> Option<Vec<Piece>> {
     }
     let lines = (0..DIRECTIONS).filter_map(|step| {
         let (x, y) = on_circle(f32::from(step) / f32::from(DIRECTIONS), 1.0);
-        // How far the first side reaches in this direction, and where the second begins.
+        // Project all sites onto this direction, to find where the first side ends and the second
+        // begins.
         let mut end = f32::MIN;
         let mut start = f32::MAX;
         for (area, side) in sites {
@@ -216,7 +233,7 @@ fn straight(sites: &[NodeSite], stage: Rect) -> Option<Vec<Piece>> {
                 start = start.min(middle - half);
             }
         }
-        // A level or upright line is calmer than one that is nearly so.
+        // Prefer a horizontal or vertical line, which looks calmer than one that is nearly so.
         let bonus = if step % (DIRECTIONS / 4) == 0 {
             1.5
         } else {
@@ -234,7 +251,8 @@ fn straight(sites: &[NodeSite], stage: Rect) -> Option<Vec<Piece>> {
     ))
 }
 
-/// The distance from a point to an area; negative inside, so that adjacent areas differ there.
+/// Returns the distance from a point to an area. The distance is negative inside, so that a point
+/// in one of two adjacent areas is nearer to its own.
 fn distance(point: Point, area: Rect) -> f32 {
     let x = (area.x - point.x).max(point.x - area.right());
     let y = (area.y - point.y).max(point.y - area.bottom());
@@ -245,7 +263,8 @@ fn distance(point: Point, area: Rect) -> f32 {
     }
 }
 
-/// The border between the points that are nearest to each side, by marching squares.
+/// Traces the border between the regions that are nearest to each side, with the marching squares
+/// algorithm.
 fn traced(sites: &[NodeSite], stage: Rect) -> Vec<Piece> {
     let columns = (stage.w / STEP) as usize + 2;
     let rows = (stage.h / STEP) as usize + 2;
@@ -259,9 +278,10 @@ fn traced(sites: &[NodeSite], stage: Rect) -> Vec<Piece> {
             .iter()
             .map(|site| (distance(point(index), site.0), *site));
         all.min_by(|a, b| a.0.total_cmp(&b.0))
-            .map_or(sites[0], |it| it.1)
+            .map_or(sites[0], |closest| closest.1)
     }));
-    // Where the nearest sites of two neighbouring points are equally far, if their sides differ.
+    // Finds where the border crosses between two neighbouring grid points: at the spot that is
+    // equally far from their nearest sites, if those are on different sides.
     let crossing = |from: usize, to: usize| {
         let here = nearest[from];
         let there = nearest[to];
@@ -272,7 +292,7 @@ fn traced(sites: &[NodeSite], stage: Rect) -> Vec<Piece> {
         })
     };
     let mut pieces = Vec::new();
-    for index in (0..columns * (rows - 1)).filter(|it| it % columns + 1 < columns) {
+    for index in (0..columns * (rows - 1)).filter(|index| index % columns + 1 < columns) {
         let corners = [
             index,
             index + 1,
@@ -285,36 +305,38 @@ fn traced(sites: &[NodeSite], stage: Rect) -> Vec<Piece> {
                 .windows(2)
                 .filter_map(|pair| crossing(pair[0], pair[1])),
         );
+        // Two crossings make one piece. More crossings meet in the middle of the square.
         match found[..] {
             [from, to] => pieces.push([from, to]),
             _ => {
                 let middle = point(index).offset(STEP / 2.0, STEP / 2.0);
-                pieces.extend(found.iter().map(|it| [*it, middle]));
+                pieces.extend(found.iter().map(|end| [*end, middle]));
             }
         }
     }
     pieces
 }
 
-/// Whether a label is on or next to the panel, at whose edge a chart has its axes.
+/// Returns whether a label is on or next to the panel, at whose edge a chart has its axes.
 fn crowds_panel(label: Rect, layout: &Layout) -> bool {
     (layout.panel).is_some_and(|panel| panel.w > 0.0 && panel.gap(label) < MIN_MARGIN)
 }
 
-/// The best place at one of these points for a label, and its distance from the nearest node.
+/// Returns the best place for a label at one of these points, with its distance from the nearest
+/// node.
 fn label(points: &[Point], size: (f32, f32), stage: Rect, layout: &Layout) -> Option<(Rect, f32)> {
-    /// Farther from a node than this, a label is clear of that node's own labels too.
+    /// A label this far from a node is clear of that node's own labels too.
     const CLEAR: f32 = 60.0;
     let places = points.iter().map(|point| {
         let area = Rect::from_center(*point, size).clamp_to(stage.inflate(-4.0));
         let nodes = layout.nodes.iter().map(|node| node.bounds().gap(area));
-        // The edge of a panel may be covered, and a node may not.
+        // A label may cover the edge of a panel, but not a node.
         let panel = layout
             .panel
             .filter(|panel| panel.w > 0.0)
             .map(|panel| panel.gap(area).max(1.0));
         let gap = nodes.chain(panel).fold(CLEAR, f32::min);
-        // Messages cross the middle.
+        // Prefer places away from the middle, which the messages cross.
         let outward = area.center().distance(layout.middle) / 4.0;
         let score = gap + outward - area.center().distance(*point);
         let penalty = f32::from(crowds_panel(area, layout)) * 1e3;
@@ -323,7 +345,8 @@ fn label(points: &[Point], size: (f32, f32), stage: Rect, layout: &Layout) -> Op
     Some(places.max_by(|a, b| a.0.total_cmp(&b.0))?.1)
 }
 
-/// Draws the line on the layer below the messages, and returns the place for its name, if it has one.
+/// Draws the line on the layer below the messages. Returns the place for the line's name, if there
+/// is room for it.
 pub(super) fn draw(
     below: &mut Scene,
     present: &Present,
@@ -332,12 +355,12 @@ pub(super) fn draw(
 ) -> Option<Rect> {
     let border = Border::of(present, layout)?;
     let mut line = Scene::default();
-    // Its round ends stay out of the headline.
+    // Keep the line's round ends out of the headline.
     let top = f32::from(layout.has_headline) * (headline::HEIGHT + WIDTH / 2.0);
     let below_headline = |piece: &Piece| piece.map(|end| at(end.x, end.y.max(top)));
     let pieces = Vec::from_iter(border.pieces.iter().map(below_headline));
     draw_line(&mut line, &pieces);
-    // It lies on the frames of groups, and under all texts.
+    // Insert the line above the frames of groups, but below all texts.
     let (shapes, texts): (Vec<_>, Vec<_>) = below
         .marks
         .drain(..)

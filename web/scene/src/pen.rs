@@ -1,4 +1,11 @@
-//! Draws the texts of cards and of the headline in the longest form that fits.
+//! Fits a text into the room that it has, and draws it.
+//!
+//! A `Text` from a system has a full form, which may consist of clauses separated by " · ", and an
+//! optional short form. A [`Pen`] is a font size, a weight and a colour. The pen picks the longest
+//! form that fits, and returns a [`FittedText`], whose width the caller can use for layout before
+//! drawing it.
+//!
+//! A text that only the observer can know gets an eye icon in front.
 
 use super::measure::{SMALL, width};
 use super::{Align, Ink, Mark, Scene, Seg};
@@ -26,7 +33,7 @@ pub(super) struct FittedText {
     pub(super) width: f32,
 }
 
-/// The colour of a tone, unless it is plain.
+/// Returns the colour of a tone, or `None` for the plain tone.
 pub(super) const fn ink_of(tone: Tone) -> Option<Ink> {
     match tone {
         Tone::Plain => None,
@@ -65,13 +72,15 @@ impl Pen {
         }
     }
 
-    /// The longest form of a text that fits: all of it, its first clauses, or its short form.
+    /// Returns the longest form of a text that fits in `room` pixels: all of it, its first clauses,
+    /// or its short form.
     pub(super) fn fit(self, text: &Text, room: f32) -> Option<FittedText> {
         let clauses = std::iter::successors(Some(text.full.as_str()), |content| {
             Some(content.rsplit_once(" · ")?.0)
         });
-        // A text may have a clause for each of thousands of faults, and measuring all its forms would
-        // take quadratic time. A letter has at most four bytes, and is wider than a tenth of the size.
+        // Skip the forms that cannot fit without measuring them. A text may have a clause for each
+        // of thousands of faults, and measuring all its forms would take quadratic time. A letter
+        // has at most four bytes, and is wider than a tenth of the font size.
         let most_bytes = (40.0 * room / self.size) as usize;
         let clauses = clauses.skip_while(|content| content.len() > most_bytes);
         let forms = clauses.chain([text.short.as_str()]);
@@ -80,7 +89,7 @@ impl Pen {
         forms.find(|form| form.width <= room)
     }
 
-    /// Like [`Self::fit`], reducing the font size if necessary.
+    /// Fits a text like [`Self::fit`], but first tries smaller font sizes to keep the full form.
     pub(super) fn shrink(self, text: &Text, room: f32) -> Option<FittedText> {
         let fits = |size: &f32| {
             Self {
@@ -96,7 +105,8 @@ impl Pen {
         sizes.find_map(|size| Self { size, ..self }.fit(text, room))
     }
 
-    /// Truncates a text with an ellipsis to fit in `room` pixels.
+    /// Truncates a text with an ellipsis to fit in `room` pixels. Returns `None` if fewer than
+    /// three characters would be left.
     pub(super) fn elide(self, text: &Text, room: f32) -> Option<FittedText> {
         let starts = text.full.char_indices().skip(3).map(|(end, _)| end);
         let forms = starts.map(|end| format!("{}…", text.full[..end].trim_end()));
@@ -106,7 +116,7 @@ impl Pen {
 }
 
 impl FittedText {
-    /// Draws it at a point.
+    /// Draws the text, aligned to a point.
     pub(super) fn draw(self, scene: &mut Scene, point: Point, align: Align) {
         let left = match align {
             Align::Start => point.x,

@@ -1,5 +1,8 @@
-//! The phases and the verdict, drawn below the stage of an exported picture or film, and the phases
-//! above the still of a figure.
+//! Draws the phase bar for pictures outside the page, which cannot use the page's own bar.
+//!
+//! The bar lists the phases of the protocol, highlights the current one, and ends with the verdict.
+//! Exported pictures and films have it below the stage. The still image of a figure has only the
+//! phases, as a row of arrows above the stage.
 
 use super::measure::{SMALL, abridged, width};
 use super::ring::{self, Track};
@@ -23,24 +26,26 @@ const PADDING: f32 = 7.0;
 const GAP: f32 = 3.0;
 /// The room for the symbol of a kind of message.
 const SYMBOL: f32 = 14.0;
-/// In a narrower bar, the verdict has a row of its own.
+/// In a bar narrower than this, the verdict has a row of its own.
 const ONE_ROW_WIDTH: f32 = 700.0;
-/// The room for the verdict, relative to its estimated width: an SVG does not condense a wide font.
+/// The room for the verdict, relative to its estimated width. The extra is needed because an SVG
+/// does not condense a wide font.
 const VERDICT_ROOM: f32 = 1.12;
 
-/// What the page's phase bar says of one run at one instant.
+/// The contents of the page's phase bar for one run at one instant.
 #[derive(Clone, Debug)]
 pub struct PhaseBar {
     /// The state of the run.
     pub present: Rc<Present>,
-    /// Its phases.
+    /// The phases of the protocol, each with its progress.
     pub phases: Rc<[PhaseState]>,
-    /// Its verdict with that one's colour, unless it is withheld.
+    /// The text and the colour of the verdict, or `None` if it is withheld.
     pub verdict: Option<(String, Ink)>,
 }
 
 impl PhaseBar {
-    /// The bar of a run. It has the verdict unless that is empty, or `visibility` withholds it.
+    /// Creates the bar of a run. The verdict is left out if it is empty or `visibility` withholds
+    /// it, but a violation is always shown.
     #[must_use]
     pub fn new(
         present: Rc<Present>,
@@ -57,7 +62,8 @@ impl PhaseBar {
         }
     }
 
-    /// The bar of an instant, unless that hides the state of the whole cluster.
+    /// Returns the bar of an instant, or `None` if the instant hides the state of the whole
+    /// cluster.
     #[must_use]
     pub fn of_instant(instant: &Instant) -> Option<Self> {
         let verdict = instant.verdict.clone()?;
@@ -70,7 +76,8 @@ impl PhaseBar {
         ))
     }
 
-    /// The height of a bar, if there is one. It is the same at every instant.
+    /// Returns the height of a bar of this width, or 0 if there is no bar. The height is the same
+    /// at every instant.
     #[must_use]
     pub fn height(bar: Option<&Self>, width: f32) -> f32 {
         match bar {
@@ -80,7 +87,7 @@ impl PhaseBar {
         }
     }
 
-    /// Draws it from its top left corner.
+    /// Draws the bar, with its top left at `corner`.
     pub fn draw(&self, scene: &mut Scene, corner: Point, full_width: f32) {
         let has_two_rows = full_width < ONE_ROW_WIDTH;
         let start = corner.offset(PADDING, GAP);
@@ -111,8 +118,8 @@ impl PhaseBar {
         }
     }
 
-    /// Draws the phases alone, as the row of arrows that the page has above its stage. Where room
-    /// is short, their symbols give way, and then all but the current phase.
+    /// Draws the phases alone, as the row of arrows that the page has above its stage. If room is
+    /// short, the symbols are dropped first, and then all phases but the current one.
     #[must_use]
     pub fn arrows(&self, full_width: f32) -> Scene {
         const MARGIN: f32 = 8.0;
@@ -160,8 +167,8 @@ impl PhaseBar {
         scene
     }
 
-    /// The phases that fit, with their titles. All but the current one give way: first their titles,
-    /// and then their symbols.
+    /// Returns the phases that fit in `room`, with their titles. If room is short, all phases but
+    /// the current one lose their titles, and then are dropped.
     fn fitting(&self, room: f32) -> Vec<(&PhaseState, &'static str)> {
         let mut all = Vec::from_iter(
             self.phases
@@ -171,7 +178,7 @@ impl PhaseBar {
         if self.row_width(&all) > room {
             for (_, title) in all
                 .iter_mut()
-                .filter(|it| it.0.progress != PhaseProgress::Current)
+                .filter(|entry| entry.0.progress != PhaseProgress::Current)
             {
                 *title = "";
             }
@@ -193,8 +200,9 @@ impl PhaseBar {
         symbols * SYMBOL + width(title, SMALL, true) + GAP + 2.0 * PADDING
     }
 
-    /// Draws the symbol of a kind of message from the middle of its left edge. The first symbol of
-    /// a round of votes stands in a ring like those of the nodes, closed once the phase is over.
+    /// Draws the symbol of a kind of message, where `left` is the middle of its left edge. The
+    /// first symbol of a round of votes stands in a ring like those of the nodes, which closes once
+    /// the phase is over.
     fn draw_symbol(&self, scene: &mut Scene, left: Point, kind: u8, state: &PhaseState) {
         let (hue, form) = style(self.present.spec, kind);
         let centre = left.offset(5.5, 0.0);
@@ -219,6 +227,7 @@ impl PhaseBar {
         scene.polygon(centre, radius, &shape(form), Some(Ink::Kind(hue)), edge);
     }
 
+    /// Draws one phase as a chip, with the symbols of its messages and its title.
     fn draw_phase(&self, scene: &mut Scene, corner: Point, state: &PhaseState, title: &str) {
         let (fill, edge, ink) = inks(state.progress);
         let chip = rect(corner.x, corner.y, self.phase_width(state, title), CHIP);
@@ -241,7 +250,7 @@ impl PhaseBar {
     }
 }
 
-/// The fill, the edge and the text of a phase.
+/// Returns the colours of a phase's fill, edge and text.
 const fn inks(progress: PhaseProgress) -> (Ink, Ink, Ink) {
     match progress {
         PhaseProgress::Ahead => (Ink::Raised, Ink::Line, Ink::Muted),

@@ -1,8 +1,8 @@
-//! Chooses the picture of a run: a schematic, an illustration or the world map.
+//! Chooses the special picture of a run: a schematic, an illustration or the world map.
 //!
-//! Without one, the stage has cards or small nodes. The layout, the stage, the legend and the text
-//! for screen readers ask [`current_picture`], and know no picture by name. Each is reached through `hooks`, so
-//! its code loads with the runs that need it.
+//! Without such a picture, the stage has cards or small nodes. The layout, the stage, the legend
+//! and the text for screen readers all ask [`current_picture`], and never refer to a particular
+//! picture. Each picture is reached through `hooks`, so its code loads with the runs that need it.
 
 use super::Scene;
 use super::layout::Layout;
@@ -17,13 +17,14 @@ use quorumscope_session::conflict::SentValue;
 use quorumscope_session::present::Present;
 use quorumscope_session::schematic::Sizes;
 
-/// A picture either places and draws the nodes, or adds to those of the stage.
+/// A special picture of a run. A picture either places and draws the nodes itself, or adds to the
+/// nodes of the ordinary stage.
 pub(crate) trait Picture {
-    /// What the places of its nodes depend on.
+    /// Returns the sizes on which the places of the picture's nodes depend.
     fn sizes(&self) -> Sizes {
         Sizes::default()
     }
-    /// Whether it has room to place the nodes. Otherwise it leaves them to the stage.
+    /// Returns whether the picture has room to place the nodes. If not, the stage places them.
     fn fits(&self, _: &Arrangement, _area: Rect) -> bool {
         false
     }
@@ -33,14 +34,15 @@ pub(crate) trait Picture {
     }
     /// Moves the nodes that the stage has placed in an area.
     fn rearrange(&self, _: &Present, _area: Rect, _: &mut Layout) {}
-    /// Draws before the nodes, on the lowest layer and the highest.
+    /// Draws on the lowest layer and the highest, before the nodes are drawn.
     fn backdrop(&self, _layers: [&mut Scene; 2], _: &Layout, _taken: &mut Vec<Rect>) {}
-    /// Draws the nodes that it has placed.
+    /// Draws the nodes that the picture has placed.
     fn draw(&self, _: &mut Canvas<'_>) {}
-    /// What [`Self::draw`] draws besides the nodes.
+    /// Returns what [`Self::draw`] draws besides the nodes.
     fn drawn(&self, canvas: &Canvas<'_>) -> Drawn {
         Drawn {
-            // Messages that are too many for labels are a crowd, as on any stage.
+            // Messages that are too many for labels are left to the stage, which draws them as a
+            // crowd.
             messages: !canvas.present.board.labels.is_empty(),
             details: true,
         }
@@ -49,26 +51,28 @@ pub(crate) trait Picture {
     fn values_sent_by(&self, _: &Present, _sender: NodeId) -> Option<Vec<SentValue>> {
         None
     }
-    /// What it shows beyond the cards, in sentences.
+    /// Describes what the picture shows beyond the cards, in sentences for screen readers.
     fn describe(&self, present: &Present) -> Vec<String>;
-    /// Its marks.
+    /// Returns the legend entries for the picture's marks.
     fn legend(&self, present: &Present) -> Vec<Entry>;
-    /// Whether it draws each message as an arrow in the colour of its kind.
+    /// Returns whether the picture draws each message as an arrow in the colour of its kind.
     fn has_arrows(&self, _: &Present) -> bool {
         false
     }
-    /// The keys to the marks that it draws in place of the stage's messages, the most important first.
+    /// Returns the keys to the marks that the picture draws in place of the stage's messages, the
+    /// most important first.
     fn keys(&self, _: &Present) -> Vec<Key> {
         Vec::new()
     }
 }
 
-/// What a picture has drawn in place of the stage.
+/// The parts of the stage that a picture has drawn itself, and that the stage must therefore skip.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Drawn {
-    /// The messages in flight.
+    /// Whether the picture has drawn the messages in flight.
     pub(super) messages: bool,
-    /// The details of the selected node, which replace its expanded card.
+    /// Whether the picture has drawn the details of the selected node, which replace its expanded
+    /// card.
     pub(super) details: bool,
 }
 
@@ -80,7 +84,8 @@ pub(super) enum Choice {
     Map,
 }
 
-/// The kind of picture for an instant. A system's own comes before the map.
+/// Returns the kind of picture for a board, if it has one. A system's own picture takes priority
+/// over the map.
 pub(super) fn choice(board: &Board) -> Option<Choice> {
     if board.schematic.is_some() {
         Some(Choice::Schematic)
@@ -91,7 +96,7 @@ pub(super) fn choice(board: &Board) -> Option<Choice> {
     }
 }
 
-/// The picture of an instant, if it has one and its code has loaded.
+/// Returns the picture of an instant, if it has one and its code has loaded.
 pub(crate) fn current_picture(present: &Present) -> Option<&dyn Picture> {
     match choice(&present.board)? {
         Choice::Schematic => schematic::read(present, present.board.schematic.as_ref()?),
@@ -100,7 +105,8 @@ pub(crate) fn current_picture(present: &Present) -> Option<&dyn Picture> {
     }
 }
 
-/// Positions the nodes in an empty layout, if the picture fits, and so does that of a paired run.
+/// Lets the picture position the nodes in an empty layout. Returns `None` if there is no picture,
+/// or if either this picture or that of a paired run does not fit.
 pub(super) fn place(present: &Present, layout: &mut Layout) -> Option<()> {
     let board = &present.board;
     let area = layout.area();

@@ -5,16 +5,16 @@
 use super::Lane;
 use crate::layout::{Layout, NodePlace};
 
-/// Among more nodes than this, links cross everything, and one detour would not help.
+/// With more nodes than this, links cross everything, and one detour would not help.
 const MAX_NODES: usize = 9;
 /// The distance between a link and the outermost ring of a node that it passes.
 const CLEARANCE: f32 = 12.0;
-/// A link bends no more than this fraction of its length.
+/// The maximum bend of a link, as a fraction of its length.
 const MAX_BEND: f32 = 0.4;
 
 impl Lane {
-    /// Returns the path between two round nodes. The messages of each direction keep `bend` to the
-    /// right of their link, so the link itself is the path with a `bend` of 0.
+    /// Returns the lane between two round nodes. The messages of each direction bend to the right
+    /// of their link by `bend`, so a `bend` of 0 gives the link itself.
     pub(crate) fn between_rings(
         layout: &Layout,
         sender: NodePlace,
@@ -36,7 +36,7 @@ impl Lane {
 }
 
 /// Returns how far a link must bend to the right to miss the other nodes, as a fraction of its
-/// length. It is 0 if no node is in the way.
+/// length. The result is negative for a bend to the left, and 0 if no node is in the way.
 fn detour(layout: &Layout, sender: NodePlace, recipient: NodePlace) -> f32 {
     if layout.nodes.len() > MAX_NODES || layout.atlas.is_some() {
         return 0.0;
@@ -52,7 +52,8 @@ fn detour(layout: &Layout, sender: NodePlace, recipient: NodePlace) -> f32 {
         let to_the_right = y * forward_x - x * forward_y;
         let missing = other.radius + CLEARANCE - to_the_right.abs();
         if missing > 0.0 && (0.1..0.9).contains(&along) {
-            // At this point, a quadratic curve is this share of the way to its control point.
+            // At this point along its length, a quadratic curve has moved sideways by this share of
+            // its control point's offset.
             let share = 2.0 * along * (1.0 - along);
             let bend = (missing / share / length).min(MAX_BEND);
             if bend > largest.abs() {

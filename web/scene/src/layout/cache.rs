@@ -1,4 +1,8 @@
-//! Keeps the last layout: fitting cards would take almost half of an animation frame.
+//! Caches the last layout, because fitting the cards again would take almost half of an animation
+//! frame.
+//!
+//! The cache compares everything that a layout depends on, so a cached layout is always the one
+//! that would have been computed.
 
 use super::{Layout, size_requests};
 use crate::geometry::Rect;
@@ -13,7 +17,7 @@ use quorumscope_session::staging::Staging;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// What a layout depends on, besides the arrangement.
+/// Everything that a layout depends on, besides the arrangement.
 #[derive(Debug, PartialEq)]
 struct Inputs {
     size: (f32, f32),
@@ -28,20 +32,22 @@ struct Inputs {
     panel: Option<Rect>,
 }
 
-/// The last layout, with what it was computed from.
+/// The last layout, with the inputs that it was computed from.
 #[derive(Debug, Default)]
 pub struct LayoutCache(RefCell<Option<(Inputs, Arrangement, Rc<Layout>)>>);
 
 impl LayoutCache {
-    /// The same as [`Layout::of`].
+    /// Returns the same layout as [`Layout::of`], reusing the last one if its inputs have not
+    /// changed.
     pub fn get(&self, size: (f32, f32), present: &Present) -> Rc<Layout> {
-        // The nodes must not move when the typeface arrives.
+        // Use estimated text widths, so that the nodes do not move when the typeface arrives.
         measure::with_estimates(|| self.kept_or_new(size, present))
     }
 
     fn kept_or_new(&self, size: (f32, f32), present: &Present) -> Rc<Layout> {
         let board = &present.board;
-        // An illustration may move its nodes at any time, and a table may get other voters.
+        // Never cache these: an illustration may move its nodes at any time, and a table may get
+        // other voters.
         if board.illustration.is_some() || board.is_vote_table() {
             return Layout::of(size, present).into();
         }

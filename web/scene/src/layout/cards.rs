@@ -1,8 +1,9 @@
 //! Fits a system's arrangement of cards to a stage.
 //!
-//! Rings and tiers each propose candidates: fewer or more cards in a line, narrower cards, fewer
-//! rows. The one that shows most and leaves room for messages wins. Where none shows at least
-//! the first row of every card, nodes are small.
+//! The `ring` and `tiers` modules each propose candidates, with fewer or more cards in a line,
+//! narrower cards, or fewer rows. The candidate that shows the most and leaves room for messages
+//! wins. If no candidate shows at least the first row of every card, the caller falls back to small
+//! nodes.
 
 use super::super::card::height_steps;
 use super::super::lane::Lane;
@@ -15,19 +16,20 @@ use quorumscope_session::card_sizes::{Partner, SizeRequest};
 use quorumscope_session::staging::Staging;
 
 pub(super) const MIN_WIDTH: f32 = 50.0;
-/// A narrower card says less than a small node.
+/// A card narrower than this says less than a small node.
 const LEGIBLE_WIDTH: f32 = 66.0;
 /// A single tier whose cards have less than this share of their width may become a ring.
 const SQUEEZED: f32 = 0.8;
-/// On a ring of more nodes than this, small nodes say more than cropped cards.
+/// On a ring of more nodes than this, cards are used only if they are whole, because small nodes
+/// say more than cropped cards.
 const MAX_CROPPED: usize = 5;
 /// The minimum gap between cards.
 pub(super) const GAP: f32 = 10.0;
-/// Cards grow by this much where there is room, which helps longer languages.
+/// The factor by which cards widen where there is room, which helps languages with longer words.
 pub(crate) const GROWTH: f32 = 1.15;
 
-/// The size request of each card. A layout stays valid while these and the arrangement are
-/// unchanged.
+/// Returns the size that each card asks for. A layout stays valid while these sizes and the
+/// arrangement are unchanged.
 pub(crate) fn size_requests(board: &Board) -> Vec<SizeRequest> {
     let cards = board.arrangement.slots().zip(&board.cards);
     let request = |((slot, card), rows): ((&Slot, &Card), &usize)| SizeRequest {
@@ -39,11 +41,12 @@ pub(crate) fn size_requests(board: &Board) -> Vec<SizeRequest> {
 
 /// Fits a card into the room that a layout has for it.
 pub(super) trait Fit {
-    /// The card's height with all its rows.
+    /// Returns the card's height with all its rows.
     fn full_height(&self) -> f32;
-    /// The card's size within the given limits; `None` if not even its first row fits.
+    /// Returns the card's size within a maximum width and height, or `None` if not even its first
+    /// row fits.
     fn size_in(&self, limits: (f32, f32)) -> Option<(f32, f32)>;
-    /// The largest height within `limit`, or else the minimum height.
+    /// Returns the largest height within `limit` that clips no row, or else the minimum height.
     fn height_within(&self, limit: f32) -> f32;
     /// Scores how much of the card is visible in `bounds`, from 0 to slightly over 1.
     fn visibility(&self, bounds: Rect) -> f32;
@@ -77,18 +80,19 @@ impl Fit for SizeRequest {
     }
 }
 
-/// One way to place the cards.
+/// A proposed placement of all cards.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Candidate {
     pub(super) flow: Flow,
-    /// Indexed by slot.
+    /// The bounds of the cards, indexed by slot.
     pub(super) cards: Vec<Rect>,
     /// The score for message clearance and for the preferred shape.
     pub(super) bonus: f32,
 }
 
 impl Candidate {
-    /// Adds the next card, centred on `middle` and as large as fits in `room`.
+    /// Adds the next card, centred on `middle` and as large as fits in `room`. Returns `None` if
+    /// the card does not fit.
     pub(super) fn push(
         &mut self,
         request: &SizeRequest,
@@ -101,7 +105,7 @@ impl Candidate {
         Some(())
     }
 
-    /// Whether the cards of a single tier stand in several lines.
+    /// Returns whether the cards of a single tier stand in several lines.
     fn is_wrapped(&self) -> bool {
         let first = self.cards[0];
         let last = self.cards[self.cards.len() - 1];
@@ -118,7 +122,8 @@ pub(super) struct Tier<'a> {
     pub(super) requests: &'a [SizeRequest],
 }
 
-/// Describes a board to the layout of the run beside it.
+/// Returns what the layout of a neighbouring run needs to know about this board, so that the two
+/// runs can be laid out alike.
 #[must_use]
 pub fn partner(board: &Board) -> Partner {
     Partner {
@@ -129,7 +134,8 @@ pub fn partner(board: &Board) -> Partner {
     }
 }
 
-/// The best way to place cards, with its score; if `only` is given, in that direction.
+/// Returns the best placement of the cards, with its score. If `only` is given, considers only
+/// placements with that flow.
 fn best(
     arrangement: &Arrangement,
     requests: &[SizeRequest],
@@ -164,19 +170,22 @@ fn best(
     let mut in_tiers = None;
     let mut on_ring = None;
     if arrangement.flow != Flow::Ring {
-        tiers::candidates(&all, arrangement.flow, area, &mut |it| {
-            consider(&mut in_tiers, it);
+        tiers::candidates(&all, arrangement.flow, area, &mut |candidate| {
+            consider(&mut in_tiers, candidate);
         });
     }
-    // The messages of a single tier would pass behind its other line of cards. A ring has room,
-    // if need be as small nodes.
+    // Also try a ring if a single tier is squeezed or wraps, since its messages would pass behind
+    // the second line of cards. A wrapped tier is never used: if a ring of cards does not fit
+    // either, the nodes become small.
     let is_wrapped = all.len() == 1 && in_tiers.as_ref().is_some_and(|(_, row)| row.is_wrapped());
     let is_squeezed = all.len() == 1
         && in_tiers
             .as_ref()
             .is_some_and(|(_, row)| row.cards[0].w < SQUEEZED * requests[0].width);
     if count < COMPACT && (arrangement.flow == Flow::Ring || is_wrapped || is_squeezed) {
-        ring::candidates(requests, count, area, &mut |it| consider(&mut on_ring, it));
+        ring::candidates(requests, count, area, &mut |candidate| {
+            consider(&mut on_ring, candidate)
+        });
     }
     let shown = |(_, candidate): &(f32, Candidate)| visibility(&all, &candidate.cards);
     let is_better =
@@ -186,14 +195,15 @@ fn best(
         .or(in_tiers.filter(|_| !is_wrapped))
 }
 
-/// The layout of a board's cards in an area; `None` if there are none, or no room for them.
+/// Lays out a board's cards in an area. Returns `None` if there are no cards, or no room for them.
 pub(super) fn layout(board: &Board, area: Rect, mut layout: Layout) -> Option<Layout> {
     let requests = size_requests(board);
     let own = |only| best(&board.arrangement, &requests, area, &layout, only);
     let (_, Candidate { flow, cards, .. }) = match board.layout_partner() {
         _ if matches!(board.staging, Staging::Small) => None,
         None => own(None),
-        // Both runs compute the same sums, so they choose the same direction.
+        // Choose the flow with the best total score for both runs. The partner computes the same
+        // sums, so it chooses the same flow.
         Some(partner) => [Flow::Ring, Flow::Down, Flow::Across]
             .into_iter()
             .filter_map(|flow| {
@@ -242,7 +252,7 @@ pub(super) fn layout(board: &Board, area: Rect, mut layout: Layout) -> Option<La
     Some(layout)
 }
 
-/// The weighted mean visibility of the cards. Those in small tiers weigh more.
+/// Returns the weighted mean visibility of the cards. Cards in small tiers weigh more.
 fn visibility(tiers: &[Tier<'_>], cards: &[Rect]) -> f32 {
     let mut places = cards.iter();
     let mut sum = 0.0;
@@ -257,7 +267,8 @@ fn visibility(tiers: &[Tier<'_>], cards: &[Rect]) -> f32 {
     sum / weights
 }
 
-/// Whether the cards say more than small nodes would. The last tier has `count` of them.
+/// Returns whether the cards say more than small nodes would. `count` is the number of cards in the
+/// last tier.
 fn is_legible(
     Candidate { flow, cards, .. }: &Candidate,
     requests: &[SizeRequest],

@@ -1,5 +1,8 @@
-//! Lays out small nodes, where cards do not fit. A node's role places it on the ring, at its
-//! centre, beside it or in a row.
+//! Lays out the nodes as small dots, for stages on which cards do not fit.
+//!
+//! A node's role decides where it goes: on the ring, at the ring's centre, in a column at the left,
+//! or in one of several rows. The dots shrink as their number grows, so that any cluster fits. This
+//! module also computes the zoom factor by which a large stage is magnified.
 
 use super::{COMPACT, Layout, NodePlace};
 use crate::geometry::{Point, at};
@@ -14,9 +17,9 @@ const MAX_ASPECT: f32 = 2.6;
 /// How far above a node the tip of a crown is.
 pub(super) const CROWN_HEIGHT: f32 = 15.0;
 const MAX_RADIUS: f32 = 22.0;
-/// The longest row that never wraps.
+/// A row of up to this many nodes never wraps.
 const MAX_UNWRAPPED: usize = 24;
-/// Stages larger than this are zoomed.
+/// The width and height above which a stage is zoomed.
 const BASE_SIZE: (f32, f32) = (900.0, 440.0);
 /// The base size for small clusters, which leave room for larger text.
 const BASE_SIZE_FOR_FEW: (f32, f32) = (780.0, 352.0);
@@ -25,7 +28,8 @@ const MAX_ZOOM: f32 = 3.0;
 /// The margins above and below a row or a column; the upper one has room for a crown.
 const MARGINS: (f32, f32) = (14.0, 16.0);
 
-/// The zoom factor for a stage of this size, limited by how crowded the nodes are.
+/// Returns the zoom factor for a stage of this size, from 1 to `MAX_ZOOM`. Crowded nodes limit the
+/// zoom, because they have no room to grow.
 #[must_use]
 pub fn zoom(size: (f32, f32), membership: &Membership) -> f32 {
     let count = longest_line(membership);
@@ -69,7 +73,7 @@ pub(crate) fn layout(size: (f32, f32), membership: &Membership) -> Layout {
     layout
 }
 
-/// The display name of the layout.
+/// Returns the untranslated word for the layout: "ring", or "picture" if the nodes stand in rows.
 #[must_use]
 pub fn shape(membership: &Membership) -> &'static str {
     if rows(membership).is_empty() {
@@ -79,7 +83,7 @@ pub fn shape(membership: &Membership) -> &'static str {
     }
 }
 
-/// The node ranges of the roles with this placement.
+/// Returns the node ranges of the roles with this placement. Services stand beside the ring.
 fn at_place(membership: &Membership, place: Place) -> impl Iterator<Item = Range<u16>> + '_ {
     let parts = membership
         .role_ranges()
@@ -88,7 +92,7 @@ fn at_place(membership: &Membership, place: Place) -> impl Iterator<Item = Range
     parts.map(|(_, nodes)| nodes).chain(services)
 }
 
-/// The non-empty tiers, from the top.
+/// Returns the tiers that have nodes, from top to bottom.
 fn rows(membership: &Membership) -> Vec<Place> {
     let mut tiers: Vec<u8> = Vec::new();
     for (role, nodes) in membership.role_ranges() {
@@ -103,7 +107,7 @@ fn rows(membership: &Membership) -> Vec<Place> {
     tiers.into_iter().map(Place::Tier).collect()
 }
 
-/// The number of nodes on the ring or in the longest row.
+/// Returns the number of nodes on the ring or in the longest row.
 fn longest_line(membership: &Membership) -> usize {
     let count = |place| at_place(membership, place).map(|nodes| nodes.len()).sum();
     let rows = rows(membership).into_iter().map(count);
@@ -171,7 +175,8 @@ impl Layout {
         }
     }
 
-    /// Places one row between two edges. A long row that has the stage to itself wraps into a grid.
+    /// Places one row between two edges, at height `y`, with `pitch` pixels of height to itself. A
+    /// long row that holds all nodes wraps into a grid.
     fn row(
         &mut self,
         membership: &Membership,
@@ -209,7 +214,7 @@ impl Layout {
     }
 }
 
-/// The width of the strip at the left that holds `nodes` nodes.
+/// Returns the width of the strip at the left, which is 0 if it holds no nodes.
 fn strip_width(width: f32, nodes: usize) -> f32 {
     if nodes > 0 {
         (width * 0.13).clamp(44.0, 110.0)
@@ -218,7 +223,8 @@ fn strip_width(width: f32, nodes: usize) -> f32 {
     }
 }
 
-/// The horizontal and vertical radii of a ring of `nodes` nodes.
+/// Returns the horizontal and vertical radii of a ring of `nodes` nodes, beside a strip of width
+/// `strip`.
 fn ring_radii((width, height): (f32, f32), nodes: usize, strip: f32) -> (f32, f32) {
     let node = radius(1.3 * (width - strip + height), nodes).min(max_radius((width, height)));
     // A crown or a label needs room outside.
@@ -227,16 +233,18 @@ fn ring_radii((width, height): (f32, f32), nodes: usize, strip: f32) -> (f32, f3
     (rx.max(36.0).min(ry * MAX_ASPECT), ry)
 }
 
-/// The radius of a node that leaves room for messages on a stage of this size.
+/// Returns the largest node radius that leaves room for messages on a stage of this size.
 fn max_radius((width, height): (f32, f32)) -> f32 {
     (height * 0.085).min(width * 0.065).min(MAX_RADIUS)
 }
 
-/// The radius that leaves room for `nodes` nodes on a ring of this length.
+/// Returns the node radius at which `nodes` nodes fit on a ring of this length, with a gap between
+/// neighbours.
 fn radius(length: f32, nodes: usize) -> f32 {
     length / nodes.max(1) as f32 * 0.39
 }
 
+/// Returns the place of a node on an ellipse, at an angle in turns clockwise from the top.
 pub(super) fn on_ring(turn: f32, middle: Point, radii: (f32, f32), radius: f32) -> NodePlace {
     let out = on_circle(turn, 1.0);
     NodePlace {
@@ -247,6 +255,7 @@ pub(super) fn on_ring(turn: f32, middle: Point, radii: (f32, f32), radius: f32) 
     }
 }
 
+/// Returns the place of one of the `count` nodes in the strip at the left.
 fn client(index: usize, count: usize, strip: f32, height: f32) -> NodePlace {
     let (top, bottom) = MARGINS;
     let room = (height - top - bottom) / count as f32;
@@ -259,7 +268,11 @@ fn client(index: usize, count: usize, strip: f32, height: f32) -> NodePlace {
     }
 }
 
-/// The angles, in turns, of `count` evenly spaced points on an ellipse, and its perimeter.
+/// Returns the angles, in turns, of `count` evenly spaced points on an ellipse, together with its
+/// perimeter.
+///
+/// Equal angles would not give equal distances on an ellipse, so this measures the perimeter in
+/// short segments and divides that length evenly.
 pub(super) fn even_turns(rx: f32, ry: f32, count: usize) -> (Vec<f32>, f32) {
     const SEGMENTS: usize = 720;
     let point = |segment: usize| {

@@ -13,27 +13,29 @@ use quorumscope_session::present::Present;
 
 const MAX_RADIUS: f32 = 33.0;
 const MIN_RADIUS: f32 = 1.5;
-/// Short notes need little width, so their nodes keep this radius on a narrow stage, such as the
-/// half of a phone beside a grid of logs. Larger nodes would leave the notes no room.
+/// The radius that nodes with short notes keep on a narrow stage, such as the half of a phone
+/// beside a grid of logs. Short notes need little width, but larger nodes would leave them no room.
 const NARROW_RADIUS: f32 = 18.0;
 /// The room for the text beside the leftmost and the rightmost server.
 const TEXT_ROOM: f32 = 118.0;
-/// The same for short notes, which need no room for cells. On a stage narrower than the second
-/// width they get none, and stand above and below their nodes.
+/// The room at each side for short notes, which have no cells. On a stage narrower than
+/// `MIN_WIDTH_FOR_SHORT_TEXT`, short notes get no room at the sides, and stand above and below
+/// their nodes.
 const SHORT_TEXT_ROOM: f32 = 100.0;
 const MIN_WIDTH_FOR_SHORT_TEXT: f32 = 300.0;
-/// A narrower stage has no room for text at the sides of the ellipse.
+/// A stage narrower than this has no room for text at the sides of the ellipse.
 const MIN_ROOMY_WIDTH: f32 = 540.0;
 /// The greatest ratio of the ellipse's width to its height, for a few servers and for a crowd.
 const MAX_ASPECTS: [f32; 2] = [2.0, 2.4];
-/// On a low stage, such as half of a twin figure, the ellipse may reach this far to each side
-/// whatever its height, so that the nodes stay apart.
+/// The horizontal radius that the ellipse may always have, whatever its height. This keeps the
+/// nodes apart on a low stage, such as one half of a figure that compares two runs.
 const LOW_STAGE_RADIUS: f32 = 80.0;
-/// The least distance between a client in a corner and a server.
+/// The minimum distance between a client in a corner and a server.
 const CLIENT_GAP: f32 = 22.0;
 const MARGIN: f32 = 5.0;
 
-/// Places the nodes of an empty layout.
+/// Places the nodes of an empty layout. One or two clients go in the corners if they fit there, and
+/// otherwise all clients get a column.
 pub(super) fn place(layout: &mut Layout, present: &Present) {
     let membership = &present.membership;
     let area = layout.area().inflate(super::MARGIN - MARGIN);
@@ -63,7 +65,7 @@ fn place_servers(layout: &mut Layout, count: usize, area: Rect, strip: f32, pres
     } else {
         0.0
     };
-    // A wide stage moves the ellipse away from the client in its corner.
+    // On a wide stage, use some spare width to move the ellipse away from the client in its corner.
     let spare = ((area.w - MIN_ROOMY_WIDTH) * 0.36).clamp(0.0, 84.0);
     let has_clients = layout.nodes.len() > count;
     let (left, right) = if is_crowd {
@@ -74,6 +76,8 @@ fn place_servers(layout: &mut Layout, count: usize, area: Rect, strip: f32, pres
         (side + spare / 2.0, side + spare / 2.0)
     };
     let width = area.w - left - right;
+    // Computes the largest ellipse that leaves room for nodes of this radius, and for a crown above
+    // the top one.
     let radii_for = |radius: f32| {
         let crown = (radius * 0.55).clamp(9.0, CROWN_HEIGHT);
         let ry = ((area.h - crown) / 2.0 - radius).max(radius.min(24.0));
@@ -83,10 +87,11 @@ fn place_servers(layout: &mut Layout, count: usize, area: Rect, strip: f32, pres
     };
     let mut largest = largest_radius(area, present);
     if count > 3 {
-        // One server stands above another, and both must fit on a low stage.
+        // With four or more servers, one stands above another, and both must fit on a low stage.
         largest = largest.min((area.h * 0.19).max(10.0));
     }
-    // The nodes' size and the ellipse's length depend on each other, and two rounds settle them.
+    // The size of the nodes and the perimeter of the ellipse depend on each other. Two rounds are
+    // enough to settle both.
     let mut radius = largest;
     for _ in 0..2 {
         let (rx, ry) = radii_for(radius);
@@ -116,10 +121,12 @@ fn shape_triangle(layout: &mut Layout, area: Rect, is_roomy: bool, present: &Pre
     let mut heights = [notes::server_rows(present), 2]
         .map(above_notes)
         .into_iter();
+    // Find a height that leaves room for notes below the nodes, without flattening the triangle too
+    // much.
     let lifted = heights.find(|y| y - top.at.y >= 3.2 * top.radius);
     for place in &mut layout.nodes[1..] {
         if is_roomy {
-            // The notes stand at the sides, so the bottom of the stage would stay empty.
+            // The notes stand at the sides, so the nodes can use the bottom of the stage.
             place.at.y = bottom;
         } else if let Some(lifted) = lifted {
             place.at.y = place.at.y.min(lifted);
@@ -128,13 +135,15 @@ fn shape_triangle(layout: &mut Layout, area: Rect, is_roomy: bool, present: &Pre
             let reach = area.w / 2.0 - place.radius;
             let x = area.center().x + reach.copysign(place.outward.0);
             place.at = at(x, bottom.max(top.at.y));
-            // A label then stands level with its node, and not on the link to the top.
+            // Point outwards horizontally, so that a label stands level with its node and not on
+            // the link to the top node.
             place.outward = (place.outward.0.signum(), 0.0);
         }
     }
 }
 
-/// Returns the radius of the servers if they are few. Rings with letters need larger nodes.
+/// Returns the largest radius of a server, which applies when there are few. Rings that show
+/// letters need larger nodes.
 fn largest_radius(area: Rect, present: &Present) -> f32 {
     let rings = &present.board.rings;
     let mut by_width = area.w * 0.075;
@@ -149,11 +158,11 @@ fn largest_radius(area: Rect, present: &Present) -> f32 {
     }
 }
 
-/// Puts one or two clients into the left corners. Returns false if a server is in the way.
+/// Puts one or two clients into the left corners. Returns `false` if a server is in the way.
 fn place_in_corners(layout: &mut Layout, servers: usize, area: Rect) -> bool {
     let radius = client_radius(area);
     let is_roomy = area.w >= MIN_ROOMY_WIDTH;
-    // On a wide stage, a client's text stands centred below it.
+    // On a wide stage, move the client inwards, so that its text can stand centred below it.
     let x = area.x + if is_roomy { 52.0 } else { radius + 2.0 };
     let inset = radius + if is_roomy { area.h * 0.03 } else { 2.0 };
     let (ring, clients) = layout.nodes.split_at_mut(servers);
@@ -172,6 +181,7 @@ fn place_in_corners(layout: &mut Layout, servers: usize, area: Rect) -> bool {
     })
 }
 
+/// Spreads the clients evenly down a strip, shrinking them if there are many.
 fn place_in_column(layout: &mut Layout, servers: usize, strip: Rect) {
     let largest = client_radius(layout.area());
     let clients = &mut layout.nodes[servers..];

@@ -13,23 +13,25 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_session::present::Present;
 
 const MAX_RADIUS: f32 = 33.0;
-/// Smaller nodes are a crowd, for which the ellipse has more room.
+/// If the nodes would be smaller than this, they are left to the ellipse, which has more room for a
+/// crowd.
 const MIN_RADIUS: f32 = 16.0;
-/// A narrower stage has no room for notes beside two columns.
+/// A stage narrower than this has no room for notes beside two columns.
 const MIN_WIDTH_FOR_COLUMNS: f32 = 520.0;
 /// The greatest distance between the two main columns.
 const MAX_DISTANCE: f32 = 380.0;
 const MAX_NOTE_WIDTH: f32 = 160.0;
 const MIN_NOTE_WIDTH: f32 = 56.0;
-/// The width of a column before the two main ones, such as that of the learners.
+/// The width of the extra column to the left of the two main ones, such as the column of the
+/// learners.
 const MINOR_WIDTH: f32 = 108.0;
 /// The distance between a node and its note.
 const GAP: f32 = 7.0;
 /// The room above a node for a leader's crown.
 const CROWN: f32 = 14.0;
 
-/// Places the nodes of an empty layout with their notes. Returns false, and changes nothing, if the
-/// system has no tiers or they do not fit.
+/// Places the nodes of an empty layout, together with their notes. Returns `false`, and changes
+/// nothing, if the system has no tiers or they do not fit.
 pub(super) fn place(layout: &mut Layout, present: &Present) -> bool {
     let arrangement = &present.board.arrangement;
     let rows = notes::server_rows(present);
@@ -67,8 +69,11 @@ pub(super) fn place(layout: &mut Layout, present: &Present) -> bool {
     true
 }
 
+/// Each node, with its place and the place of its note.
 type Places = Vec<(NodeId, NodePlace, NotePlace)>;
 
+/// Places three tiers as columns from left to right: the minor tier, which may be empty, and then
+/// the near and the far tier, which face each other. Returns `None` if they do not fit.
 fn in_columns(tiers: [&[NodeId]; 3], area: Rect, note_height: f32) -> Option<Places> {
     let [minor, near, far] = tiers;
     let pitch = |count: usize| (area.h - CROWN) / count.max(1) as f32;
@@ -130,6 +135,8 @@ fn in_columns(tiers: [&[NodeId]; 3], area: Rect, note_height: f32) -> Option<Pla
     Some(places)
 }
 
+/// Places two tiers as rows, with the notes above the top row and below the bottom row. Returns
+/// `None` if they do not fit.
 fn in_rows(tiers: [&[NodeId]; 2], area: Rect, note_height: f32) -> Option<Places> {
     let least_pitch = area.w / tiers[0].len().max(tiers[1].len()) as f32;
     let free_height = area.h - 2.0 * note_height - CROWN;

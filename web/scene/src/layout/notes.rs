@@ -17,7 +17,7 @@ use quorumscope_session::present::Present;
 pub(crate) const ROW_HEIGHT: f32 = 19.0;
 /// The widths that a note tries in turn.
 const WIDTHS: [f32; 4] = [140.0, 112.0, 96.0, 62.0];
-/// The same for short notes, which have a heading and no cells.
+/// The widths that a short note tries in turn. A short note has a heading and no cells.
 const SHORT_WIDTHS: [f32; 5] = [124.0, 100.0, 80.0, 70.0, 50.0];
 /// The distance between a node and its note.
 const GAP: f32 = 6.0;
@@ -27,7 +27,7 @@ const MAX_CLIENTS: usize = 4;
 /// The room for a node's note.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct NotePlace {
-    /// The area of all its rows.
+    /// The area of all the note's rows.
     pub area: Rect,
     /// How the rows are aligned, so that they stay next to the node. `Middle` centres each row on
     /// the node, as far as the area allows.
@@ -44,6 +44,7 @@ impl NotePlace {
 /// Returns the place of each node's note, in the order of the nodes.
 pub(super) fn place(layout: &Layout, present: &Present) -> Vec<Option<NotePlace>> {
     let (servers, clients) = layout.nodes.split_at(present.servers());
+    // Keep the space above every server free for a crown.
     let mut taken = Vec::from_iter(servers.iter().map(|server| {
         let top = server.bounds().y - CROWN_HEIGHT;
         rect(server.at.x - 12.0, top, 24.0, CROWN_HEIGHT)
@@ -67,7 +68,8 @@ pub(super) fn place(layout: &Layout, present: &Present) -> Vec<Option<NotePlace>
     } else {
         0
     };
-    // Short notes all look alike, so one that a client had pushed aside would seem another server's.
+    // Clients normally choose first. But short notes all look alike, so a server's note that a
+    // client had pushed aside would seem to belong to another server.
     if is_short {
         let server_notes = place_all(servers, server_rows(present));
         return [server_notes, place_all(clients, client_rows)].concat();
@@ -76,8 +78,10 @@ pub(super) fn place(layout: &Layout, present: &Present) -> Vec<Option<NotePlace>
     [place_all(servers, server_rows(present)), client_notes].concat()
 }
 
-/// Returns a smaller place beside a node for a note of so many rows, if its own `place` is inside
-/// the ellipse. The neighbours of the top node often leave no room for all rows, but do for a few.
+/// Finds a smaller place outside the ellipse, with only `rows` rows, for a note whose usual `place`
+/// is inside. Returns `None` if the note is already outside, or if there is no room.
+///
+/// The neighbours of the top node often leave no room for all rows, but do leave room for a few.
 pub(crate) fn outside_ellipse(
     place: NotePlace,
     node: NodePlace,
@@ -94,7 +98,8 @@ pub(crate) fn outside_ellipse(
     let other_notes = layout.notes.iter().flatten().filter(|note| **note != place);
     obstacles.extend(other_notes.map(|note| note.area));
     obstacles.extend(layout.nodes.iter().map(|other| other.bounds()));
-    // The note is moved outwards until it is clear of the neighbours, and so of the spokes to them.
+    // Move the note outwards until it is clear of the neighbours, and so of the spokes that lead to
+    // them.
     let size = (WIDTHS[1], ROW_HEIGHT * rows as f32);
     let mut tries = [0.0, 0.4, 0.8].into_iter().flat_map(|radii| {
         let down = outwards * (size.1 / 2.0 + radii * node.radius);
@@ -122,7 +127,7 @@ pub(super) fn server_rows(present: &Present) -> usize {
     2 + usize::from(has_names) + usize::from(has_meters) + usize::from(lists_inputs)
 }
 
-/// Returns a note of so many rows for each of the nodes, or `None` unless all of them have room.
+/// Returns a note of `rows` rows for each of the nodes, or `None` unless all of them have room.
 fn place_group(
     nodes: &[NodePlace],
     rows: usize,
@@ -148,7 +153,8 @@ fn place_group(
                     .all(|other| other.bounds().gap(area) >= 2.0)
         };
         let height = ROW_HEIGHT * rows as f32;
-        // A whole line in a worse position says more than an abbreviated one in the best.
+        // Try the narrowest width last, because a whole line in a worse position says more than an
+        // abbreviated line in the best.
         let (roomy, narrow) = widths.split_at(widths.len() - 1);
         let mut tries = [roomy, narrow].into_iter().flat_map(|widths| {
             positions(*node, is_short)
@@ -185,7 +191,8 @@ fn positions(node: NodePlace, is_short: bool) -> [NotePosition; 6] {
     };
     let beside = [y * 8.0, 0.0, y * 22.0].map(|down| Side(side, down));
     if x.abs() > 0.05 && is_short {
-        // A note above its node leaves room for the crown, and a short one would seem to float there.
+        // A note above its node leaves a gap for the crown, and a short note would seem to float
+        // there, so that position comes last.
         let last = if y < 0.0 { Above } else { Side(-side, 0.0) };
         [beside[0], beside[1], beside[2], Below, last, last]
     } else if x.abs() > 0.05 {
@@ -198,6 +205,8 @@ fn positions(node: NodePlace, is_short: bool) -> [NotePosition; 6] {
 }
 
 impl NotePosition {
+    /// Returns the place of a note of this size at this position. The note slides along its side of
+    /// the node to stay on the stage.
     fn place(self, node: NodePlace, size: (f32, f32), stage: Rect) -> NotePlace {
         let reach = node.radius + GAP;
         let (width, height) = size;

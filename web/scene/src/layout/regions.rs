@@ -1,4 +1,9 @@
-//! Stands the small nodes of each region in a cluster on its pin, and finds room for its name.
+//! Gathers the small nodes of each region in a cluster on the region's pin, and finds room for the
+//! region's name.
+//!
+//! All clusters use one node size. The sizes are tried from the largest down. At each size,
+//! overlapping clusters push each other apart, and the size is accepted if every cluster still
+//! covers its pin and has room for its name.
 
 use super::{Layout, NodePlace};
 use crate::atlas::Site;
@@ -11,11 +16,12 @@ const RADII: [f32; 12] = [
 ];
 /// The side of the square that a pin without nodes takes.
 const PIN: f32 = 7.0;
-/// The part of the stage's width that all clusters share.
+/// The fraction of the stage's width that all clusters share.
 const SHARED_WIDTH: f32 = 0.6;
-/// The part that one may take to keep its nodes named, or visible.
+/// The fraction of the stage's width that one cluster may take, if its nodes would otherwise become
+/// too small to be named or seen.
 const MAX_WIDTH: f32 = 0.2;
-/// How often clusters give way to each other.
+/// The maximum number of rounds in which overlapping clusters are pushed apart.
 const ROUNDS: usize = 16;
 
 /// The size of the nodes, and the room for a crown above them.
@@ -25,8 +31,11 @@ struct NodeSizing {
     crown: f32,
 }
 
-/// Moves the nodes to their sites, at the largest size at which each cluster covers its pin and
-/// has a name. Only a map does without that; otherwise the layout stays, and the result is `None`.
+/// Moves the nodes to their sites, at the largest size at which each cluster covers its pin and has
+/// room for its name.
+///
+/// If no size achieves that, a stage with a map uses the smallest size anyway. Without a map, the
+/// layout stays unchanged and the result is `None`.
 pub(crate) fn gather(
     sites: &mut [Site],
     area: Rect,
@@ -51,20 +60,22 @@ pub(crate) fn gather(
     Some(())
 }
 
-/// The columns and the rows of a cluster.
+/// Returns the numbers of columns and rows for a roughly square cluster.
 fn shape(count: usize) -> (usize, usize) {
     let columns = (count as f32).sqrt().ceil() as usize;
     (columns, count.div_ceil(columns))
 }
 
 impl NodeSizing {
-    /// The distances between the centres of neighbours. A crown covers no name in the row above.
+    /// Returns the horizontal and vertical distances between the centres of neighbours. Named nodes
+    /// have more room between rows, so that a crown covers no name.
     fn pitch(self) -> (f32, f32) {
         let across = self.radius * 2.5;
         let crown = self.crown * f32::from(self.radius >= MIN_NAMED_RADIUS);
         (across, across.max(self.radius * 2.0 + crown))
     }
 
+    /// Returns the size of a cluster of `count` nodes, or of a bare pin if `count` is 0.
     fn size(self, count: usize) -> (f32, f32) {
         if count == 0 {
             return (PIN, PIN);
@@ -74,6 +85,8 @@ impl NodeSizing {
         (columns as f32 * across, (rows - 1) as f32 * down + across)
     }
 
+    /// Returns the place of the node with this index in a site's cluster. A partly filled last row
+    /// is centred.
     fn place(self, site: &Site, index: usize) -> NodePlace {
         let (columns, rows) = shape(site.nodes.len());
         let (across, down) = self.pitch();
@@ -84,7 +97,7 @@ impl NodeSizing {
         NodePlace {
             at: site.bounds.center().offset(x * across, y * down),
             radius: self.radius,
-            // The room below is for the region's name.
+            // Labels point upwards or sideways, because the room below is for the region's name.
             outward: match x {
                 0.0 => (0.0, -1.0),
                 _ => (x.signum(), -0.0),
@@ -93,14 +106,14 @@ impl NodeSizing {
         }
     }
 
-    /// A site's nodes with their crowns.
+    /// Returns the area that a site's nodes take, including their crowns.
     fn room(self, site: &Site) -> Rect {
         let Rect { x, y, w, h } = site.bounds;
         let up = (self.crown - self.radius / 4.0).max(0.0) * f32::from(site.has_nodes());
         rect(x, y - up, w, h + up)
     }
 
-    /// Places the clusters and their names; returns whether all have room.
+    /// Places the clusters and their names, and returns whether all have room.
     fn arrange(self, sites: &mut [Site], area: Rect) -> bool {
         for site in &mut *sites {
             site.bounds = Rect::from_center(site.at, self.size(site.nodes.len()));
@@ -108,6 +121,7 @@ impl NodeSizing {
         }
         let are_apart = (0..ROUNDS).any(|_| !self.separate(sites, area));
         let mut taken = Vec::from_iter(sites.iter().map(|site| self.room(site)));
+        // Regions with nodes get the first choice of places for their names.
         for has_nodes in [true, false] {
             for site in sites
                 .iter_mut()
@@ -130,7 +144,7 @@ impl NodeSizing {
         are_apart && sites.iter().filter(|site| site.has_nodes()).all(fits)
     }
 
-    /// Moves overlapping clusters apart along the line between their pins; returns whether any
+    /// Moves overlapping clusters apart along the line between their pins, and returns whether any
     /// overlapped.
     fn separate(self, sites: &mut [Site], area: Rect) -> bool {
         let mut has_moved = false;
@@ -138,7 +152,7 @@ impl NodeSizing {
             let (earlier, later) = sites.split_at_mut(index);
             let one = &mut later[0];
             for other in earlier {
-                // Two clusters must not read as one.
+                // Keep a gap of up to six pixels, so that two clusters do not look like one.
                 let gap = (one.nodes.len().min(other.nodes.len()) * 2).min(6) as f32;
                 let overlap = gap - self.room(one).gap(self.room(other));
                 if overlap > 0.0 && (one.has_nodes() || other.has_nodes()) {
@@ -153,7 +167,7 @@ impl NodeSizing {
         has_moved
     }
 
-    /// Moves a cluster within an area. A pin without nodes stays.
+    /// Moves a cluster by an offset, keeping it within `area`. A pin without nodes never moves.
     fn shift(self, site: &mut Site, by: Point, area: Rect) {
         if site.has_nodes() {
             let from = self.room(site);
@@ -164,7 +178,8 @@ impl NodeSizing {
     }
 }
 
-/// A free place for a site's name next to its room, if possible one that is far from all others.
+/// Returns a free place for a site's name next to its `room`, preferably below it. Places that keep
+/// a gap from everything else are tried first.
 fn beside(room: Rect, site: &Site, area: Rect, taken: &[Rect]) -> Option<Rect> {
     let (w, h) = site.name_size();
     let middle = site.bounds.center();
@@ -184,7 +199,8 @@ fn beside(room: Rect, site: &Site, area: Rect, taken: &[Rect]) -> Option<Rect> {
     ]
     .map(|(x, y)| Rect::from_center(at(middle.x + x, y), (w, h)).clamp_to(area));
     [2.0, 0.0].into_iter().find_map(|gap| {
-        let is_clear = |place: Rect, it: Rect| it.gap(place) >= if it == room { 0.0 } else { gap };
-        (places.into_iter()).find(|place| taken.iter().all(|it| is_clear(*place, *it)))
+        let is_clear =
+            |place: Rect, other: Rect| other.gap(place) >= if other == room { 0.0 } else { gap };
+        (places.into_iter()).find(|place| taken.iter().all(|other| is_clear(*place, *other)))
     })
 }

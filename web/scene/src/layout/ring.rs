@@ -1,5 +1,10 @@
-//! Cards in a ring: a row at the top, pairs down the sides, a row at the bottom, and the other
-//! tiers beside or above it.
+//! Proposes ways to arrange cards in a ring.
+//!
+//! The ring is a row at the top, pairs of cards down the two sides, and a row at the bottom. The
+//! cards of the other tiers, such as clients, stand beside or above it. This module tries every
+//! split of the cards between rows and sides, at several sizes. Each candidate gets a bonus for
+//! looking round and for giving messages a long way to travel, and the `cards` module picks the
+//! best.
 
 use super::cards::{Candidate, Fit, GAP, GROWTH};
 use crate::geometry::{Rect, at, rect};
@@ -65,7 +70,7 @@ pub(super) fn candidates(
     }
 }
 
-/// Every combination of outer placement, width scale and height scale.
+/// Returns every combination of a placement for the outer cards, a width scale and a height scale.
 fn variants() -> impl Iterator<Item = (Aside, (f32, f32))> {
     const ASIDES: [Aside; 3] = [Aside::Left, Aside::Corner, Aside::Above];
     const X_SCALES: [f32; 6] = [GROWTH, 1.0, 0.9, 0.8, 0.68, 0.55];
@@ -78,7 +83,8 @@ fn variants() -> impl Iterator<Item = (Aside, (f32, f32))> {
     })
 }
 
-/// Places the cards outside the ring, and returns the remaining area.
+/// Places the cards outside the ring, and returns the area that remains for the ring. Returns
+/// `None` if they do not fit.
 fn place_others(
     candidate: &mut Candidate,
     requests: &[SizeRequest],
@@ -113,6 +119,7 @@ fn place_others(
         };
         candidate.push(request, middle, room)?;
     }
+    // Penalise a row above the ring on a wide stage, where height is scarcer than width.
     if aside == Aside::Above && area.w > area.h * 1.5 {
         candidate.bonus -= 0.12;
     }
@@ -129,7 +136,8 @@ fn place_others(
     ))
 }
 
-/// Places the ring's cards clockwise from the top.
+/// Places the ring's cards clockwise from the top, and adds the ring's score to the candidate's
+/// bonus. Returns `None` if the cards do not fit.
 fn place_ring(
     candidate: &mut Candidate,
     requests: &[SizeRequest],
@@ -177,10 +185,11 @@ fn place_ring(
     }
     candidate.bonus += match (top, side) {
         (1, 1..) => 0.08,
-        // Penalize two long rows, which do not look like a ring.
+        // Penalise two long rows, which do not look like a ring.
         (3.., 0) => -0.25,
         _ => 0.0,
     };
+    // Reward a large empty middle, up to 160 pixels across.
     candidate.bonus += 0.14 * ((across - w).min(down - h).clamp(0.0, 160.0) / 160.0).sqrt();
     let (others, ring) = candidate.cards.split_at(first);
     let too_close = |other: &Rect| ring.iter().any(|card| card.gap(*other) < GAP - 1.0);
@@ -206,8 +215,10 @@ fn clearance_score(others: &[Rect], ring: &[Rect]) -> f32 {
             shortest = shortest.min(lane((card, other)));
         }
     }
-    // A card in a corner can come so near the first that it hides their messages.
+    // Penalise a card in a corner that comes so near to the ring's first card that their messages
+    // are hidden.
     let hidden = others.first().map_or(0.0, |_| OUTER_GAP / IDEAL - inwards);
-    // On a path under half the ideal length, a message's motion is barely visible.
+    // The shortest path counts most, because a message's motion is barely visible on a path under
+    // half the ideal length.
     shortest.min(0.5) + 0.16 * shortest.sqrt() + 0.16 * mean + 0.08 * inwards - hidden.max(0.0)
 }

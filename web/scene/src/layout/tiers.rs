@@ -1,6 +1,9 @@
-//! Cards in tiers, from left to right or from top to bottom; a long tier wraps into several lines.
+//! Proposes ways to arrange cards in tiers, from left to right or from top to bottom.
 //!
-//! The main axis runs from tier to tier, and the cross axis along a tier.
+//! A *tier* is a row or column of cards, and a long tier may wrap into several lines. The *main
+//! axis* runs from tier to tier, and the *cross axis* runs along a tier. This module tries both
+//! directions, with each line length and several card sizes. A candidate gains a bonus for wide
+//! gaps between its tiers, where the messages travel, and loses some for each tier that wraps.
 
 use super::COMPACT;
 use super::cards::{Candidate, Fit, GAP, GROWTH, MIN_WIDTH, Tier};
@@ -41,7 +44,7 @@ struct TierLines {
     padding: (f32, f32),
 }
 
-/// The frame around the cards of a group.
+/// Returns the frame around the cards of a group, with room for the group's title.
 pub(super) fn frame(cards: &[Rect]) -> Rect {
     let min = |of: &dyn Fn(&Rect) -> f32| cards.iter().map(of).fold(f32::MAX, f32::min);
     let (x, y) = (min(&|card| card.x), min(&|card| card.y) - TITLE);
@@ -50,7 +53,7 @@ pub(super) fn frame(cards: &[Rect]) -> Rect {
     rect(x, y, right - x, bottom - y).inflate(FRAME)
 }
 
-/// Passes candidate layouts to `consider`, both top-to-bottom and left-to-right. Those in the
+/// Passes candidate layouts to `consider`, both top-to-bottom and left-to-right. Candidates in the
 /// `preferred` direction score higher.
 pub(super) fn candidates(
     tiers: &[Tier<'_>],
@@ -83,12 +86,14 @@ pub(super) fn candidates(
     }
 }
 
-/// The number of columns in a tier wrapped into `lines` lines.
+/// Returns the number of columns in a tier that is wrapped into `lines` lines.
 fn columns(tier: &Tier<'_>, lines: usize) -> usize {
     let groups = tier.groups.iter();
     groups.map(|group| group.slots.len().div_ceil(lines)).sum()
 }
 
+/// Wraps a tier into the fewest lines of at most `per_line` cards, and measures it with its cards
+/// scaled by `scale`.
 fn band(
     tier: &Tier<'_>,
     axes: &FlowSpacing,
@@ -120,6 +125,8 @@ fn band(
     }
 }
 
+/// Places all tiers, centred on the main axis, and scores the gaps and the wrapping. Returns `None`
+/// if the tiers do not fit.
 fn place(
     candidate: &mut Candidate,
     tiers: &[Tier<'_>],
@@ -181,6 +188,7 @@ fn place_tier(
         for index in 0..cards {
             let line = index / per_line;
             let column = index % per_line;
+            // Centre a last line that has fewer cards than the others.
             let missing = per_line.saturating_sub(cards - line * per_line) as f32;
             let along = edge + band.padding.1 / 2.0 + (column as f32 + 0.5 + missing / 2.0) * pitch;
             let main = start + band.padding.0 / 2.0 + line as f32 * (band.depth + GAP);

@@ -1,15 +1,17 @@
-//! Legend entries for cards.
+//! Builds the legend entries for cards. Each entry draws a sample card in one state, with the same
+//! code as the stage.
 
 use super::super::Scene;
 use super::super::card::{CardStyle, Status, draw};
 use super::{Entry, SIZE, entry};
 use crate::geometry::rect;
-use quorumscope_engine::model::stage::{Card, Cell, Cells, Fill, Hue, Row, Text};
+use quorumscope_engine::drawing::stage::{Card, Cell, Cells, Fill, Hue, Row, Text};
 use quorumscope_engine::{t, text};
 
 /// Puts a sample card into the state to illustrate.
 type CardSetup = fn(&mut Card, &mut Status<'_>);
 
+/// Returns a row of two cells: a solid one, and then one with the given fill, flag and key.
 fn cells(fill: Fill, flag: Option<String>, key: Option<u64>) -> Row {
     let cell = |number: &str| Cell::new(number, Hue::GREEN, Fill::Solid, String::new());
     let last = Cell {
@@ -24,6 +26,7 @@ fn cells(fill: Fill, flag: Option<String>, key: Option<u64>) -> Row {
     })
 }
 
+/// The description of each entry, and the setup of its sample card.
 const SAMPLES: [(&str, CardSetup); 10] = [
     (
         text!("solid cells are final: committed, stored or done; dashed ones are tentative"),
@@ -62,7 +65,7 @@ const SAMPLES: [(&str, CardSetup); 10] = [
     (text!("Byzantine"), |_, status| status.byzantine = true),
 ];
 
-/// How cards and their widgets look.
+/// Returns the entries for cards and their rows.
 #[must_use]
 pub fn cards() -> Vec<Entry> {
     let sample = |(description, setup): (&str, CardSetup)| {

@@ -1,4 +1,5 @@
-//! Legend entries for conflicting values.
+//! Builds the legend entries for conflicting values, for the lies of Byzantine nodes, and for the
+//! facts of a violation.
 
 use super::super::Scene;
 use super::super::card::{CardStyle, Status, draw};
@@ -33,12 +34,14 @@ const LOOKS: [(Look, &str, &str); 3] = [
     ),
 ];
 
+/// Draws the sample value of `LOOKS[index]`, with its top left corner at `(x, y)`.
 fn chip(scene: &mut Scene, index: usize, (x, y): (f32, f32)) {
     let (look, name, _) = LOOKS[index];
     ValueChip::new(look, &name.into(), 28.0).draw(scene, rect(x, y, 28.0, 20.0));
 }
 
-/// How conflicting values, lies and the facts of a violation look.
+/// Returns the entries for conflicting values, lies and the facts of a violation. Values and lies
+/// appear only for a system that names its values.
 #[must_use]
 pub fn conflicts(present: &Present) -> Vec<Entry> {
     let mut all = Vec::new();
@@ -89,7 +92,7 @@ fn spoke(middle: Point) -> Scene {
     scene
 }
 
-/// The card of a node that sends two values to the last two servers.
+/// Returns the card of a Byzantine node that sends two different values to the last two servers.
 fn traitor(present: &Present) -> Scene {
     let told = |index: u16| {
         let (look, name, _) = LOOKS[usize::from(index)];

@@ -1,4 +1,8 @@
-//! Legend entries for the rings of votes around a node.
+//! Builds the legend entries for the rings of votes around a node.
+//!
+//! Rings mean different things in different systems. A slot may hold a matching vote, the value of
+//! a message in a phase, or an input of a decision. This module looks at the rings of the present
+//! run, and picks the samples that explain that kind.
 
 use super::{Entry, entry};
 use crate::Scene;
@@ -13,11 +17,12 @@ use quorumscope_session::present::Present;
 
 /// The radius of a sample node with its rings.
 pub(super) const RADIUS: f32 = 25.0;
-/// The same if the ring has letters.
+/// The radius of a sample node whose ring has letters.
 const LETTERED_RADIUS: f32 = 29.0;
 const QUORUM: u32 = 3;
 
-/// The votes in each ring of a sample, its side in a conflict, and what it means.
+/// The samples of plain rings: the votes in each ring, the node's side in a conflict, and the
+/// description.
 const SAMPLES: [(&[u32], Option<Look>, &str); 6] = [
     (&[], None, text!("idle")),
     (
@@ -178,7 +183,7 @@ fn entries_of_unanimity(kind: &'static Kind, sample: &SmallNode<'_>) -> [Entry; 
     ]
 }
 
-/// Returns the entries for a system whose slots show their values, like those of this ring.
+/// Returns the entries for a system whose slots show their values, as those of the ring `like` do.
 fn entries_of_inputs(like: &Ring, sample: &SmallNode<'_>) -> Vec<Entry> {
     let samples = if like.has_quorum {
         PHASE_SAMPLES
@@ -217,6 +222,7 @@ fn entries_of_inputs(like: &Ring, sample: &SmallNode<'_>) -> Vec<Entry> {
     samples.iter().map(draw).collect()
 }
 
+/// Draws the sample node with these rings.
 fn picture(rings: &Rings, sample: &SmallNode<'_>) -> Scene {
     let mut node = sample.clone();
     node.main_value = rings.value.clone();

@@ -1,4 +1,4 @@
-//! The marks of the legend differ, and are those of the stage.
+//! Tests that the marks of the legend differ from each other, and match those of the stage.
 
 use super::*;
 use crate::Seg;
@@ -36,7 +36,7 @@ fn no_two_marks_look_the_same() {
 /// What tells two glyphs apart: the number of corners, the fill and the outline.
 type Glyph = (usize, Option<Ink>, Option<Ink>);
 
-/// A mark as a glyph with its middle, if it is a polygon.
+/// Returns a mark as a glyph with its centre, if the mark is a polygon.
 fn glyph(mark: &Mark) -> Option<(Glyph, Point)> {
     let Mark::Path {
         segs, fill, stroke, ..
@@ -57,8 +57,8 @@ fn glyph(mark: &Mark) -> Option<(Glyph, Point)> {
     Some(((count, *fill, stroke.map(|(ink, _)| ink)), middle))
 }
 
-/// The glyphs that lie where the pointer finds a message. A chip or a stripe has the colour of what
-/// it carries, and is left out.
+/// Returns the glyphs that lie where the pointer finds a message. A chip or a stripe has the colour
+/// of what it carries, and is left out.
 fn message_glyphs(scene: &Scene) -> Vec<Glyph> {
     let is_message = |middle: Point| {
         scene.hit_regions.iter().any(|region| {

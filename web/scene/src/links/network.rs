@@ -1,5 +1,7 @@
-//! Draws the working links between round nodes as faint lines, so that the network is visible while
-//! no message is in flight. A crashed node has no links, and a link that is cut has a gap.
+//! Draws the working links between round nodes as faint lines, so that the network is visible even
+//! while no message is in flight.
+//!
+//! A crashed node has no links, and a link that is cut has a gap in its middle.
 
 use super::{MAX_MESH_NODES, cut_both_ways};
 use crate::lane::Lane;
@@ -12,12 +14,14 @@ use quorumscope_session::present::Present;
 
 /// With more clients than this, their links would hide those of the servers.
 const MAX_LINKED_CLIENTS: usize = 2;
-/// A client that sends to all servers is linked to them only if they are no more than this.
+/// A client that sends to all servers is linked to them only if there are at most this many.
 const MAX_SERVERS_OF_CLIENT: usize = 4;
 
 /// Draws all working links as one path.
 pub(crate) fn draw(scene: &mut Scene, present: &Present, layout: &Layout, view: &StageView<'_>) {
     let mut links = pairs(present, layout, view);
+    // The more links there are, the fainter they get. Count the broken ones too, so that a crash
+    // does not change the others.
     let alpha = match links.len() {
         0..=12 => 0.4,
         13..=30 => 0.28,
@@ -27,7 +31,8 @@ pub(crate) fn draw(scene: &mut Scene, present: &Present, layout: &Layout, view: 
     let lines = links.iter().flat_map(|(from, to)| {
         let [start, end] = [from, to].map(|node| layout.nodes[node.index()]);
         let link = Lane::between_rings(layout, start, end, 0.0);
-        // A node's place includes its rings. While it has none, the link must reach its body.
+        // A node's place includes its rings. Extend the link to the centres, so that it also
+        // reaches a node that has no rings yet.
         let [_, curve] = link.part(0.0, 1.0);
         let edge = Seg::Line(link.at(0.0));
         [Seg::Move(start.at), edge, curve, Seg::Line(end.at)]
@@ -94,7 +99,7 @@ pub(super) fn draw_cut(scene: &mut Scene, lane: Lane) {
     let mut segs = [lane.part(0.0, before), lane.part(after, 1.0)].concat();
     segs.extend(lane.head());
     scene.path(segs, None, Some((Ink::Bad, 1.5)));
-    // Two slanted strokes close the ends, as on a broken axis of a chart.
+    // Two slanted strokes close the ends at the gap, as on a broken axis of a chart.
     let x = (end.x - start.x) / length;
     let y = (end.y - start.y) / length;
     for fraction in [before, after] {

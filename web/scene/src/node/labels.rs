@@ -1,4 +1,8 @@
-//! The texts beside small nodes. Nodes that look alike and say the same share one.
+//! Draws the labels beside small nodes: a node's main value, and its most important fault.
+//!
+//! Many small nodes often say the same thing, so nodes that look alike and have the same label
+//! share one, with a count such as "(×12)". A label stands on the outward side of its node if it
+//! can, and is left out if it finds no free place.
 
 use super::{MIN_NAMED_RADIUS, SmallNode};
 use crate::geometry::{Rect, rect};
@@ -17,9 +21,9 @@ use quorumscope_session::present::Present;
 const LINE: f32 = 13.0;
 /// The widths that a label tries in turn.
 const WIDTHS: [f32; 3] = [140.0, 76.0, 52.0];
-/// More nodes than this share a label.
+/// If more nodes than this have the same label, they share it.
 const MAX_REPEATED: usize = 3;
-/// With more labels than this, none names its dot.
+/// With more labels than this, no label includes the name of its dot.
 const MAX_NAMED: usize = 8;
 /// No more labels than this are tried, since few would have room.
 const MAX_LABELS: usize = 40;
@@ -33,8 +37,8 @@ pub(super) fn draw(
 ) {
     let mut groups: Vec<Vec<&SmallNode<'_>>> = Vec::new();
     for node in nodes.iter().filter(|node| node.label() != [None; 2]) {
-        let is_alike = |it: &SmallNode<'_>| {
-            (it.role, it.main_value.hue, it.label())
+        let is_alike = |other: &SmallNode<'_>| {
+            (other.role, other.main_value.hue, other.label())
                 == (node.role, node.main_value.hue, node.label())
         };
         match groups.iter().position(|group| is_alike(group[0])) {
@@ -65,16 +69,17 @@ pub(super) fn draw(
                 .first_mut()
                 .into_iter()
                 .flat_map(|text| [&mut text.full, &mut text.short])
-                .filter(|it| !it.is_empty())
+                .filter(|form| !form.is_empty())
             {
                 *form = format!("{form} (×{count})");
             }
         } else if has_few && first.place.radius < MIN_NAMED_RADIUS {
-            // A dot that differs from all others is worth its name.
+            // A dot has no room for its name, so a dot with a label of its own gets the name there.
             texts.insert(0, first.name.as_str().into());
         }
         let (before, after) = group.split_at(group.len() / 2);
-        // Inside a ring, a label would lie in the traffic.
+        // Try the outward side first, because inside a ring a label would lie among the messages.
+        // For a shared label, start with the middle node of the group.
         [1.0, -1.0].into_iter().any(|side| {
             WIDTHS.iter().any(|width| {
                 after.iter().chain(before).take(MAX_NAMED).any(|node| {
@@ -90,6 +95,8 @@ pub(super) fn draw(
     }
 }
 
+/// Writes texts below each other beside a node, each at most `room` pixels wide. Returns `None` if
+/// there is no free place.
 fn write(
     scene: &mut Scene,
     place: NodePlace,
@@ -109,7 +116,7 @@ fn write(
     Some(())
 }
 
-/// A free area of this size on the outward side of a node.
+/// Returns a free area of this size on the outward side of a node.
 fn beside(place: NodePlace, w: f32, h: f32, layout: &Layout, taken: &[Rect]) -> Option<Rect> {
     let (x, y) = place.outward;
     let reach = place.radius + 3.0;
@@ -124,10 +131,11 @@ fn beside(place: NodePlace, w: f32, h: f32, layout: &Layout, taken: &[Rect]) -> 
     });
     middles
         .map(|middle| Rect::from_center(middle, (w, h)).clamp_to(stage))
-        .find(|it| is_free(*it, layout, taken))
+        .find(|area| is_free(*area, layout, taken))
 }
 
-/// The last message that the viewpoint node received from `node`, with its value and its age.
+/// Describes the last message that the viewpoint node received from `node`. Returns a long form,
+/// which includes the message's age, and then a short form.
 pub(crate) fn last_received(
     node: NodeId,
     present: &Present,

@@ -28,7 +28,8 @@ const CELL_PADDING: f32 = 9.0;
 /// A queue's meter is no wider than this, so that it stays next to its node.
 const MAX_METER_WIDTH: f32 = 112.0;
 
-/// One row of a note.
+/// A row of a note: a line of text, the node's part in a violation, some cells, or the meter of a
+/// queue.
 enum NoteRow<'a> {
     Line(Pen, Text),
     Fact(&'a ConflictFact),
@@ -51,7 +52,7 @@ impl<'a> SmallNode<'a> {
             return;
         };
         let mut rows = self.note_rows(voter, actor, present, view);
-        // A traitor's spokes run through the inside of the ellipse.
+        // Move a traitor's note outwards, because its spokes run through the inside of the ellipse.
         if self.status.byzantine {
             place = outside_ellipse(place, self.place, rows.len(), layout, taken).unwrap_or(place);
         }
@@ -63,7 +64,8 @@ impl<'a> SmallNode<'a> {
         // A note above its node hangs from the bottom of its room, so that it stays near the node.
         let is_above = place.area.bottom() < self.place.at.y - self.place.radius;
         let unused = (place.rows() - rows.len()) as f32 * ROW_HEIGHT;
-        // A node that lists no inputs would have its only line far above its middle.
+        // Centre the note of a node that lists no inputs, whose only line would otherwise stand far
+        // above the node's middle.
         let has_no_ring = voter.rings.is_none_or(|rings| rings.rounds.is_empty());
         let lists_none = voter.rings_of_inputs > 0 && (has_no_ring || self.status.byzantine);
         let top = if is_above {
@@ -89,7 +91,8 @@ impl<'a> SmallNode<'a> {
         }
     }
 
-    /// Returns the rows from top to bottom, each after its importance.
+    /// Returns the note's rows from top to bottom, each paired with its importance. When room is
+    /// short, the rows with the lowest numbers are dropped first.
     fn note_rows(
         &self,
         voter: &Voter<'a>,
@@ -108,7 +111,8 @@ impl<'a> SmallNode<'a> {
             rows.push((2, NoteRow::Line(Pen::NOTE, voter.heard.clone())));
             return rows;
         };
-        // The line of a partition shows the sides, and a minority's count of votes says more.
+        // Skip the tag for the side of a partition: the line already shows the sides, and a
+        // minority's count of votes says more.
         let side = status
             .side
             .map(|side| t!("side {side}", side = crate::cut::letter(side)));
@@ -122,7 +126,8 @@ impl<'a> SmallNode<'a> {
             rows.push((7, NoteRow::Line(LINE, line)));
         }
         if let Some(fact) = status.fact {
-            // Unless the body has the look of the fact too, that look would contradict its colour.
+            // Draw the fact as a chip only if the body has the same look. Otherwise the chip would
+            // contradict the body's colour.
             let row = if status.conflict.is_some() {
                 NoteRow::Fact(fact)
             } else {
@@ -137,7 +142,8 @@ impl<'a> SmallNode<'a> {
             rows.push((2, NoteRow::Line(Pen::LINE, rings.heading.clone())));
         }
         let line = rings.line();
-        // A traitor's count of votes means nothing, and a false answer is known only to the observer.
+        // Hide a traitor's count of votes, which means nothing. Show a false answer only to the
+        // observer, who alone knows of it.
         let has_line = if line.observed {
             view.viewpoint.is_none()
         } else {
@@ -148,7 +154,8 @@ impl<'a> SmallNode<'a> {
             let importance = if line.observed { 8 } else { 3 };
             rows.push((importance, NoteRow::Line(pen, line)));
         }
-        // What a traitor stores may be false, but what he was told decides nothing.
+        // Show a traitor's stored values, since they may be false, but not the inputs that it
+        // received, which decide nothing.
         let shows_traitors = rings.has_stored_values && voter.rings_of_inputs == 0;
         if !rings.cells.is_empty() && (shows_traitors || !status.byzantine) {
             let importance = if rings.has_stored_values { 4 } else { 0 };
@@ -217,7 +224,7 @@ struct Room {
 }
 
 impl Room {
-    /// Returns the part of the room that a content of this width takes.
+    /// Returns the part of the room that content of this width takes, according to the alignment.
     fn part(self, width: f32) -> Rect {
         let last_x = self.area.right() - width;
         let x = match self.align {
@@ -240,8 +247,9 @@ fn shorten(cell: &mut Cell) {
     }
 }
 
-/// Breaks the cells that list the inputs of a decision into the free rows of a note, in their short
-/// forms if need be. A part of the inputs would mislead, so they are left out unless all fit.
+/// Spreads the cells that list the inputs of a decision over the free rows of a note, in their
+/// short forms if necessary. A partial list would mislead, so the inputs are left out unless all
+/// fit.
 fn spread_inputs<'a>(rows: &mut Vec<(u8, NoteRow<'a>)>, place: NotePlace, voter: &Voter<'a>) {
     let Some(rings) = voter.rings.filter(|_| voter.rings_of_inputs > 0) else {
         return;
@@ -286,7 +294,8 @@ fn draw_cells(
         let widths = cells.iter().map(|cell| cell_width(cell) + CELL_GAP);
         widths.sum::<f32>() - CELL_GAP
     };
-    // A store may have thousands of keys. No more cells than these fit, even without any text.
+    // A store may have thousands of keys, so avoid measuring them all. No more than `most` cells
+    // fit, even without any text.
     let most = (room.area.w / CELL_PADDING) as usize + 1;
     while cells.len() > most || total(cells) > room.area.w + 0.01 {
         let (_, rest) = if rings.has_stored_values {

@@ -18,27 +18,29 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_session::conflict::Look;
 use quorumscope_session::present::Present;
 
-/// A smaller node is a dot in the colour of its value, without rings.
+/// A node with a smaller radius than this is a dot in the colour of its value, without rings.
 pub(crate) const MIN_RINGED_RADIUS: f32 = 4.5;
-/// How strong the colour of a tentative value is.
+/// The opacity of the colour of a tentative value.
 const TINT: f32 = 0.24;
 /// The room that a ring with letters takes with the gap inside it, relative to its width.
 const LETTERED_PITCH: f32 = 1.22;
-/// The smallest body inside rings with letters, which still holds its name.
+/// The smallest radius of a body inside rings with letters. A body of this size still holds its
+/// name.
 const MIN_LETTERED_BODY: f32 = 11.5;
 /// The number of dots around a node that is in doubt.
 const WAITING_DOTS: u8 = 12;
 
-/// What a node that counts votes adds to a small node.
+/// The additional state of a small node that counts votes.
 #[derive(Clone, Default)]
 pub(crate) struct Voter<'a> {
     /// The node's votes, or `None` if the viewer cannot know them.
     pub(crate) rings: Option<&'a Rings>,
     /// The node's side while two values conflict.
     pub(crate) look: Option<Look>,
-    /// In another node's view: the last message that the other node has received from this one.
+    /// From another node's viewpoint, the last message that the other node has received from this
+    /// one.
     pub(crate) heard: Text,
-    /// Whether it is the only client, which has a picture of a laptop in place of its name.
+    /// Whether the node is the only client, which shows a laptop in place of its name.
     pub(crate) is_laptop: bool,
     /// How many rings of the stage's nodes show the values in their slots. All nodes leave room for
     /// that many, so that their bodies have one size.
@@ -56,7 +58,8 @@ impl Voter<'_> {
     }
 }
 
-/// Returns the width of each of so many rings with letters, if a node has room for them.
+/// Returns the width of each of `count` rings with letters, or `None` if the node has no room for
+/// them.
 fn lettered_width(place: NodePlace, count: usize) -> Option<f32> {
     let room = (place.radius - MIN_LETTERED_BODY) / (count.max(1) as f32 * LETTERED_PITCH);
     (count > 0 && room >= MIN_LETTERED_WIDTH).then_some(
@@ -68,7 +71,8 @@ fn lettered_width(place: NodePlace, count: usize) -> Option<f32> {
 /// Returns the circle of one of a node's rings, which is wide if its slots show letters.
 pub(crate) fn track_of(place: NodePlace, is_client: bool, rounds: &[Ring], index: usize) -> Track {
     let has_inputs = !rounds[index].inputs.is_empty();
-    // A single ring that a vote can break is the subject of its stage, and the break needs room.
+    // A single ring that a vote can break is the main subject of its stage, and is wider so that
+    // the break is visible.
     if rounds.len() == 1 && !has_inputs && !rounds[0].other_kinds.is_empty() {
         let width = place.radius * 0.22;
         return Track {
@@ -94,7 +98,8 @@ fn body_radius(place: NodePlace, is_client: bool) -> f32 {
     if radius < MIN_RINGED_RADIUS {
         return radius;
     }
-    // A small node gives its rings no more than they need, so that its name fits for longer.
+    // A small node gives its rings no more room than they need, so that its name fits down to a
+    // smaller size.
     let named = (radius - 4.4).min(9.0);
     (radius * if is_client { 0.74 } else { 0.58 }).max(named)
 }
@@ -113,8 +118,11 @@ pub(crate) fn track(place: NodePlace, is_client: bool, index: usize, count: usiz
     }
 }
 
-/// Returns the server that stands for all in a crowd: the messages to it are drawn in full, and it
-/// alone has a line of text. The rightmost correct server has the most room for that.
+/// Returns the server that stands for all others in a crowd. Messages to this server are drawn in
+/// full, and it alone has a line of text.
+///
+/// This is the viewpoint or the selected server if there is one. Otherwise it is the rightmost
+/// correct server, which has the most room for text.
 pub(crate) fn followed_server(present: &Present, view: &StageView<'_>) -> Option<NodeId> {
     let servers = &present.actors[..present.servers()];
     let chosen = view.viewer().or(view.focus.node);
@@ -148,7 +156,8 @@ impl<'a> SmallNode<'a> {
             return;
         }
         voter.rings = Some(rings);
-        // A node without a note shares a label with its like, which only stored values are worth.
+        // A node without a note gets a label instead, shared with similar nodes. Only stored values
+        // are worth such a label.
         let stored = std::mem::take(&mut self.main_value.text);
         self.main_value = MainValue::default();
         if !self.status.down && !self.status.byzantine {
@@ -198,7 +207,8 @@ impl<'a> SmallNode<'a> {
         else {
             return self.draw_body(scene, voter);
         };
-        // The links end under the body, and must not show between the rings.
+        // Paint the background behind the rings, because the links end under the body and must not
+        // show between them.
         let is_surrounded = !rings.rounds.is_empty() || rings.is_in_doubt;
         if is_surrounded && self.place.radius >= super::MIN_NAMED_RADIUS {
             scene.disc(

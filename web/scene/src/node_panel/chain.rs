@@ -1,4 +1,9 @@
-//! Draws a [`ChainDiagram`] below or beside the nodes: a column for each view, with forks in a lower row.
+//! Draws a [`ChainDiagram`]: the blocks that one node knows, in a panel below or beside the nodes.
+//!
+//! Each view has a column, and an arrow leads from each block to its parent. The main chain runs
+//! along the upper row, and forks take the lower row. An *annotation* above the blocks, either a
+//! bracket or an arrow, points out two blocks that matter at present. The `columns` module chooses
+//! which views fit, and `block` draws each block.
 
 mod block;
 mod columns;
@@ -19,7 +24,8 @@ use quorumscope_session::present::Present;
 
 /// The height of the panel.
 const HEIGHT: f32 = 108.0;
-/// The distances from its top to the title, the annotation, both rows of blocks and the views.
+/// The distances from the panel's top to the title, the annotation, the two rows of blocks and the
+/// labels of the views.
 const TITLE_Y: f32 = 12.0;
 const ANNOTATION_Y: f32 = 28.0;
 const ROWS_Y: [f32; 2] = [39.0, 59.0];
@@ -71,18 +77,19 @@ impl PanelContent for ChainDiagram {
     }
 }
 
-/// A chain being drawn.
+/// The state needed to draw one chain.
 struct ChainDrawing<'a> {
     scene: &'a mut Scene,
     chain: &'a ChainDiagram,
     area: Rect,
     sizes: Sizes,
-    /// The box of each block that is shown.
+    /// The box of each block, or `None` for a block that is not shown.
     boxes: Vec<Option<Rect>>,
 }
 
 impl ChainDrawing<'_> {
-    /// Writes the title, and the note in the room that its short form leaves.
+    /// Writes the title at the left and the note at the right. The note may take all the room that
+    /// the title's short form leaves.
     fn header(&mut self, observes: bool) {
         let ChainDiagram { title, note, .. } = self.chain;
         let area = self.area;
@@ -156,7 +163,7 @@ impl ChainDrawing<'_> {
             0 => {}
             1 if chain.blocks[blocks.start].is_aside => self.boxes[blocks.start] = Some(lower),
             1 => self.boxes[blocks.start] = Some(upper),
-            // Two blocks of one view share its height, and further ones are left out.
+            // Two blocks of one view share the column's height, and further ones are left out.
             _ => {
                 const LOW: f32 = 23.0;
                 let main = blocks.clone().find(|block| !chain.blocks[*block].is_aside);
@@ -169,7 +176,8 @@ impl ChainDrawing<'_> {
         }
     }
 
-    /// Draws an arrow from each block to its parent, or towards it if that is out of view.
+    /// Draws an arrow from each block to its parent, or to the left edge if the parent is not
+    /// shown.
     fn links(&mut self) {
         for (block, place) in self.chain.blocks.iter().zip(&self.boxes) {
             let Some(own) = place.filter(|_| block.parent_view.is_some()) else {
@@ -203,7 +211,8 @@ impl ChainDrawing<'_> {
         }
     }
 
-    /// Draws the bracket or the arrow above the blocks.
+    /// Draws the bracket or the arrow above the blocks, with its text. Returns `None` if it leaves
+    /// either out.
     fn annotation(&mut self) -> Option<()> {
         let ([older, newer], text, is_arrow) = match self.chain.annotation.as_ref()? {
             BlockRemark::Bracket(ends, text) => (*ends, text, false),
@@ -217,17 +226,17 @@ impl ChainDrawing<'_> {
         // An arrow ends at the padlock, which hangs on the corner of its block.
         let (left, right) = if is_arrow {
             (
-                older.map(|it| at(it.x + 11.0, it.y - 2.0)),
+                older.map(|block| at(block.x + 11.0, block.y - 2.0)),
                 at(newer.center().x, newer.y),
             )
         } else {
             (
-                older.map(|it| at(it.x + 10.0, y + 6.0)),
+                older.map(|block| at(block.x + 10.0, y + 6.0)),
                 at(newer.right() - 4.0, y + 6.0),
             )
         };
         let slant = f32::from(is_arrow) * 12.0;
-        let start = at(left.map_or(self.area.x, |it| it.x + slant), y);
+        let start = at(left.map_or(self.area.x, |end| end.x + slant), y);
         let mut points = vec![right, at(right.x, y), start];
         let inside = right.x - start.x - 20.0;
         points.extend(left);
@@ -236,6 +245,8 @@ impl ChainDrawing<'_> {
         } else {
             polyline(self.scene, &points, stroke)
         }
+        // The text interrupts the line if it fits there, and otherwise stands to the right or the
+        // left.
         let before = start.x - self.area.x - 6.0;
         let after = self.area.right() - right.x - 6.0;
         let words = STRONG.fit(text, inside.max(before).max(after))?;

@@ -1,7 +1,10 @@
-//! Draws a [`LogGrid`] beside or below the nodes: a row for each server, and a column for each index.
+//! Draws a [`LogGrid`] beside or below the nodes: a row for each server's log, and a column for
+//! each index.
 //!
-//! The place of the grid depends only on the number of servers. Its columns become narrower in a few
-//! steps as the logs grow, and then follow the end of the longest log.
+//! The place of the grid depends only on the size of the stage and the number of servers, so it
+//! never moves during a run. Its columns become narrower in a few steps as the logs grow, and then
+//! follow the end of the longest log. The entries are drawn by the same code as in the chart of
+//! logs.
 
 #[cfg(test)]
 mod tests;
@@ -34,9 +37,9 @@ const MIN_ROW: f32 = 14.0;
 const MAX_ROW: f32 = 36.0;
 /// The height of a row below the nodes, where height is scarce.
 const LOW_ROW: f32 = 19.0;
-/// A grid that cannot show this many logs, or all of them, is left out.
+/// The grid is left out unless it has room for this many logs, or for all if there are fewer.
 const MIN_ROWS: usize = 5;
-/// The least height that a grid below the nodes leaves to them.
+/// The minimum height left for the nodes when the grid is below them.
 const MIN_NODES_HEIGHT: f32 = 190.0;
 /// The least width of the grid.
 const MIN_WIDTH: f32 = 156.0;
@@ -44,7 +47,7 @@ const MIN_WIDTH: f32 = 156.0;
 const COLUMN_STEPS: [usize; 4] = [5, 8, 12, LogGrid::MAX_COLUMNS];
 /// The least width of a column, which holds one digit.
 const MIN_COLUMN: f32 = 13.0;
-/// The room for a server's crown or the sign of its fault, and the most room for its name.
+/// The width for a server's crown or the sign of its fault, and the maximum width of its name.
 const SIGN_WIDTH: f32 = 15.0;
 const MAX_NAME_WIDTH: f32 = 52.0;
 
@@ -55,6 +58,8 @@ impl PanelContent for LogGrid {
         let least = height_of(servers.min(MIN_ROWS), MIN_ROW);
         let rows = servers.min(Self::MAX_ROWS);
         let spare = (h - top - MIN_NODES_HEIGHT).min(0.36 * h);
+        // On a narrow or upright stage, the grid goes below the nodes if it fits. Otherwise it goes
+        // at the right.
         let is_upright = w < ROOMY_WIDTH || h > w;
         if is_upright && spare >= least && w >= MIN_WIDTH + 2.0 * MARGIN {
             let height = (height_of(rows, LOW_ROW) + TITLE_HEIGHT).min(spare).floor();
@@ -115,7 +120,7 @@ impl PanelContent for LogGrid {
     }
 }
 
-/// A grid that is fitted into its area.
+/// A grid of logs with its rows and columns fitted into an area.
 struct FittedGrid<'a> {
     area: Rect,
     /// The rows that have room, in the order of their servers.
@@ -130,11 +135,14 @@ struct FittedGrid<'a> {
 }
 
 impl<'a> FittedGrid<'a> {
+    /// Chooses the rows and columns that fit in `area`. If some rows must go, those of the leaders
+    /// and of the selected server stay longest.
     fn new(grid: &'a LogGrid, area: Rect, present: &Present, view: &StageView<'_>) -> Self {
         let servers = present.servers();
         let room = area.h - HEADER - BOTTOM;
         let shows_all = grid.rows.len() == servers && servers as f32 * MIN_ROW <= room;
-        // The title is worth less than legible rows, unless it has to say that some are missing.
+        // Legible rows matter more than the title, unless the title is needed to say that some logs
+        // are missing.
         let has_title = !shows_all || servers as f32 * (LOW_ROW - 2.0) <= room - TITLE_HEIGHT;
         let room = if has_title { room - TITLE_HEIGHT } else { room };
         let capacity = ((room / MIN_ROW) as usize).clamp(1, servers.max(1));
@@ -171,6 +179,7 @@ impl<'a> FittedGrid<'a> {
         self.area.y + title + HEADER + self.row_height * position as f32
     }
 
+    /// Writes the heading of the rounds and the log indexes above the first row.
     fn draw_header(&self, scene: &mut Scene) {
         let y = self.top(0) - HEADER / 2.0 + 1.0;
         if !self.rows.is_empty() {
@@ -200,6 +209,7 @@ impl<'a> FittedGrid<'a> {
         }
     }
 
+    /// Draws one server's row: its sign, its name, its round and its log.
     fn draw_row(&self, scene: &mut Scene, position: usize, status: &Status<'_>, present: &Present) {
         let row = self.rows[position];
         let columns = self.columns;
@@ -219,6 +229,7 @@ impl<'a> FittedGrid<'a> {
         centred(scene, PLAIN, &round, at(self.round_x, y), f32::MAX);
         let start = at(columns.left + 1.0, y);
         let length = columns.x(columns.count) - start.x;
+        // A log that ends before the first column would look empty, so say where it ends.
         if (1..columns.first).contains(&row.last_index) {
             let index = row.last_index;
             let text = Text::from(t!("ends at index {index}", index)).or(format!("≤ {index}"));
@@ -230,8 +241,8 @@ impl<'a> FittedGrid<'a> {
         columns.draw_log(scene, &row.log, &all, y, self.row_height);
     }
 
-    /// Writes the title, and beside it which logs are missing, or else what the boxes mean. A figure
-    /// has no other legend.
+    /// Writes the title, and beside it a note on the missing logs, or else a key to the boxes. A
+    /// figure has no other legend.
     fn draw_title(&self, scene: &mut Scene, present: &Present, view: &StageView<'_>) {
         if !self.has_title {
             return;
@@ -270,7 +281,8 @@ impl<'a> FittedGrid<'a> {
     }
 }
 
-/// Returns the fewest columns that hold all of the grid, or else the last ones that fit in `width`.
+/// Returns the smallest of the `COLUMN_STEPS` that holds the logs. If those columns do not fit in
+/// `width`, returns as many of the last ones as do.
 fn fit_columns(grid: &LogGrid, left: f32, width: f32) -> Columns {
     let used = grid.rows.first().map_or(0, |row| row.log.records.len());
     let mut steps = COLUMN_STEPS.into_iter();

@@ -1,4 +1,5 @@
-//! What both kinds of panel draw: their background, values and padlocks.
+//! The pens and small marks that the panels share: the background, the chips of values, and
+//! padlocks.
 
 use crate::conflict::LookStyle;
 use crate::geometry::{Point, Rect};
@@ -13,34 +14,35 @@ use quorumscope_session::conflict::{Conflict, Look};
 use quorumscope_session::present::Present;
 use std::f32::consts::{PI, TAU};
 
-/// The pen of a panel's title.
+/// The pen for a panel's title.
 pub(super) const TITLE: Pen = Pen::new(12.0, true, Ink::Ink);
-/// The pen of a word that stands out.
+/// The pen for a word that stands out.
 pub(super) const STRONG: Pen = Pen::new(SMALL, true, Ink::Ink);
-/// The pen of a sentence.
+/// The pen for a sentence.
 pub(super) const PLAIN: Pen = Pen::new(SMALL, false, Ink::Ink);
 
-/// The colours and shapes of values, which are those of the conflict while there is one.
+/// Gives each value its colour and shape. While values conflict, these come from the conflict, so
+/// that the panel matches the nodes.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Palette<'a>(Option<&'a Conflict>);
 
 impl<'a> Palette<'a> {
     pub(super) fn of(present: &'a Present, view: &StageView<'_>) -> Self {
-        Self(conflict::shown(present, view).filter(|it| it.has_values()))
+        Self(conflict::shown(present, view).filter(|conflict| conflict.has_values()))
     }
 
     fn look(self, value: &NamedValue) -> Option<Look> {
         Some(self.0?.look_named(&value.name).unwrap_or(Look::Other))
     }
 
-    /// The index of a value's colour.
+    /// Returns the palette index of a value's colour.
     pub(super) fn hue(self, value: &NamedValue) -> u8 {
         colour(self.look(value).map_or(value.hue, Look::hue).0)
     }
 
-    /// The corner radius of a value's box.
+    /// Returns the corner radius of a value's box.
     pub(super) fn corner(self, value: &NamedValue, height: f32) -> f32 {
-        self.look(value).map_or(4.0, |it| it.corner(height))
+        self.look(value).map_or(4.0, |look| look.corner(height))
     }
 
     /// Draws a box in a value's colour, with its name if that fits.
@@ -60,7 +62,8 @@ pub(super) fn background(scene: &mut Scene, area: Rect) {
     scene.rounded_rect(area, 8.0, Some(Ink::Raised), Some((Ink::Line, 1.0)));
 }
 
-/// Writes the longest form of a text that fits in `room`, and returns its width.
+/// Writes the longest form of a text that fits in `room`, and returns its width, or 0 if no form
+/// fits.
 pub(super) fn write(
     scene: &mut Scene,
     pen: Pen,
@@ -76,7 +79,7 @@ pub(super) fn write(
     })
 }
 
-/// Writes a text around a point.
+/// Writes the longest form of a text that fits in `room`, centred on a point.
 pub(super) fn centred(scene: &mut Scene, pen: Pen, text: &Text, middle: Point, room: f32) {
     write(scene, pen, text, middle, Align::Middle, room);
 }
@@ -91,7 +94,7 @@ pub(super) fn padlock(scene: &mut Scene, middle: Point, hue: u8) {
         Seg::Arc(bend, 3.2, PI, TAU),
         Seg::Line(middle.offset(3.2, 0.0)),
     ];
-    // A light rim sets it off from whatever it lies on.
+    // Draw a light rim first, which sets the padlock off from whatever it lies on.
     scene.path(shackle.clone(), None, Some((Ink::Raised, 4.5)));
     let area = Rect::from_center(body, (11.0, 8.0));
     scene.rounded_rect(area, 1.5, None, Some((Ink::Raised, 4.0)));

@@ -1,6 +1,9 @@
-//! Draws the table of who voted for what: a column for each voter, and a row for each value.
+//! Draws a *tally*: the table of who voted for what, with a column for each voter and a row for
+//! each value.
 //!
-//! Its geometry depends on the size and the voters alone, so nothing moves while votes come in.
+//! A figure can show this table in place of its nodes. The columns depend only on the picture's
+//! size and on the voters, so they stay in place while votes come in. During a view change, the
+//! `handover` module draws different rows under the same column heads.
 
 pub(super) mod handover;
 #[cfg(test)]
@@ -27,17 +30,18 @@ use quorumscope_session::target::Target;
 /// The heights of the title, and of the notes above the names.
 const TITLE: f32 = 22.0;
 const NOTES: f32 = 15.0;
-/// A lower picture has no title.
+/// A picture lower than this has no title.
 const MIN_TITLED: f32 = 125.0;
 /// The least and the greatest height of a row, and the greatest width of a column.
 const ROW_HEIGHTS: (f32, f32) = (18.0, 50.0);
 const MAX_PITCH: f32 = 72.0;
-/// A narrower box has no tick.
+/// A box narrower than this has no tick.
 const MIN_TICKED: f32 = 11.0;
 
+/// The painter of the table of votes.
 pub(super) struct TallyTable;
 
-/// What sets a voter apart.
+/// The condition of a voter, which decides how the head of its column looks.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Standing {
     Correct,
@@ -55,14 +59,14 @@ impl Standing {
     }
 }
 
-/// The places of the boxes. Row 0 holds the names.
+/// The positions of the table's boxes. Row 0 holds the voters' names.
 struct BoxGrid {
-    /// All boxes of row 0.
+    /// The bounds of all boxes of row 0.
     head: Rect,
     pitch: f32,
-    /// The room at each side, for the values and for their counts.
+    /// The room at each side: at the left for the values' names, and at the right for their counts.
     side: f32,
-    /// The height of the name above each row, if it does not stand beside it.
+    /// The height of the name above each row, or 0 if the names stand beside the rows.
     caption: f32,
     /// How many values have room.
     rows: usize,
@@ -70,6 +74,8 @@ struct BoxGrid {
 }
 
 impl BoxGrid {
+    /// Centres the grid in a picture. The grid keeps room for two values if it can, so that a
+    /// second value moves nothing.
     fn of(tally: &Tally, picture_size: (f32, f32)) -> Self {
         let (picture_width, picture_height) = picture_size;
         let side = (picture_width * 0.16).clamp(54.0, 110.0);
@@ -103,7 +109,7 @@ impl BoxGrid {
         }
     }
 
-    /// The box over `count` columns.
+    /// Returns the box that spans `count` columns from `column`, with a gap to its neighbours.
     fn cell(&self, row: usize, column: usize, count: usize) -> Rect {
         let left = self.head.x + self.pitch * column as f32;
         let top = self.head.y + (self.head.h + self.caption) * row as f32;
@@ -113,7 +119,7 @@ impl BoxGrid {
     }
 }
 
-/// A picture without its margins.
+/// Returns the area of a picture without its margins.
 fn within((width, height): (f32, f32)) -> Rect {
     rect(0.0, 0.0, width, height).inflate(-MARGIN)
 }
@@ -168,6 +174,7 @@ impl TablePainter for TallyTable {
         }
         draw_names(&mut scene, present, tally, &grid);
         let mut rows = Vec::from_iter(tally.rows.iter().enumerate());
+        // If not all values have room, drop those with the fewest votes.
         while rows.len() > grid.rows {
             let least = (0..rows.len()).rev().min_by_key(|row| rows[*row].1.votes);
             rows.remove(least.unwrap_or(0));
@@ -189,7 +196,8 @@ impl TablePainter for TallyTable {
     }
 }
 
-/// Draws the head of each column. Where names have no room, neighbours that are alike share one.
+/// Draws the head of each column, with a note above traitors and crashed voters. If neither names
+/// nor numbers fit, neighbours with the same standing share one head.
 fn draw_names(scene: &mut Scene, present: &Present, tally: &Tally, grid: &BoxGrid) {
     let room = grid.cell(0, 0, 1).w;
     let names = Vec::from_iter(tally.voters.iter().map(|node| present.names().short(*node)));
@@ -236,6 +244,7 @@ fn draw_names(scene: &mut Scene, present: &Present, tally: &Tally, grid: &BoxGri
     }
 }
 
+/// Draws the box at the head of a column, in the colours of the voter's standing.
 fn draw_head(scene: &mut Scene, name: &str, standing: Standing, area: Rect, size: f32) {
     let (fill, edge, ink) = match standing {
         Standing::Correct => (Ink::Node, Ink::Edge, Ink::Ink),
@@ -252,7 +261,8 @@ fn draw_head(scene: &mut Scene, name: &str, standing: Standing, area: Rect, size
     }
 }
 
-/// The colour that the sentence gives a value too. Rivals are blue and orange.
+/// Returns the colour of a row's value, which the sentence uses for that value too. Rival values
+/// are blue and orange.
 fn hue_of(row: &Row, index: usize, tally: &Tally, present: &Present) -> Hue {
     if !matches!(tally.voting.subject, VoteSubject::Value) {
         return row.hue;
@@ -314,7 +324,7 @@ fn draw_row(scene: &mut Scene, row: &Row, hue: Hue, tally: &Tally, grid: &BoxGri
     write(scene, pen, &count, start, Align::Start, grid.side + 2.0);
 }
 
-/// The place of a vote that was not cast.
+/// Draws the empty box of a vote that was not cast.
 fn draw_blank(scene: &mut Scene, area: Rect) {
     let outline = scene.rounded_rect(area.inflate(-0.5), 4.0, None, Some((Ink::Edge, 1.0)));
     if area.w >= 2.0 * MIN_TICKED {

@@ -1,4 +1,5 @@
-//! Panels are legible at every size, leave the stage as it is, and hide what they must.
+//! Tests that panels are legible at every size, leave the stage unchanged, and hide what the viewer
+//! may not know.
 
 mod tally;
 
@@ -50,11 +51,15 @@ fn subject(present: &Present) -> u16 {
     panel.node.expect("the panel of one node").0
 }
 
-/// The texts in the panel.
+/// Returns the texts in the panel.
 fn words(layout: &Layout, scene: &Scene) -> Vec<String> {
     let inside = texts(scene).into_iter();
-    let inside = inside.filter(|it| layout.node_panel.is_some_and(|area| area.intersects(it.2)));
-    inside.map(|it| it.0.into()).collect()
+    let inside = inside.filter(|text| {
+        layout
+            .node_panel
+            .is_some_and(|area| area.intersects(text.2))
+    });
+    inside.map(|text| text.0.into()).collect()
 }
 
 #[test]
@@ -154,7 +159,7 @@ fn on_a_desktop_no_message_of_a_client_crosses_another_node() {
     for spec in systems() {
         let present = open(spec, r#""nodes": 4"#).present(Span::ZERO);
         let layout = Layout::of(STAGES[0], &present);
-        for (client, server) in (0..4).map(|it| (NodeId(4), NodeId(it))) {
+        for (client, server) in (0..4).map(|server| (NodeId(4), NodeId(server))) {
             for (from, to) in [(client, server), (server, client)] {
                 let lane = Lane::between(&layout, from, to).unwrap();
                 let mut points = (10..90_u8).map(|step| lane.at(f32::from(step) / 100.0));
@@ -216,9 +221,13 @@ fn a_local_view_has_only_its_own_panel_and_nothing_observed() {
         let local = session.present_after(&global, Span::ZERO, active.seen_through(Some(node)));
         let scene = draw_stage(&local, &layout, &view);
         let name = local.membership.name(node);
-        assert!(words(&layout, &scene).iter().any(|it| it.contains(&name)));
+        assert!(
+            words(&layout, &scene)
+                .iter()
+                .any(|word| word.contains(&name))
+        );
         assert!(!has_eye(&scene));
-        let spoken = [&global, &local].map(|it| describe(it, Some(node)));
+        let spoken = [&global, &local].map(|present| describe(present, Some(node)));
         assert!(spoken[1].starts_with(&spoken[0]) && spoken[1].len() > spoken[0].len() + 40);
         session.conceal(Concealment::Secret);
         assert!(!has_eye(&render(&session.present(Span::ZERO), STAGES[0]).1));
@@ -235,13 +244,19 @@ fn a_hub_has_the_only_links() {
             .as_ref()
             .and_then(|node_panel| node_panel.hub);
         let scene = render(&present, (936.0, 421.0)).1;
-        let mut links = Vec::from_iter(scene.hit_regions.iter().filter_map(|it| match it.target {
-            Target::Link(from, to) => Some([from, to]),
-            _ => None,
-        }));
+        let mut links =
+            Vec::from_iter(
+                scene
+                    .hit_regions
+                    .iter()
+                    .filter_map(|region| match region.target {
+                        Target::Link(from, to) => Some([from, to]),
+                        _ => None,
+                    }),
+            );
         links.dedup();
         assert_eq!(links.len(), if hub.is_some() { 6 } else { 21 });
-        assert!(hub.is_none_or(|hub| links.iter().all(|it| it.contains(&hub))));
+        assert!(hub.is_none_or(|hub| links.iter().all(|link| link.contains(&hub))));
     }
 }
 

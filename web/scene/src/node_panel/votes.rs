@@ -1,5 +1,8 @@
-//! Draws a [`VoteTable`]: beside the nodes with a row for each voter, or on a narrow stage below
-//! them, as one round with a column for each voter.
+//! Draws a [`VoteTable`]: the proposals and votes that one node has received, round by round.
+//!
+//! On a wide stage, the table stands beside the nodes, with a row for each voter and several rounds
+//! side by side. On a narrow stage it is a strip below the nodes, which shows one round with a
+//! column for each voter. This module also hangs a padlock on each node that is locked on a value.
 
 mod tally;
 
@@ -19,9 +22,10 @@ use quorumscope_session::present::Present;
 use quorumscope_session::target::Target;
 use tally::Line;
 
-/// Up to this radius of a node, its padlock would cover its neighbour.
+/// A node with up to this radius gets no padlock, which would cover its neighbour.
 const PADLOCK_RADIUS: f32 = 12.5;
-/// The width that the table leaves to the nodes if it can, and its own least and greatest width.
+/// The width that the table leaves to the nodes if it can, and the table's own minimum and maximum
+/// width.
 const RING_WIDTH: f32 = 502.0;
 const WIDTHS: (f32, f32) = (244.0, 340.0);
 /// The smallest stage that has the table beside the nodes.
@@ -33,7 +37,8 @@ const MAX_ROW: f32 = 32.0;
 /// The width of the voters' names, and the least and greatest width of a round.
 const NAMES: f32 = 28.0;
 const ROUND_WIDTHS: (f32, f32) = (98.0, 290.0);
-/// The rows of more voters would be too low to read. The rings of the nodes still count their votes.
+/// With more voters than this there is no table, because the rows would be too low to read. The
+/// rings of the nodes still count the votes.
 const MAX_VOTERS: usize = 7;
 /// The height of the table below the nodes.
 const STRIP: f32 = 100.0;
@@ -82,7 +87,7 @@ impl PanelContent for VoteTable {
     }
 }
 
-/// A table being drawn.
+/// The state needed to draw one table of votes.
 struct VotesDrawing<'a> {
     scene: &'a mut Scene,
     table: &'a VoteTable,
@@ -90,18 +95,19 @@ struct VotesDrawing<'a> {
     palette: Palette<'a>,
 }
 
-/// At most `count` rounds, in order: the pinned ones, and then the latest.
+/// Returns at most `count` rounds, in their original order. Pinned rounds are preferred, and then
+/// the latest.
 fn chosen_rounds(rounds: &[VoteRound], count: usize) -> Vec<&VoteRound> {
     let mut shown = Vec::from_iter(rounds);
     while shown.len() > count {
-        shown.remove(shown.iter().position(|it| !it.is_pinned).unwrap_or(0));
+        shown.remove(shown.iter().position(|round| !round.is_pinned).unwrap_or(0));
     }
     shown
 }
 
 impl VotesDrawing<'_> {
-    /// Hangs a padlock on each locked node that the viewpoint knows. That of a Byzantine node
-    /// binds it to nothing, and is left out.
+    /// Hangs a padlock on each locked node that the viewer knows about. A Byzantine node gets none,
+    /// because its lock binds it to nothing.
     fn padlocks(&mut self, layout: &Layout, view: &StageView<'_>) {
         let actors = &self.present.actors;
         let is_shown = |node: NodeId| view.knows(node) && actors[node.index()].status.honest;
@@ -114,7 +120,8 @@ impl VotesDrawing<'_> {
         }
     }
 
-    /// Draws the rounds that fit side by side.
+    /// Draws the table beside the nodes: the rounds that fit, side by side, above the node's lock
+    /// and a note.
     fn table(&mut self, area: Rect) {
         let title = at(area.x, area.y + 14.0);
         write(
@@ -146,7 +153,8 @@ impl VotesDrawing<'_> {
         self.paragraph(rect(area.x, lock.y + below + 2.0, area.w, 28.0));
     }
 
-    /// Draws a round around `rows`, the area of its votes.
+    /// Draws one round. Its votes fill `rows`, with the title and the proposal above, and the bars
+    /// and notes below.
     fn round(&mut self, round: &VoteRound, rows: Rect) {
         let pen = if round.is_pinned { STRONG } else { Pen::TAG };
         let heading = at(rows.center().x, rows.y - 51.0);
@@ -173,7 +181,7 @@ impl VotesDrawing<'_> {
         }
     }
 
-    /// Draws one round with a row for each kind of vote.
+    /// Draws the strip below the nodes: one round, with a row for each kind of vote.
     fn strip(&mut self, area: Rect) {
         const LABELS: f32 = 64.0;
         const BARS: f32 = 124.0;
@@ -278,7 +286,7 @@ impl VotesDrawing<'_> {
     fn voters(&mut self, line: Line) {
         let has_all = line.has_cells();
         let last = line.voters - 1;
-        for index in (0..=last).filter(|it| has_all || *it == 0 || *it == last) {
+        for index in (0..=last).filter(|index| has_all || *index == 0 || *index == last) {
             let node = NodeId(index as u16);
             let mut area = line.span(index, 1);
             if !has_all {
@@ -294,13 +302,14 @@ impl VotesDrawing<'_> {
         }
     }
 
-    /// Draws who proposes, and the values received or an empty box.
+    /// Draws the proposer's name, followed by the proposed values that the node has received, or an
+    /// empty box.
     fn proposal(&mut self, round: &VoteRound, area: Rect) {
         let values = Vec::from_iter(round.proposals.iter().take(2).map(Some));
         let names = values
             .iter()
             .flatten()
-            .map(|it| width(&it.name, SMALL, true) + 6.0);
+            .map(|value| width(&value.name, SMALL, true) + 6.0);
         let needed = names.sum::<f32>().max(32.0).min(area.w);
         let words = Pen::NOTE.fit(&round.proposer, area.w - needed - 3.0);
         let before = words.as_ref().map_or(0.0, |word| word.width + 3.0);
@@ -312,7 +321,8 @@ impl VotesDrawing<'_> {
         tally::cell(self.scene, self.palette, &values, chip);
     }
 
-    /// Draws the node's lock in a line, and returns the width that it takes.
+    /// Draws the node's lock in a line, and returns the width that it takes, or `None` if the node
+    /// has no lock.
     fn lock(&mut self, line: Rect) -> Option<f32> {
         let (value, words) = self.table.lock.as_ref()?;
         let middle = at(line.x + 6.0, line.center().y);
@@ -330,12 +340,15 @@ impl VotesDrawing<'_> {
         )
     }
 
-    /// Writes the note on one or two lines.
+    /// Writes the table's note on one or two lines, in its short form if the full one does not fit.
     fn paragraph(&mut self, area: Rect) {
         let note = &self.table.note;
         let fits = |text: &str| width(text, SMALL, false) <= area.w;
         for form in [&note.full, &note.short] {
-            let ends = form.match_indices(' ').map(|it| it.0).chain([form.len()]);
+            let ends = form
+                .match_indices(' ')
+                .map(|space| space.0)
+                .chain([form.len()]);
             let end = ends.take_while(|end| fits(&form[..*end])).last();
             let (first, second) = form.split_at(end.unwrap_or(0));
             if fits(second) {

@@ -1,4 +1,5 @@
-//! The line separates exactly the sides of a partition, for as long as that lasts.
+//! Tests that the line separates exactly the sides of a partition, for as long as the partition
+//! lasts.
 
 use super::*;
 use crate::Mark;
@@ -28,7 +29,7 @@ fn has_line(scene: &Scene) -> bool {
     scene.marks.iter().any(is_line)
 }
 
-/// How many pieces lie across the way between two points.
+/// Counts the pieces that cross the straight line between two points.
 fn crossings(pieces: &[Piece], [from, to]: Piece) -> usize {
     let is_left = |[a, b]: Piece, c: Point| (b.x - a.x) * (c.y - a.y) < (b.y - a.y) * (c.x - a.x);
     let parts = |line: Piece, [a, b]: Piece| is_left(line, a) != is_left(line, b);
@@ -38,8 +39,8 @@ fn crossings(pieces: &[Piece], [from, to]: Piece) -> usize {
     all.count()
 }
 
-/// Asserts that the stage has a line between any two nodes of different sides. With two sides, the
-/// way between two nodes of the same side crosses it an even number of times.
+/// Asserts that the stage has a line between any two nodes of different sides. With two sides, a
+/// path between two nodes of the same side must cross the line an even number of times.
 fn check(present: &Present, name: &str) {
     for size in STAGES {
         let (layout, scene) = render(present, size);
@@ -59,7 +60,7 @@ fn check(present: &Present, name: &str) {
         let has_two = sites.iter().all(|site| site.1 < 2);
         for (index, a) in sites.iter().enumerate().take(12) {
             for b in &sites[index + 1..] {
-                // The shift keeps the way off the ends of the pieces.
+                // Shift the path slightly, so that it misses the ends of the pieces.
                 let way = [
                     a.0.center().offset(0.13, 0.29),
                     b.0.center().offset(0.31, -0.17),

@@ -1,4 +1,5 @@
-//! A block of a chain, with its certificates and its padlock.
+//! Draws one block of a chain, with its certificates and its padlock, and supplies the legend for
+//! those marks.
 
 use super::super::marks::{Palette, STRONG, centred, padlock};
 use super::columns::{CERTIFICATE, Sizes};
@@ -16,12 +17,12 @@ use std::f32::consts::TAU;
 /// The height of a box with a name and a caption.
 pub(super) const HEIGHT: f32 = 31.0;
 
-/// How blocks are drawn.
+/// The options for drawing blocks.
 #[derive(Clone, Copy)]
 pub(super) struct BlockStyle<'a> {
     pub(super) palette: Palette<'a>,
     pub(super) sizes: Sizes,
-    /// The node to whose knowledge the picture is limited, if it is.
+    /// The node whose knowledge the picture is limited to, or `None` for the observer.
     pub(super) viewer: Option<NodeId>,
 }
 
@@ -53,23 +54,25 @@ pub(super) fn draw(scene: &mut Scene, block: &ChainBlock, area: Rect, style: Blo
             (Ink::Ink, Ink::Muted)
         }
     };
-    for (index, it) in block.certificates.iter().enumerate() {
+    for (index, qc) in block.certificates.iter().enumerate() {
         let middle = at(
             area.right() + style.sizes.offset(block, index),
             area.center().y,
         );
-        if !it.title.is_empty() {
-            let before = index.checked_sub(1).map(|it| style.sizes.offset(block, it));
-            let start = area.right() + before.map_or(0.0, |it| it + CERTIFICATE / 2.0);
+        if !qc.title.is_empty() {
+            let before = index
+                .checked_sub(1)
+                .map(|previous| style.sizes.offset(block, previous));
+            let start = area.right() + before.map_or(0.0, |offset| offset + CERTIFICATE / 2.0);
             scene.line(at(start, middle.y), middle, Ink::Faint, 1.0);
         }
-        certificate(scene, it, middle, hue, style.viewer);
+        certificate(scene, qc, middle, hue, style.viewer);
         if area.h >= HEIGHT {
             let below = middle.offset(0.0, 18.0);
-            centred(scene, Pen::NOTE, &it.title, below, style.sizes.certificate);
+            centred(scene, Pen::NOTE, &qc.title, below, style.sizes.certificate);
         }
     }
-    // A lock on the root forbids nothing.
+    // The root gets no padlock, because a lock on the root forbids nothing.
     if block.is_locked && block.parent_view.is_some() {
         padlock(scene, at(area.x + 3.0, area.y + 2.0), hue);
     }
@@ -93,17 +96,17 @@ pub(super) fn draw(scene: &mut Scene, block: &ChainBlock, area: Rect, style: Blo
 /// Draws a certificate: solid once the node knows it, and until then a ring that its votes fill.
 fn certificate(
     scene: &mut Scene,
-    it: &Certificate,
+    qc: &Certificate,
     middle: Point,
     hue: u8,
     viewer: Option<NodeId>,
 ) {
     let radius = CERTIFICATE / 2.0;
     scene.sign(middle, Symbol::Certificate);
-    let progress = it
+    let progress = qc
         .progress
         .filter(|progress| viewer.is_none_or(|node| node == progress.0));
-    if it.is_known {
+    if qc.is_known {
         scene.disc(middle, radius, Some(Ink::Ink), Some((Ink::Raised, 1.0)));
         let pen = Pen {
             ink: Ink::Raised,
@@ -141,34 +144,37 @@ type Setup = fn(&mut ChainBlock);
 const SAMPLES: [(&str, Setup); 6] = [
     (
         text!("a proposed block; the ring fills with the votes at their collector"),
-        |it| {
-            it.certificates[0].progress = Some((NodeId(0), 2, 3));
+        |block| {
+            block.certificates[0].progress = Some((NodeId(0), 2, 3));
         },
     ),
     (
         text!("a certified block: a quorum certificate (QC) holds the votes for it"),
-        |it| {
-            it.certificates[0].is_known = true;
+        |block| {
+            block.certificates[0].is_known = true;
         },
     ),
-    (text!("the block that the node is locked on"), |it| {
-        (it.certificates[0].is_known, it.is_locked) = (true, true);
+    (text!("the block that the node is locked on"), |block| {
+        (block.certificates[0].is_known, block.is_locked) = (true, true);
     }),
-    (text!("a committed block"), |it| {
-        (it.certificates[0].is_known, it.state) = (true, BlockState::Committed);
+    (text!("a committed block"), |block| {
+        (block.certificates[0].is_known, block.state) = (true, BlockState::Committed);
     }),
     (
         text!("an orphaned block, which conflicts with a committed one"),
-        |it| {
-            it.state = BlockState::Orphaned;
+        |block| {
+            block.state = BlockState::Orphaned;
         },
     ),
-    (text!("a block that the node refused to vote for"), |it| {
-        it.state = BlockState::Refused;
-    }),
+    (
+        text!("a block that the node refused to vote for"),
+        |block| {
+            block.state = BlockState::Refused;
+        },
+    ),
 ];
 
-/// What the marks of a chain mean.
+/// Returns the legend entries for the marks of a chain.
 pub(super) fn legend() -> Vec<Entry> {
     let style = BlockStyle {
         palette: Palette::default(),

@@ -1,7 +1,11 @@
-//! Chooses the views of a chain that fit, and their places.
+//! Chooses which views of a chain fit in its panel, and where their columns go.
+//!
+//! The newest views are preferred, but the blocks that the annotation points at stay visible.
+//! Columns become wider or tighter with the room, and consecutive views without a block share one
+//! column.
 
 use crate::geometry::Rect;
-use quorumscope_engine::model::illustration::{Annotation, Chain, ChainBlock};
+use quorumscope_engine::drawing::illustration::{BlockRemark, ChainBlock, ChainDiagram};
 use std::ops::Range;
 
 /// The diameter of a certificate.
@@ -10,16 +14,17 @@ pub(super) const CERTIFICATE: f32 = 21.0;
 /// The widths of the parts of a column.
 #[derive(Clone, Copy)]
 pub(super) struct Sizes {
-    /// The box of a block.
+    /// The width of a block's box.
     pub(super) block: f32,
-    /// The arrow between two columns.
+    /// The width of the arrow between two columns.
     pub(super) link: f32,
-    /// Each certificate that has a title, which stands below it if it fits.
+    /// The width of each certificate that has a title. The title stands below the certificate if it
+    /// fits.
     pub(super) certificate: f32,
 }
 
 impl Sizes {
-    /// The sizes in which a long caption has no room.
+    /// The tightest sizes, in which a long caption has no room.
     const TIGHT: Self = Self {
         block: 52.0,
         link: 8.0,
@@ -33,7 +38,7 @@ impl Sizes {
         certificate: CERTIFICATE + 1.0,
     };
 
-    /// The distance from a block's box to the middle of one of its certificates.
+    /// Returns the distance from a block's box to the middle of one of its certificates.
     pub(super) fn offset(self, block: &ChainBlock, index: usize) -> f32 {
         if block.certificates[index].title.is_empty() {
             CERTIFICATE / 2.0 - 2.0
@@ -42,7 +47,7 @@ impl Sizes {
         }
     }
 
-    /// The width of a block with its certificates and their titles.
+    /// Returns the width of a block with its certificates and their titles.
     fn outer_width(self, block: &ChainBlock) -> f32 {
         let has_title = block
             .certificates
@@ -51,27 +56,27 @@ impl Sizes {
         self.width(block) + f32::from(has_title) * (self.certificate - CERTIFICATE) / 2.0
     }
 
-    /// The width of a block with its certificates.
+    /// Returns the width of a block with its certificates.
     pub(super) fn width(self, block: &ChainBlock) -> f32 {
         let last = block.certificates.len().checked_sub(1);
-        self.block + last.map_or(0.0, |it| self.offset(block, it) + CERTIFICATE / 2.0)
+        self.block + last.map_or(0.0, |index| self.offset(block, index) + CERTIFICATE / 2.0)
     }
 }
 
-/// One view, or several in a row that have no block.
+/// The column of one view, or of several consecutive views that have no block.
 pub(super) struct Column {
     /// The first and the last view.
     pub(super) views: [u64; 2],
-    /// The indices of its blocks.
+    /// The indices of the column's blocks.
     pub(super) blocks: Range<usize>,
-    /// Its left edge.
+    /// The left edge of the column.
     pub(super) x: f32,
-    /// Its width, without the gap to the next.
+    /// The width of the column, without the gap to the next.
     pub(super) w: f32,
 }
 
-/// The columns from the oldest block to the current view.
-fn all(chain: &Chain) -> Vec<Column> {
+/// Returns the columns from the oldest block to the current view, not yet positioned.
+fn all(chain: &ChainDiagram) -> Vec<Column> {
     let mut columns: Vec<Column> = Vec::new();
     let mut add = |view: u64, blocks: Range<usize>| {
         let column = |views, blocks| Column {
@@ -97,14 +102,15 @@ fn all(chain: &Chain) -> Vec<Column> {
     columns
 }
 
-/// The sizes, and the columns that fit: the newest, unless the annotation needs older ones.
-pub(super) fn fit(chain: &Chain, area: Rect) -> (Sizes, Vec<Column>) {
+/// Returns the sizes to use, and the positioned columns that fit in `area`. These are the newest
+/// columns, unless the annotation needs older ones.
+pub(super) fn fit(chain: &ChainDiagram, area: Rect) -> (Sizes, Vec<Column>) {
     const WIDE_STAGE: f32 = 560.0;
     const TITLED: f32 = 62.0;
     let mut columns = all(chain);
     let newest = chain.blocks.len().saturating_sub(1);
     let [oldest, newest] = match chain.annotation {
-        Some(Annotation::Bracket(ends, _) | Annotation::Arrow(ends, _)) => ends,
+        Some(BlockRemark::Bracket(ends, _) | BlockRemark::Arrow(ends, _)) => ends,
         _ => [newest; 2],
     };
     let find = |block| {
@@ -132,7 +138,8 @@ pub(super) fn fit(chain: &Chain, area: Rect) -> (Sizes, Vec<Column>) {
     if area.w >= WIDE_STAGE {
         (sizes.block, sizes.link) = (68.0, 18.0);
     }
-    // Titles need room for two blocks with them, or for all while there is only the first.
+    // Make room for the titles of certificates if the annotated blocks, and at least two, still
+    // fit. While there is only the first block, that one must fit.
     let titled = Sizes {
         certificate: TITLED,
         ..sizes
@@ -143,17 +150,19 @@ pub(super) fn fit(chain: &Chain, area: Rect) -> (Sizes, Vec<Column>) {
     ) {
         sizes = titled;
     }
-    // A block that forks off the annotated ones is worth tighter columns.
+    // Tighten the columns if that brings a fork into view along with the annotated blocks.
     let last = columns.iter().rposition(|column| !column.blocks.is_empty());
     let wanted = &columns[oldest..=last.unwrap_or(0).max(oldest)];
     let has_fork = chain.blocks.iter().any(|block| block.is_aside);
     if has_fork && !fits(sizes, wanted) && fits(Sizes::TIGHT, wanted) {
         sizes = Sizes::TIGHT;
     }
+    // Drop newer columns until the annotated blocks fit, and then drop the oldest until the rest
+    // fit.
     while columns.len() > newest + 1 && !fits(sizes, &columns[oldest..]) {
         columns.pop();
     }
-    let first = (0..columns.len()).find(|it| fits(sizes, &columns[*it..]));
+    let first = (0..columns.len()).find(|start| fits(sizes, &columns[*start..]));
     columns.drain(..first.unwrap_or(0));
     let mut x = area.x;
     for column in &mut columns {

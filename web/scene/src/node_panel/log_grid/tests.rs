@@ -1,4 +1,5 @@
-//! The grid of logs shows what the servers store, stays in its place, and hides what it must.
+//! Tests that the grid of logs shows what the servers store, stays in its place, and hides what the
+//! viewer may not know.
 
 use super::*;
 use crate::description::describe;
@@ -15,7 +16,7 @@ use quorumscope_session::target::Target;
 use quorumscope_session::testing::seek;
 use quorumscope_systems::presets;
 
-/// The stages of two and of three runs side by side.
+/// The size of each stage when two runs, or three, stand side by side.
 const SHARED_STAGES: [(f32, f32); 2] = [(468.0, 421.0), (312.0, 421.0)];
 
 fn open_preset(name: &str) -> Session {

@@ -1,4 +1,9 @@
-//! Draws the table during a change of view: what was prepared, the reports, and what carries over.
+//! Draws the table of votes during a view change, which shows how a value is handed over to the new
+//! view.
+//!
+//! Under the voters' names are three rows: what was prepared in the old view, what each voter
+//! reported, and what carries over into the new view. A frame marks the voters that are in both
+//! quorums.
 
 #[cfg(test)]
 mod tests;
@@ -16,20 +21,21 @@ use quorumscope_session::present::Present;
 use quorumscope_session::tally::Tally;
 use quorumscope_session::tally::handover::{Entry, Fill, Line};
 
-/// The names of the voters, and three rows.
+/// The number of lines in the table: the names of the voters, and three rows.
 const LINES: f32 = 4.0;
 /// The height of a row's name where it stands above the row.
 const CAPTION: f32 = 16.0;
-/// A narrower picture has those names above the rows, if it is high enough.
+/// A picture narrower than this has the rows' names above the rows, if it is high enough.
 const ROOMY_WIDTH: f32 = 440.0;
-/// The least width with names beside the rows.
+/// The minimum width of a picture that has the names beside the rows.
 const MIN_WIDTH: f32 = 240.0;
 /// The room for names and for counts beside the rows, in a narrow picture and in a roomy one.
 const SIDES: [(f32, f32); 2] = [(72.0, 36.0), (140.0, 56.0)];
 const MAX_PITCH: f32 = 96.0;
 const MAX_HEIGHT: f32 = 44.0;
 
-/// The places of the boxes, if the tally is of a change of view and the area has room for that.
+/// Returns the positions of the boxes, or `None` if the tally is not of a view change or the area
+/// is too small.
 pub(super) fn grid(tally: &Tally, area: Rect) -> Option<BoxGrid> {
     tally.handover.as_ref()?;
     let is_roomy = area.w >= ROOMY_WIDTH;
@@ -61,7 +67,8 @@ pub(super) fn grid(tally: &Tally, area: Rect) -> Option<BoxGrid> {
     })
 }
 
-/// Draws the tally of a change of view. `None` for any other, and if the area is too small.
+/// Draws the tally of a view change. Returns `None` for any other tally, or if the area is too
+/// small.
 pub(in crate::node_panel) fn draw(
     scene: &mut Scene,
     tally: &Tally,
@@ -99,7 +106,8 @@ pub(in crate::node_panel) fn draw(
     Some(())
 }
 
-/// Where an entry has no room in its own column, neighbours that are alike share a box.
+/// Draws the entries of one row. Equal neighbours share a box if their text does not fit in a
+/// single column.
 fn draw_entries(scene: &mut Scene, line: &Line, grid: &BoxGrid, row: usize) {
     let room = grid.cell(row, 0, 1).w - 2.0;
     let is_tight = |entry: &Entry| {
@@ -114,6 +122,7 @@ fn draw_entries(scene: &mut Scene, line: &Line, grid: &BoxGrid, row: usize) {
     }
 }
 
+/// Draws one entry as a box with its text, coloured by whether it is a value, a lie or neither.
 fn draw_entry(scene: &mut Scene, entry: &Entry, area: Rect, size: f32) {
     let (fill, edge, ink) = match entry.fill {
         Fill::Missing => return draw_blank(scene, area),
@@ -135,7 +144,8 @@ fn draw_entry(scene: &mut Scene, entry: &Entry, area: Rect, size: f32) {
     }
 }
 
-/// Frames the columns in which the quorums of both rows overlap. The frame crosses no row's name.
+/// Frames the columns in which the quorums of both rows overlap. If the names stand above the rows,
+/// each row gets its own frame, so that no frame crosses a name.
 fn draw_frame(scene: &mut Scene, [upper, lower]: [Rect; 2], grid: &BoxGrid) {
     let both = rect(upper.x, upper.y, upper.w, lower.bottom() - upper.y);
     let frames: &[Rect] = if grid.caption > 0.0 {
@@ -149,7 +159,7 @@ fn draw_frame(scene: &mut Scene, [upper, lower]: [Rect; 2], grid: &BoxGrid) {
     }
 }
 
-/// The middle of the line above a row.
+/// Returns the y coordinate of the middle of the line above a row.
 fn caption_y(grid: &BoxGrid, row: usize) -> f32 {
     grid.cell(row, 0, 1).y - CAPTION / 2.0 - 3.0
 }
@@ -185,7 +195,8 @@ fn draw_count(
     )
 }
 
-/// Writes a row's name. Above the row, its count has `taken` some of the width.
+/// Writes a row's name, beside or above the row. Above the row, `taken` is the width that the count
+/// already uses.
 fn draw_name(scene: &mut Scene, name: &Text, grid: &BoxGrid, row: usize, taken: f32) {
     let first = grid.cell(row, 0, 1);
     let pen = Pen::new(grid.text_size, true, Ink::Ink);

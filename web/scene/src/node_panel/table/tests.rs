@@ -1,4 +1,4 @@
-//! The table has a tick for each vote so far, and is legible at every size.
+//! Tests that the table has a tick for each vote so far, and is legible at every size.
 
 use super::*;
 use crate::Mark;
@@ -21,7 +21,8 @@ fn table_at(scenario: &Scenario, ms: u64) -> Present {
     seek(&mut session, Time(ms * 1000))
 }
 
-/// Whether each box in the colour of a value stands under its voter, and no other does.
+/// Asserts that the coloured boxes are exactly the votes, each under its voter. Returns their
+/// number.
 fn check_boxes(present: &Present, size: (f32, f32)) -> usize {
     let (layout, scene) = render(present, size);
     assert_eq!(text_problems(&scene, size), [""; 0], "{size:?}");

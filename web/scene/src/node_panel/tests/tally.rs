@@ -1,4 +1,5 @@
-//! The tally agrees with the phase bar, and hides what it must.
+//! Tests that the tally (the table of votes) agrees with the phase bar, and hides what the viewer
+//! may not know.
 
 use crate::stage::legibility::{problems, render};
 use quorumscope_engine::base::time::{Span, Time};
@@ -19,7 +20,7 @@ const FRAMES: [(f32, f32); 2] = [(640.0, 250.0), (358.0, 200.0)];
 
 fn voting_systems() -> impl Iterator<Item = &'static Spec> {
     let all = systems::known().into_iter();
-    all.filter(|it| !registry::system(it.name).votings().is_empty())
+    all.filter(|spec| !registry::system(spec.name).votings().is_empty())
 }
 
 fn open(spec: &'static Spec, voters: u16) -> Session {
@@ -47,7 +48,7 @@ fn it_follows_the_phase_bar_in_both_directions_and_reaches_the_quorum() {
             if let Some((_, voting)) = marks
                 .phases
                 .current(present.position())
-                .and_then(|it| it.voting(spec))
+                .and_then(|stretch| stretch.voting(spec))
             {
                 assert_eq!(tally.voting.votes, voting.votes, "{} at {ms}", spec.name);
             }
@@ -67,12 +68,12 @@ fn only_the_observer_sees_the_traitors_in_both_quorums() {
         let fork = presets::known()
             .into_iter()
             .map(quorumscope_engine::declarations::preset::Preset::scenario)
-            .filter(|it| it.spec.name == spec.name && it.servers() < 8);
+            .filter(|scenario| scenario.spec.name == spec.name && scenario.servers() < 8);
         let mut runs = fork.map(|fork| Session::open(&fork));
         let found = runs.find_map(|mut session| {
-            let mut instants = (0..30).map(|it| seek(&mut session, Time(it * 20_000)));
-            let present = instants.find(|it| {
-                let tally = it.tally().unwrap();
+            let mut instants = (0..30).map(|step| seek(&mut session, Time(step * 20_000)));
+            let present = instants.find(|present| {
+                let tally = present.tally().unwrap();
                 tally
                     .rows
                     .iter()
@@ -83,7 +84,7 @@ fn only_the_observer_sees_the_traitors_in_both_quorums() {
             Some((session, present))
         });
         let (mut session, global) = found.expect(spec.name);
-        let is_blind = |it: &Tally| it.rows.iter().all(|row| row.traitors == 0);
+        let is_blind = |tally: &Tally| tally.rows.iter().all(|row| row.traitors == 0);
         for node in global.actors.iter().map(|actor| Some(actor.id)) {
             let local = session.present_after(
                 &global,
@@ -103,7 +104,8 @@ fn a_system_with_a_panel_shows_its_blocks_or_its_votes_in_both_frames() {
         let present = seek(&mut Session::open(&Scenario::of(spec)), Time(300_000));
         for size in FRAMES {
             let (layout, scene) = render(&present, size);
-            // A chain has no other picture, while the rings count the votes of a table too.
+            // A chain needs its panel, because nothing else shows it. A table may be left out,
+            // because the rings count the same votes.
             let is_chain = matches!(spec.node_panel, Some(NodePanel::Chain(_)));
             assert!(layout.has_rings && (layout.node_panel.is_some() || !is_chain));
             assert_eq!(problems(&layout, &scene), [""; 0], "{}", spec.name);
@@ -113,7 +115,7 @@ fn a_system_with_a_panel_shows_its_blocks_or_its_votes_in_both_frames() {
 
 #[test]
 fn a_system_says_whether_it_has_votings() {
-    for spec in systems::ALL.iter().map(|it| it.spec) {
+    for spec in systems::ALL.iter().map(|system| system.spec) {
         let has_votings = !registry::system(spec.name).votings().is_empty();
         assert_eq!(spec.has_votings, has_votings, "{}", spec.name);
     }
@@ -130,7 +132,7 @@ fn the_value_that_missed_its_quorum_keeps_its_row() {
     let present = seek(&mut Session::open(&attacked), Time(140_000));
     let rows = present.tally().unwrap().rows.iter();
     assert_eq!(
-        Vec::from_iter(rows.map(|it| (&*it.name, it.votes))),
+        Vec::from_iter(rows.map(|row| (&*row.name, row.votes))),
         [("m1", 5), ("m2", 0)]
     );
 }

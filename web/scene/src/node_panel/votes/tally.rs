@@ -1,4 +1,6 @@
-//! The votes of one kind: a cell for each voter or stripes for many, and their bar.
+//! Draws the votes of one kind in a table of votes, and the bar that counts them towards a quorum.
+//!
+//! Each voter has a cell if there is room. Otherwise the votes merge into a stripe for each value.
 
 use super::super::marks::{Palette, padlock};
 use crate::geometry::{Rect, at, rect};
@@ -22,10 +24,10 @@ pub(super) struct Line {
 }
 
 impl Line {
-    /// The area of `count` voters from the one with this index on.
+    /// Returns the area of `count` consecutive voters, starting at `index`.
     pub(super) fn span(self, index: usize, count: usize) -> Rect {
         let Rect { x, y, w, h } = self.area;
-        let [start, length] = [index, count].map(|it| it as f32 / self.voters as f32);
+        let [start, length] = [index, count].map(|number| number as f32 / self.voters as f32);
         if self.is_vertical {
             rect(x, y + h * start, w, h * length)
         } else {
@@ -33,13 +35,13 @@ impl Line {
         }
     }
 
-    /// Whether each voter has room for a cell.
+    /// Returns whether each voter has room for a cell.
     pub(super) fn has_cells(self) -> bool {
         let one = self.span(0, 1);
         one.w >= MIN_CELL.0 && one.h >= MIN_CELL.1
     }
 
-    /// The cell of a voter, with a gap to its neighbours.
+    /// Returns the cell of a voter, with a gap to its neighbours.
     fn cell(self, index: usize) -> Rect {
         let one = self.span(index, 1);
         let size = if self.is_vertical {
@@ -56,7 +58,8 @@ pub(super) fn frame(scene: &mut Scene, area: Rect) {
     scene.rounded_rect(area, 5.0, Some(Ink::Wash), Some((Ink::Ink, 1.5)));
 }
 
-/// Draws each voter's vote; `own` is the node that holds them.
+/// Draws each voter's vote. `own` is the node that holds the votes, whose own vote may carry a
+/// padlock.
 pub(super) fn votes(
     scene: &mut Scene,
     palette: Palette<'_>,
@@ -70,11 +73,11 @@ pub(super) fn votes(
     for index in 0..line.voters {
         let voter = NodeId(index as u16);
         let area = line.cell(index);
-        let membership = tally
+        let voters = tally
             .votes
             .iter()
             .filter(|vote| vote.1.binary_search(&voter).is_ok());
-        let values = Vec::from_iter(membership.map(|it| it.0.as_ref()).take(2));
+        let values = Vec::from_iter(voters.map(|vote| vote.0.as_ref()).take(2));
         let lock = values.first().copied().flatten();
         let lock = lock.filter(|_| tally.has_lock && voter == own && area.h >= 14.0);
         // The padlock takes the end of the cell, if the name leaves room.
@@ -100,7 +103,8 @@ pub(super) fn votes(
     }
 }
 
-/// Draws a cell that is empty, has one vote, or has two halves in a red frame.
+/// Draws a cell with the given votes, where `None` is a vote for nil. No vote gives a dashed
+/// outline, and a double vote gives two halves in a red frame.
 pub(super) fn cell(
     scene: &mut Scene,
     palette: Palette<'_>,
@@ -130,8 +134,8 @@ pub(super) fn cell(
                 vote(first, rect(x, y, w, h / 2.0 - 0.5));
                 vote(second, rect(x, y + h / 2.0 + 0.5, w, h / 2.0 - 0.5));
             } else {
-                let needed = |it: Option<&NamedValue>| {
-                    it.map_or(12.0, |it| width(&it.name, SMALL, true)) + 4.0
+                let needed = |value: Option<&NamedValue>| {
+                    value.map_or(12.0, |value| width(&value.name, SMALL, true)) + 4.0
                 };
                 let left = w * needed(first) / (needed(first) + needed(second));
                 vote(first, rect(x, y, left - 0.5, h));
@@ -143,7 +147,7 @@ pub(super) fn cell(
 }
 
 /// Draws the votes of many voters as one shape for each value. The values lie side by side, so that
-/// their places tell them apart, and a double vote shows as two.
+/// position tells them apart and a double vote shows as two stripes.
 fn stripes(scene: &mut Scene, palette: Palette<'_>, tally: &VoteTally, line: Line) {
     const MAX_VALUES: usize = 3;
     scene.rounded_rect(line.area, 0.0, None, Some((Ink::Line, 1.0)));
@@ -182,8 +186,8 @@ pub(super) fn bar(
     scene.rounded_rect(area, 1.0, Some(Ink::Line), None);
     let each = area.w / voters as f32;
     let mut x = area.x;
-    for (value, membership) in &tally.votes {
-        let w = (each * membership.len() as f32).min(area.right() - x);
+    for (value, voters) in &tally.votes {
+        let w = (each * voters.len() as f32).min(area.right() - x);
         if w > 0.0 {
             let fill = ink(palette, value.as_ref());
             let gap = (Ink::Raised, 0.75);
@@ -196,7 +200,7 @@ pub(super) fn bar(
     scene.line(ends.0, ends.1, Ink::Ink, 2.0);
 }
 
-/// What the marks of a vote table mean.
+/// Returns the legend entries for the marks of a table of votes.
 pub(super) fn legend() -> Vec<Entry> {
     let value = |name: &str, hue| NamedValue::new(name.into(), hue);
     let first = value("m1", Hue::BLUE);

@@ -1,4 +1,5 @@
-//! During a change of view, the table shows what the run holds, and is legible at every size.
+//! Tests that during a view change, the table shows the run's true state and is legible at every
+//! size.
 
 use crate::Scene;
 use crate::node_panel::view_change_picture;
@@ -31,7 +32,8 @@ fn table(scenario: &Scenario) -> Session {
     session
 }
 
-/// The instants of a run's written steps, with that of the point last.
+/// Returns the instants of the steps in the system's own account of a run. The instant of the
+/// account's main point comes last.
 fn steps(scenario: &Scenario) -> Vec<Time> {
     let told = finish(account::build(scenario, Focus::default()));
     assert_eq!(told.source, PointSource::System);
@@ -141,7 +143,7 @@ fn neither_an_exercise_nor_a_viewpoint_gives_the_traitor_away() {
     assert!(!has_rows(&session.present(Span::ZERO)));
 }
 
-/// The instants at which a run's rows change.
+/// Returns the instants at which the rows of a run's table change.
 fn changes(scenario: &Scenario) -> Vec<Time> {
     let mut session = Session::open(scenario);
     let mut last = String::new();
