@@ -1,4 +1,7 @@
-//! A queue: places between two rails, which fill from the right. A full one is red, and shut.
+//! Draws a queue as a row of places between two rails.
+//!
+//! The head of the queue is at the right, so the places fill from there. A full queue turns red,
+//! and its mouth at the left is shut.
 
 use super::{Ink, Scene, Seg};
 use crate::geometry::{Point, Rect, at};
@@ -12,7 +15,7 @@ pub(super) struct Queue {
 }
 
 impl Queue {
-    /// The middle of a place, counted from the head.
+    /// Returns the middle of a place, counted from the head.
     pub(super) fn place(self, index: usize) -> Point {
         let pitch = self.bounds.w / self.places.max(1) as f32;
         at(
@@ -21,12 +24,13 @@ impl Queue {
         )
     }
 
-    /// The radius of an entry.
+    /// Returns the radius of an entry.
     pub(super) fn radius(self) -> f32 {
         (self.bounds.w / self.places.max(1) as f32 * 0.42).min(self.bounds.h * 0.34)
     }
 
-    /// Draws the rails, and each place with the colour of its entry.
+    /// Draws the rails and the places. `entry` returns the colour of the entry at a place, or
+    /// `None` if the place is empty.
     pub(super) fn draw(
         self,
         scene: &mut Scene,
@@ -58,7 +62,8 @@ impl Queue {
     }
 }
 
-/// Draws a receive buffer or a router's queue. If not all places fit, each stands for several.
+/// Draws a receive buffer or a router's queue, given its length and capacity as `occupancy`. If not
+/// all places fit, each stands for several.
 pub(super) fn buffer(scene: &mut Scene, room: Rect, occupancy: (u64, u64)) {
     let (length, capacity) = occupancy;
     const MIN_PITCH: f32 = 6.0;

@@ -1,7 +1,9 @@
-//! Quiets the nodes that a sentence does not name.
+//! *Quiets* the nodes that the current sentence does not name, by drawing them paler, so that the
+//! reader's eye goes to the others.
 //!
-//! It changes their marks after they are drawn, so it serves every kind of stage. Fading a node as a
-//! whole would make its texts illegible. So fills become tints, lines pale, and texts keep an opaque ink.
+//! This module changes the marks of the nodes after they are drawn, so it works for every kind of
+//! stage. Each mark is assigned to the nearest node. Fading a node as a whole would make its texts
+//! illegible, so fills become tints, lines turn pale, and texts keep an opaque colour.
 
 #[cfg(test)]
 mod tests;
@@ -15,15 +17,15 @@ use quorumscope_session::conflict::SentValue;
 use quorumscope_session::present::Present;
 use quorumscope_session::spotlight::Spotlight;
 
-/// What is left of the opacity of a colour, of a traitor's fill, and of a line.
+/// The opacity that remains of a fill, of a traitor's fill, and of a line.
 const TINT: f32 = 0.22;
 const TRAITOR_TINT: f32 = 0.09;
 const LINE: f32 = 0.4;
-/// How far the marks of a card reach beyond it, and those of a small node with its crown.
+/// How far a node's marks reach beyond its bounds: for a card, and for a small node with its crown.
 const CARD_REACH: f32 = 8.0;
 const NODE_REACH: f32 = 20.0;
 
-/// Quiets the marks of a layer from an index on.
+/// A function that quiets the marks of a layer, from the given index onwards.
 pub(crate) type QuietPainter = fn(&mut Scene, usize, &Present, &Layout, &StageView<'_>);
 
 /// What lies behind a text.
@@ -32,17 +34,19 @@ enum Ground {
     Paper,
     /// A quieted colour, on which muted text has too little contrast.
     Tint,
-    /// A colour that was left as it is, so its text must be too.
+    /// A colour that was left unchanged, so its text must stay unchanged too.
     Colour,
 }
 
-/// The room of a node, and whether it is quiet.
+/// The area of a node or of its note, and whether the node is quiet.
 struct NodeArea {
     bounds: Rect,
     reach: f32,
     is_quiet: bool,
 }
 
+/// Quiets the marks, from index `first` onwards, of the nodes that the view's spotlight does not
+/// name. Does nothing if the spotlight names no node.
 pub(crate) fn unnamed_nodes(
     layer: &mut Scene,
     first: usize,
@@ -54,6 +58,7 @@ pub(crate) fn unnamed_nodes(
         return;
     };
     let places = places(named, present, layout, view);
+    // Remember every fill, because the right colour for a text depends on what lies behind it.
     let mut grounds: Vec<(Rect, Ground)> = Vec::new();
     for mut mark in layer.marks.split_off(first) {
         let area = bounds(&mark);
@@ -86,8 +91,8 @@ pub(crate) fn unnamed_nodes(
     }
 }
 
-/// The places of all nodes. One that is selected or part of a violation is never quiet, and neither
-/// are those that share its card.
+/// Returns the areas of all nodes and their notes. A node that is named, selected or part of a
+/// violation is never quiet, and neither are the nodes that share its card.
 fn places(
     named: &Spotlight,
     present: &Present,
@@ -97,7 +102,8 @@ fn places(
     let facts = present.board.conflict.iter().flat_map(|own| &own.facts);
     let mut lit: Vec<NodeId> = facts.map(|fact| fact.node).collect();
     lit.extend(named.nodes.iter().chain(&view.focus.node));
-    // What a traitor has told a node explains what that node does, unless messages are the subject.
+    // A traitor that has sent a value to a lit node stays lit too, because the lie explains what
+    // that node does. This does not apply while the sentence is about messages in flight.
     let mut flights = present.flights.iter();
     let has_traffic = flights.any(|flight| named.messages.contains(&flight.transit.message));
     if let Some(conflict) = present.board.conflict.as_ref().filter(|_| !has_traffic) {
@@ -126,6 +132,7 @@ fn places(
 }
 
 impl NodeArea {
+    /// Returns whether a mark with these bounds lies within the node's reach.
     fn holds(&self, area: Rect) -> bool {
         let room = self.bounds.inflate(self.reach);
         let fits = area.w <= room.w && area.h <= room.h;
@@ -141,7 +148,8 @@ fn nearest(places: &[NodeArea], area: Rect) -> Option<&NodeArea> {
         .min_by(|one, other| distance(one).total_cmp(&distance(other)))
 }
 
-/// The topmost fill under the middle of a text. A tint under any part of it counts.
+/// Returns the topmost fill under the middle of a text. A tint counts if it lies under any part of
+/// the text.
 fn ground_of(grounds: &[(Rect, Ground)], text: Rect) -> Ground {
     let is_under = |(area, ground): &&(Rect, Ground)| {
         area.contains(text.center()) || *ground == Ground::Tint && area.gap(text) < -2.0
@@ -154,7 +162,8 @@ const fn is_paper(ink: Ink) -> bool {
     matches!(ink, Ink::Paper | Ink::Raised | Ink::Node | Ink::Client)
 }
 
-/// Adds a path in its quiet form. What it has covered stays covered.
+/// Adds a path in its quiet form. An opaque fill gets a base in the background colour, so that what
+/// it covered stays covered.
 fn add_pale(layer: &mut Scene, path: Mark) {
     let Mark::Path {
         segs,
@@ -196,7 +205,7 @@ fn add_pale(layer: &mut Scene, path: Mark) {
     }
 }
 
-/// An ink for a card that is no longer inverted.
+/// Returns the ink to use on a traitor's card once its dark fill has become pale.
 const fn uninverted(ink: Ink) -> Ink {
     match ink {
         Ink::OnTraitor => Ink::Edge,
@@ -204,7 +213,7 @@ const fn uninverted(ink: Ink) -> Ink {
     }
 }
 
-/// A rectangle around a mark.
+/// Returns a rectangle around a mark, ignoring the control points of curves.
 fn bounds(mark: &Mark) -> Rect {
     let Mark::Path { segs, .. } = mark else {
         return mark.text_bounds().unwrap_or_default();

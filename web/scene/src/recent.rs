@@ -1,6 +1,7 @@
-//! Keeps the last results of a pure function that is too slow to call in every frame.
+//! A small cache for the results of a pure function that is too slow to call in every frame. When
+//! the cache is full, the oldest result is dropped.
 
-/// Enough for three stages and a chart, each at two sizes.
+/// The number of results kept, which is enough for three stages and a chart, each at two sizes.
 const CAPACITY: usize = 8;
 
 /// Arguments with their results, the oldest first.
@@ -9,9 +10,9 @@ pub(super) struct Recent<K, V>(Vec<(K, V)>);
 impl<K: PartialEq, V: Clone> Recent<K, V> {
     pub(super) const EMPTY: Self = Self(Vec::new());
 
-    /// The result for `key`, which is computed unless it is kept.
+    /// Returns the cached result for `key`, or else calls `compute` and caches its result.
     pub(super) fn get_or(&mut self, key: K, compute: impl FnOnce(&K) -> V) -> V {
-        if let Some((_, value)) = self.0.iter().find(|it| it.0 == key) {
+        if let Some((_, value)) = self.0.iter().find(|entry| entry.0 == key) {
             return value.clone();
         }
         if self.0.len() == CAPACITY {

@@ -9,20 +9,21 @@ use super::measure::SMALL;
 use super::shapes::on_circle;
 use super::{Ink, Scene, Seg};
 use crate::geometry::Point;
-use quorumscope_engine::model::stage::{Hue, Ring};
+use quorumscope_engine::drawing::stage::{Hue, Ring};
 use quorumscope_engine::t;
 use std::f32::consts::TAU;
 
 /// More slots than this cannot be counted at a glance, so a larger quorum is one growing arc.
 const MAX_SLOTS: u32 = 7;
-/// A thinner ring has no room for the outline of its empty slots, or for the dots of a second value.
+/// A ring thinner than this has no room for the outline of its empty slots, or for the dots of a
+/// second value.
 const MIN_DETAILED_WIDTH: f32 = 2.0;
 
-/// A smaller ring has no room for a word in its break.
+/// A ring with a smaller radius than this has no room for a word in its break.
 const MIN_LABELLED_RADIUS: f32 = 16.0;
 
-/// The width of an open ring, relative to a closed one. From a distance its gaps vanish, and only
-/// its width tells that it still lacks a vote.
+/// The width of an open ring, relative to a closed one. From a distance the gaps vanish, and only
+/// the width shows that a ring still lacks a vote.
 const OPEN_WIDTH: f32 = 0.7;
 
 /// The circle on which a ring lies.
@@ -36,7 +37,7 @@ pub(super) struct Track {
 }
 
 impl Track {
-    /// Returns the point that a vote flies to if it is the one with this index, from 0.
+    /// Returns the middle of the slot with this index, counted from 0. A vote flies to this point.
     pub(super) fn slot(self, index: u32, needed: u32) -> Point {
         self.point((index as f32 + 0.5) / needed.max(1) as f32)
     }
@@ -56,14 +57,14 @@ impl Track {
     }
 }
 
-/// Returns into how many slots the circle is divided. A ring without a quorum has at least two, so
-/// that a single input does not look like a closed ring.
+/// Returns the number of slots in a ring. A ring without a quorum has at least two, so that a
+/// single input does not look like a closed ring.
 pub(super) fn slot_count(ring: &Ring) -> u32 {
     ring.needed.max(if ring.has_quorum { 1 } else { 2 })
 }
 
-/// Draws the slot of a vote against as a red arc with a gap, whose ends are closed like those of a
-/// link that is cut. Returns the first slot after it.
+/// Draws the slot of a "no" vote as a red arc with a gap, whose ends are closed like those of a
+/// link that is cut. Returns the index of the first slot after the break.
 fn draw_break(scene: &mut Scene, ring: &Ring, track: Track) -> u32 {
     let needed = slot_count(ring);
     // Among many slots, the break takes several, so that it stays visible.
@@ -97,8 +98,8 @@ fn draw_break(scene: &mut Scene, ring: &Ring, track: Track) -> u32 {
     end
 }
 
-/// Draws a ring in the colour of its value. The second of two conflicting values `is_dotted`, so
-/// that the two differ in more than colour.
+/// Draws a ring in the colour of its value. Set `is_dotted` for the second of two conflicting
+/// values, so that the two differ in more than colour.
 pub(super) fn draw(scene: &mut Scene, ring: &Ring, track: Track, hue: Hue, is_dotted: bool) {
     let needed = slot_count(ring);
     let turn = |slots: u32| slots as f32 / needed as f32;
@@ -126,7 +127,8 @@ pub(super) fn draw(scene: &mut Scene, ring: &Ring, track: Track, hue: Hue, is_do
     let filled = if ring.is_closed {
         vec![Seg::Arc(track.centre, track.radius, 0.0, TAU)]
     } else {
-        // The round end of a line reaches half its width into the gap.
+        // Shorten the filled slots more than the empty ones, because the round end of a line
+        // reaches half its width into the gap.
         arcs(0, ring.held, track.width * 1.05)
     };
     // A light colour alone has too little contrast with the background.
@@ -139,6 +141,7 @@ pub(super) fn draw(scene: &mut Scene, ring: &Ring, track: Track, hue: Hue, is_do
         width -= 0.8;
     }
     scene.path(filled, None, Some((Ink::Kind(hue.0), width)));
+    // Each dot is a tiny line with round ends, so that all dots form one path.
     if is_dotted && is_detailed {
         let step = needed.div_ceil(MAX_SLOTS) as usize;
         let dots = (0..ring.held).step_by(step).flat_map(|slot| {

@@ -1,8 +1,13 @@
-//! Draws a system's schematic: the picture of its mechanism.
+//! Draws a system's *schematic*: a picture of its mechanism, such as the queues of a service or the
+//! phases of a MapReduce job.
+//!
+//! Each kind of schematic implements `Picture` in its own submodule, and loads with the systems
+//! that use it. This module finds the right kind for a run, and holds the small layout helpers that
+//! all kinds share.
 //!
 //! A schematic gives each slot of the arrangement a box, which takes the place of its card. So
-//! selection, faults by hand, partitions and the facts of a violation work as on any stage. Where it
-//! does not fit, the stage has its cards.
+//! selection, faults by hand, partitions and the facts of a violation work as on any stage. If the
+//! schematic does not fit, the stage falls back to cards.
 
 mod arrows;
 mod caches;
@@ -57,7 +62,7 @@ pub struct Kind {
 }
 
 impl Kind {
-    /// The kind of the schematic that a system declares, if it declares one.
+    /// Returns the kind of the schematic that a system declares, if it declares one.
     #[must_use]
     pub const fn of(declared: Option<Schematic>) -> Option<Self> {
         let Some(declared) = declared else {
@@ -72,18 +77,20 @@ impl Kind {
     }
 }
 
-/// The picture that a schematic's data draws, if it is of the kind that the run's system declares.
+/// Returns the picture that draws a schematic's data, if the data is of the kind that the run's
+/// system declares.
 pub(super) fn read<'a>(present: &Present, subject: &'a Subject) -> Option<&'a dyn Picture> {
     hooks::schematic_reader(index(present.spec.schematic?))?(&*subject.data)
 }
 
-/// What the places of the nodes in a board's schematic depend on, if it has one.
+/// Returns the sizes on which the places of the nodes in a board's schematic depend, if the board
+/// has one.
 pub(crate) fn sizes(board: &Board) -> Option<Sizes> {
     let subject = board.schematic.as_ref()?;
     Some(hooks::schematic_reader(subject.kind)?(&*subject.data)?.sizes())
 }
 
-/// Fills an empty layout, given the box and the tier of each slot.
+/// Fills an empty layout. `place` returns the box and the tier of each slot.
 fn arrange(
     present: &Present,
     layout: &mut Layout,
@@ -110,7 +117,7 @@ fn arrange(
     }
 }
 
-/// One of `count` equal rows of an area.
+/// Divides an area into `count` equal rows, and returns the row with this index.
 fn row(area: Rect, index: usize, count: usize) -> Rect {
     let h = area.h / count.max(1) as f32;
     Rect {
@@ -120,7 +127,7 @@ fn row(area: Rect, index: usize, count: usize) -> Rect {
     }
 }
 
-/// One of `count` equal columns of an area.
+/// Divides an area into `count` equal columns, and returns the column with this index.
 fn column(area: Rect, index: usize, count: usize) -> Rect {
     let w = area.w / count.max(1) as f32;
     Rect {
@@ -130,12 +137,12 @@ fn column(area: Rect, index: usize, count: usize) -> Rect {
     }
 }
 
-/// The middle of an area, of at most this size.
+/// Shrinks an area around its centre to at most this width and height.
 fn at_most(area: Rect, w: f32, h: f32) -> Rect {
     Rect::from_center(area.center(), (area.w.min(w), area.h.min(h)))
 }
 
-/// An entry of the legend, drawn around the middle of its picture.
+/// Returns a legend entry. `draw` receives the entry's scene and the middle of its picture.
 fn sample(description: &str, draw: &dyn Fn(&mut Scene, Point)) -> Entry {
     let mut scene = Scene::default();
     draw(&mut scene, at(SIZE.0 / 2.0, SIZE.1 / 2.0));

@@ -1,17 +1,18 @@
-//! The lower part of a figure's picture file: its sentence, and what a press on the picture does.
+//! Draws the band at the bottom of a figure's picture file. The band holds the figure's sentence,
+//! and says that pressing the picture opens the live figure.
 
 use super::measure::wrap;
 use super::{Align, Ink, Scene};
 use crate::geometry::{Rect, at};
 use quorumscope_engine::t;
 
-/// The sizes of type that are tried in turn, each with the most lines that it may have.
+/// The font sizes that are tried in turn, each with the maximum number of lines at that size.
 const SIZES: [(f32, usize); 3] = [(15.0, 2), (14.0, 3), (12.0, usize::MAX)];
 const MARGIN: f32 = 12.0;
-/// The height of the last row.
+/// The height of the last row, which holds the invitation to open the figure.
 const ROW: f32 = 32.0;
 
-/// The band, in a box of this width and height.
+/// Draws the band for a sentence, in a box of this width and height.
 pub fn sentence_band(sentence: &str, (width, height): (f32, f32)) -> Scene {
     let mut scene = Scene::default();
     let bounds = Rect::from_center(at(width / 2.0, height / 2.0), (width, height));
@@ -43,7 +44,7 @@ pub fn sentence_band(sentence: &str, (width, height): (f32, f32)) -> Scene {
     scene
 }
 
-/// The size of type for a sentence, and its lines, which are about equally long.
+/// Returns the font size for a sentence, and the sentence broken into lines of about equal length.
 fn fitted(sentence: &str, room: f32) -> (f32, Vec<String>) {
     let count = |size: f32, room: f32| wrap(sentence, size, false, room).len();
     let fitting = SIZES
@@ -51,6 +52,7 @@ fn fitted(sentence: &str, room: f32) -> (f32, Vec<String>) {
         .find(|(size, most)| count(*size, room) <= *most);
     let size = fitting.map_or(SIZES[0].0, |(size, _)| *size);
     let lines = count(size, room);
+    // Balance the lines by narrowing the room for as long as that adds no line.
     let mut least = room;
     while least > room / 2.0 && count(size, least - MARGIN) == lines {
         least -= MARGIN;

@@ -1,7 +1,8 @@
-//! A shape and a colour for each kind of message, the same in canvas and page.
+//! Gives each kind of message a shape and a colour, which are the same on the canvas and in the
+//! rest of the page.
 //!
-//! Kinds differ in shape and letter, and in colour unless that stands for values. Every shape is a
-//! polygon of about unit radius around (0, 0), with a letter at its centre.
+//! Kinds differ in shape and letter, and also in colour unless colours stand for values. Every
+//! shape is a polygon of about unit radius around (0, 0), with a letter at its centre.
 
 use crate::geometry::sin_cos;
 use quorumscope_engine::drawing::shape::CROSS;
@@ -14,7 +15,7 @@ pub(crate) const SHAPES: usize = 8;
 /// How many different colours there are for kinds.
 pub const COLOURS: usize = 8;
 
-/// The corners of the shape for a kind of message.
+/// Returns the corners of the shape for a kind of message.
 #[must_use]
 pub fn shape(kind: u8) -> Vec<(f32, f32)> {
     match usize::from(kind) % SHAPES {
@@ -30,13 +31,14 @@ pub fn shape(kind: u8) -> Vec<(f32, f32)> {
     }
 }
 
-/// The colour of a kind of message: an index into the theme's kinds.
+/// Returns the colour of a kind of message, as an index into the theme's palette.
 #[must_use]
 pub fn colour(kind: u8) -> u8 {
     (usize::from(kind) % COLOURS) as u8
 }
 
-/// The colour and the shape of a system's kind of message, as arguments of [`colour`] and [`shape`].
+/// Returns the colour and the shape of a system's kind of message, as arguments for [`colour`] and
+/// [`shape`].
 #[must_use]
 pub fn style(spec: &Spec, kind: u8) -> (u8, u8) {
     let hue = colour(spec.kind_hue(kind).0);
@@ -45,7 +47,8 @@ pub fn style(spec: &Spec, kind: u8) -> (u8, u8) {
     Look::of_kind(spec, kind).map_or((hue, shape), |look| (look.hue().0, look.shape()))
 }
 
-/// The downward offset of the letter from the shape's centre, in radii.
+/// Returns how far the letter sits below the shape's centre, in radii. In a triangle, the letter
+/// moves towards the wide side.
 #[must_use]
 pub fn letter_offset(kind: u8) -> f32 {
     match usize::from(kind) % SHAPES {
@@ -55,7 +58,7 @@ pub fn letter_offset(kind: u8) -> f32 {
     }
 }
 
-/// The font size of the letter, in radii.
+/// Returns the font size of the letter, in radii. A triangle has less room than the other shapes.
 #[must_use]
 pub fn letter_size(kind: u8) -> f32 {
     match usize::from(kind) % SHAPES {
@@ -64,7 +67,8 @@ pub fn letter_size(kind: u8) -> f32 {
     }
 }
 
-/// A polygon with its first corner up, turned by `turn` of a full turn.
+/// Returns a regular polygon with its first corner at the top, rotated clockwise by the fraction
+/// `turn` of a full turn.
 #[must_use]
 pub(crate) fn polygon(corners: usize, turn: f32, radius: f32) -> Vec<(f32, f32)> {
     (0..corners)
@@ -72,7 +76,7 @@ pub(crate) fn polygon(corners: usize, turn: f32, radius: f32) -> Vec<(f32, f32)>
         .collect()
 }
 
-/// A diagonal cross with broad arms.
+/// Returns a diagonal cross with broad arms.
 fn cross() -> Vec<(f32, f32)> {
     let corner = |index: u8| {
         let (turn, radius) = [(0.0, 0.42), (0.085, 1.2), (0.165, 1.2)][usize::from(index % 3)];
@@ -81,7 +85,7 @@ fn cross() -> Vec<(f32, f32)> {
     (0..12).map(corner).collect()
 }
 
-/// A star, its first point up.
+/// Returns a star with its first point at the top, whose corners alternate between two radii.
 #[must_use]
 pub fn star(points: usize, outer: f32, inner: f32) -> Vec<(f32, f32)> {
     (0..2 * points)
@@ -92,14 +96,15 @@ pub fn star(points: usize, outer: f32, inner: f32) -> Vec<(f32, f32)> {
         .collect()
 }
 
-/// The point at an angle, in turns clockwise from the top.
+/// Returns the point at `radius` from the origin, at an angle in turns clockwise from the top.
 #[must_use]
 pub(crate) fn on_circle(turn: f32, radius: f32) -> (f32, f32) {
     let (sin, cos) = sin_cos(turn * TAU);
     (radius * sin, -radius * cos)
 }
 
-/// A polygon as the `points` of an SVG polygon of this size.
+/// Formats a polygon as the `points` attribute of an SVG polygon, centred on (`middle`, `middle`)
+/// and scaled by `radius`.
 #[must_use]
 pub fn svg_points(corners: &[(f32, f32)], middle: f32, radius: f32) -> String {
     let point =

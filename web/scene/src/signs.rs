@@ -1,16 +1,19 @@
-//! The symbols and words of a picture, which explain themselves when they are pointed at.
+//! Lets the page explain the symbols and words of a picture when the visitor points at them.
+//!
+//! Drawing code records each symbol that it draws with `Scene::sign`. Texts need no record, because
+//! they can be found among the scene's marks.
 
 use super::{Mark, Scene};
 use crate::geometry::{Point, Rect};
 use quorumscope_engine::t;
 
-/// The size of the area in which a symbol is found.
+/// The side of the square around a symbol within which the pointer finds it.
 const REACH: f32 = 22.0;
 
 /// A symbol without words.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Symbol {
-    /// What only the observer knows.
+    /// Marks what only the observer knows.
     Eye,
     /// A leader.
     Crown,
@@ -31,7 +34,7 @@ pub enum Symbol {
 }
 
 impl Symbol {
-    /// Its name and its meaning.
+    /// Returns the symbol's translated name and explanation.
     #[must_use]
     pub fn explained(self) -> [&'static str; 2] {
         match self {
@@ -92,16 +95,21 @@ pub enum Sign {
 }
 
 impl Scene {
-    /// Notes that a symbol is drawn around a point.
+    /// Records that a symbol is drawn around a point.
     pub(crate) fn sign(&mut self, middle: Point, symbol: Symbol) {
         self.symbols.push((middle, symbol));
     }
 
-    /// All signs with their areas: the symbols, and then the texts from front to back.
+    /// Returns all signs with their areas: first the symbols and then the texts, each from front to
+    /// back.
     pub fn signs(&self) -> impl Iterator<Item = (Rect, Sign)> {
         let symbols = self.symbols.iter().rev();
-        let symbols =
-            symbols.map(|(at, it)| (Rect::from_center(*at, (REACH, REACH)), Sign::Symbol(*it)));
+        let symbols = symbols.map(|(at, symbol)| {
+            (
+                Rect::from_center(*at, (REACH, REACH)),
+                Sign::Symbol(*symbol),
+            )
+        });
         symbols.chain(self.marks.iter().rev().filter_map(|mark| match mark {
             Mark::Text { text, .. } => {
                 Some((mark.text_bounds()?.inflate(2.0), Sign::Text(text.clone())))
@@ -110,7 +118,7 @@ impl Scene {
         }))
     }
 
-    /// The sign at a point, with its area.
+    /// Returns the sign at a point, with its area.
     pub fn sign_at(&self, point: Point) -> Option<(Rect, Sign)> {
         self.signs().find(|sign| sign.0.contains(point))
     }

@@ -1,4 +1,5 @@
-//! What a sentence does not name is quiet and legible, in every system.
+//! Tests that in every system, whatever a sentence does not name is drawn faintly but stays
+//! legible.
 
 use super::*;
 use crate::lane::Lane;
@@ -15,7 +16,7 @@ use quorumscope_systems::LISTED;
 
 const SIZES: [(f32, f32); 2] = [(640.0, 260.0), (360.0, 260.0)];
 
-/// Instants of the first presets of each system, with their names.
+/// Returns instants of the first presets of each system, with their names.
 fn instants() -> Vec<(String, Present)> {
     let mut all = Vec::new();
     for system in LISTED.iter() {
@@ -63,11 +64,12 @@ fn luminance(colour: [f32; 3]) -> f32 {
     0.2126 * red + 0.7152 * green + 0.0722 * blue
 }
 
-/// The contrast of the text with this index against the fills under its middle.
+/// Returns the contrast of the text with this index against the fills under its middle.
 fn contrast(scene: &Scene, index: usize, ink: Ink, theme: Theme) -> f32 {
     let middle = bounds(&scene.marks[index]).center();
     let mut ground = channels(Ink::Paper, theme);
-    // The bounds of a message's slanted tail say nothing, and a halo hides the tail itself.
+    // Skip a message's slanted tail: its bounds do not show what it covers, and a halo hides the
+    // tail anyway.
     let has_halo = matches!(scene.marks[index], Mark::Text { halo: true, .. });
     let is_tail =
         |mark: &Mark| matches!(mark, Mark::Path { segs, alpha: ..1.0, .. } if segs.len() == 4);
@@ -75,7 +77,7 @@ fn contrast(scene: &Scene, index: usize, ink: Ink, theme: Theme) -> f32 {
         .iter()
         .filter(|mark| !(has_halo && is_tail(mark)))
     {
-        // The dots of a crowd are one path, whose bounds say nothing.
+        // The dots of a crowd are one path, whose bounds do not show what it covers.
         if let Mark::Path {
             fill: Some(fill),
             alpha,

@@ -1,5 +1,8 @@
-//! Draws a ring whose slots hold different values. Each slot is a segment in the colour of its value,
-//! and has the value's letter where the ring is wide enough.
+//! Draws a ring whose slots hold different values, unlike a ring of matching votes.
+//!
+//! Each slot is a segment in the colour of its value, and shows the value's letter if the ring is
+//! wide enough. A segment is solid if the node counts the value, pale if the value is provisional,
+//! and dashed if a default stands in for it.
 
 use super::{MIN_DETAILED_WIDTH, Track, slot_count};
 use crate::geometry::Point;
@@ -8,13 +11,13 @@ use crate::{Ink, Scene, Seg};
 use quorumscope_engine::drawing::stage::{Hue, InputSource, Ring, RingInput};
 use std::f32::consts::TAU;
 
-/// A narrower ring has no room for letters.
+/// A ring narrower than this has no room for letters.
 pub(crate) const MIN_LETTERED_WIDTH: f32 = 11.0;
 /// A segment that is shorter than this has no room for a letter either.
 const MIN_LETTERED_LENGTH: f32 = 10.0;
-/// How strong the colour of a value is while the node does not count it.
+/// The opacity of a value's colour while the node does not count the value.
 const TINT: f32 = 0.3;
-/// A segment's curve has a corner at every such part of a turn.
+/// The angle between two corners of the polygon that approximates a segment, in turns.
 const STEP: f32 = 1.0 / 60.0;
 
 /// The part of a ring that one input takes, between two angles in turns.
@@ -24,6 +27,7 @@ struct Segment {
     to: f32,
 }
 
+/// Returns the segment of each input, clockwise from the top.
 fn segments(ring: &Ring) -> impl Iterator<Item = Segment> {
     let slots = slot_count(ring) as f32;
     ring.inputs.iter().scan(0, move |first, input| {

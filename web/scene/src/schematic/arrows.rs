@@ -1,7 +1,8 @@
-//! The messages of Byzantine nodes that stay in the picture after they have arrived.
+//! Keeps the messages of Byzantine nodes in the picture after they have arrived.
 //!
-//! The stage draws them as the spokes of every other lie. A spoke has no head and no glyph, so it
-//! cannot be taken for a message that is still in flight.
+//! This schematic draws nothing itself. It reports those messages to the stage, which draws them as
+//! spokes, like every other lie. A spoke has no head and no glyph, so it cannot be mistaken for a
+//! message that is still in flight.
 
 use super::{Picture, sample};
 use crate::conflict::LookStyle;
@@ -35,7 +36,8 @@ impl Picture for Arrows {
         Some(all)
     }
 
-    /// The description of the conflict already says what each Byzantine node tells whom.
+    /// Returns no sentences, because the description of the conflict already says what each
+    /// Byzantine node sent to whom.
     fn describe(&self, _: &Present) -> Vec<String> {
         Vec::new()
     }

@@ -1,4 +1,9 @@
-//! Caching: a row for each reader, with its cache near and the origin far.
+//! Draws the schematic of caching: a row for each reader, with its cache nearby and the origin far
+//! away.
+//!
+//! A *reader* is a box for one or more clients, and shows the latency and the results of their last
+//! reads. A server shows the versions that it stores. Each version has its own colour and shape, so
+//! a stale copy is easy to spot. The `plan` module turns latencies into distances.
 
 mod plan;
 
@@ -24,7 +29,7 @@ use quorumscope_session::present::Present;
 use quorumscope_session::regions;
 use quorumscope_session::schematic::Sizes;
 
-/// The height of the line of a reader's last reads, and the width of each.
+/// The height of the line that shows a reader's last reads, and the width of each read.
 const HISTORY: f32 = 14.0;
 const READ: f32 = 12.0;
 const SOURCE: Pen = Pen::new(SMALL, false, Ink::Muted);
@@ -137,7 +142,7 @@ fn region(present: &Present, node: NodeId) -> Option<String> {
     regions::title_of(present.board.regions.as_ref()?, node)
 }
 
-/// The last reads of these clients, oldest first.
+/// Returns the last `count` reads of these clients, oldest first.
 fn latest(caches: &Caches, clients: &[NodeId], count: usize) -> Vec<Read> {
     let mut reads = Vec::from_iter(
         caches
@@ -154,7 +159,7 @@ fn stale() -> Text {
     Text::from(t!("stale")).toned(Tone::Bad)
 }
 
-/// Who answered a read, if no link shows it.
+/// Returns a text that names the server that answered a read, if no link shows it.
 fn source(present: &Present, read: &Read) -> Option<Text> {
     let server = read.detour?;
     let title = present.names().title(&[server]);
@@ -163,8 +168,10 @@ fn source(present: &Present, read: &Read) -> Option<Text> {
     Some(Text::from(from(title.full)).or(from(place.unwrap_or(title.short))))
 }
 
-/// A reader shows the latency of its last read. Below it is the source of that read if no link
-/// shows it, or else its last reads if they differ in their results.
+/// Draws a reader with the latency of its last read.
+///
+/// A footer names the source of that read if no link shows it. Otherwise the footer shows the last
+/// few reads, unless all of them returned the first version and were fresh.
 fn draw_reader(canvas: &mut Canvas<'_>, node: &Node<'_>, caches: &Caches) {
     let reads = latest(caches, node.ids, ((node.bounds.w - 8.0) / READ) as usize);
     let is_usual = |read: &Read| read.version == Some(Hue::BLUE) && !read.is_stale;
@@ -202,6 +209,7 @@ fn draw_reader(canvas: &mut Canvas<'_>, node: &Node<'_>, caches: &Caches) {
     }
 }
 
+/// Draws one read as a chip of its version, underlined if it was stale, or as a cross if it failed.
 fn draw_read(scene: &mut Scene, read: &Read, room: Rect) {
     let bounds = Rect::from_center(room.center().offset(0.0, -2.0), (9.0, 9.0));
     match read.version {
@@ -216,6 +224,8 @@ fn draw_read(scene: &mut Scene, read: &Read, room: Rect) {
     }
 }
 
+/// Draws the origin or a cache: its name, a note such as "stale" or its region, and the versions
+/// that it stores.
 fn draw_server(canvas: &mut Canvas<'_>, node: &Node<'_>, has_many_keys: bool) {
     let id = node.ids[0];
     let mut cells = &[][..];
@@ -235,7 +245,7 @@ fn draw_server(canvas: &mut Canvas<'_>, node: &Node<'_>, has_many_keys: bool) {
     } else if note.is_empty()
         && (id == ORIGIN || home_rows(canvas.present, &readers(canvas.present)).is_none())
     {
-        // The name of a cache may hold its region already.
+        // Leave out the region if the cache's name already contains it.
         let region = region(canvas.present, id).unwrap_or_default();
         if !node.card.title.full.contains(&region) {
             note = region.into();

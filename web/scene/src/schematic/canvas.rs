@@ -1,4 +1,9 @@
-//! What all schematics draw alike: the boxes and names of nodes, and messages in flight.
+//! Draws what all schematics have in common: the boxes and names of nodes, and the messages in
+//! flight.
+//!
+//! A schematic receives a [`Canvas`], which holds the layers of the stage. The schematic first
+//! draws its nodes, then calls `begin_messages` to reserve their areas, and finally draws each
+//! message as a glyph or as a chip.
 
 use super::chip::Chip;
 use super::row;
@@ -26,7 +31,7 @@ use quorumscope_session::target::Target;
 /// The height of a line of text.
 pub(super) const LINE: f32 = 14.0;
 
-/// A schematic being drawn.
+/// The layers and the inputs with which a picture is drawn.
 pub(crate) struct Canvas<'a> {
     /// The layers, from back to front.
     pub(crate) below: &'a mut Scene,
@@ -52,25 +57,27 @@ pub(super) struct Message<'a> {
     pub(super) index: usize,
     pub(super) flight: &'a InFlight,
     pub(super) label: &'a MessageLabel,
-    /// Whether it is routine, or beside the point of the sentence.
+    /// Whether the message is faint, because it is routine or is not what the current sentence is
+    /// about.
     pub(super) is_faint: bool,
     pub(super) lane: Lane,
-    /// The fraction of its way that it has covered.
+    /// The fraction of its lane that the message has covered.
     pub(super) fraction: f32,
     pub(super) shape: u8,
-    /// Its colour as a glyph.
+    /// The colour of the message when it is drawn as a glyph.
     pub(super) ink: Ink,
 }
 
 impl Message<'_> {
-    /// The same as a grey glyph, for a picture whose colours stand for what messages carry.
+    /// Turns the message into a grey glyph of this shape, for a picture whose colours stand for
+    /// what messages carry.
     pub(super) const fn plain(mut self, shape: u8) -> Self {
         (self.shape, self.ink) = (shape, Ink::Muted);
         self
     }
 }
 
-/// The key to the messages that are [plain](Message::plain) glyphs of this shape.
+/// Returns the key for the messages that are [plain](Message::plain) glyphs of this shape.
 pub(super) fn plain_key(name: &'static str, shape: u8) -> Key {
     Key::new(name, &|scene, middle| {
         glyph(scene, shape, Ink::Muted, middle, 5.5);
@@ -82,7 +89,7 @@ pub(super) fn ink(hue: Hue) -> Ink {
 }
 
 impl<'a> Canvas<'a> {
-    /// The nodes, by slot.
+    /// Returns the nodes, one for each slot.
     pub(super) fn nodes(&self) -> Vec<Node<'a>> {
         let present = self.present;
         let view = self.view;
@@ -99,7 +106,7 @@ impl<'a> Canvas<'a> {
         )
     }
 
-    /// Draws the box of a node, with what was done to it.
+    /// Draws the box of a node, with the marks of its faults.
     pub(super) fn frame(&mut self, node: &Node<'_>, bounds: Rect) {
         // The colours inside need their usual background, so a traitor has only a rim of spikes.
         if node.status.byzantine && !node.status.down {
@@ -107,7 +114,8 @@ impl<'a> Canvas<'a> {
         }
         let status = Status {
             byzantine: false,
-            // Every request starts a timeout, and only one that may expire is worth a ring.
+            // Every request starts a timeout, so show only a timeout that is getting close to
+            // expiring.
             timeout: node
                 .status
                 .timeout
@@ -118,14 +126,15 @@ impl<'a> Canvas<'a> {
         self.above.hit_rect(node.bounds, Target::Node(node.ids[0]));
     }
 
-    /// Writes a node's name, and below or beside it a fault or else `note`.
+    /// Writes a node's name, with its most important fault or else `note`. The second text goes
+    /// below the name if `room` is tall enough, and otherwise beside it.
     pub(super) fn name(&mut self, node: &Node<'_>, title: &Text, note: &Text, room: Rect) {
         let pen = Pen::new(if room.w < 70.0 { SMALL } else { 12.0 }, true, Ink::Ink);
         let note = node.status.tags.first().unwrap_or(note);
         let is_tall = room.h >= 2.0 * LINE - 2.0;
         let is_long = self.has_longer_peer(node, pen, room.w);
         let fits = |word: &str| word.len() > 2 && width(word, pen.size, pen.bold) <= room.w;
-        // The last space comes first, so that "Server 1 ×0.5" keeps its number.
+        // Try to break at the last space first, so that "Server 1 ×0.5" keeps its number.
         let breaks = [title.full.rsplit_once(' '), title.full.split_once(' ')];
         let mut breaks = breaks.into_iter().flatten();
         let halves = breaks.find(|(first, second)| fits(first) && fits(second));
@@ -169,7 +178,8 @@ impl<'a> Canvas<'a> {
         }
     }
 
-    /// Whether some full name in a node's role does not fit. All of them are then short.
+    /// Returns whether any full name in the node's role is too wide for `room`. If so, all names in
+    /// the role are shortened alike.
     fn has_longer_peer(&self, node: &Node<'_>, pen: Pen, room: f32) -> bool {
         let board = &self.present.board;
         let role = |id| self.present.membership.role_index(id);
@@ -180,7 +190,8 @@ impl<'a> Canvas<'a> {
         })
     }
 
-    /// Draws a node's receive buffer and router above or below it, or without room on its edge.
+    /// Draws a node's receive buffer and router queue above or below the node. If there is no room
+    /// there, draws them on the node's edge.
     fn buffers(&mut self, node: &Node<'_>) {
         const PLACE: f32 = 20.0;
         let bounds = node.bounds;
@@ -219,8 +230,11 @@ impl<'a> Canvas<'a> {
         }
     }
 
-    /// Reserves the nodes and the texts so far, draws the network's queues, and
-    /// returns the messages, unless they are a crowd.
+    /// Prepares for drawing messages, and returns the messages in flight. The list is empty if they
+    /// are so many that the stage draws them as a crowd.
+    ///
+    /// This reserves the areas of the nodes and of the texts drawn so far, and draws the network's
+    /// queues.
     pub(super) fn begin_messages(&mut self) -> Vec<Message<'a>> {
         let present = self.present;
         let layout = self.layout;
@@ -260,7 +274,8 @@ impl<'a> Canvas<'a> {
         }))
     }
 
-    /// Lets the pointer find a message, and marks it if it is selected or false.
+    /// Adds a hit region for a message and reserves its area. Also marks the message if it is
+    /// selected or false.
     pub(super) fn mark(&mut self, message: &Message<'_>, middle: Point, radius: f32) {
         let transit = &message.flight.transit;
         self.messages
@@ -303,13 +318,14 @@ impl<'a> Canvas<'a> {
         });
     }
 
-    /// Draws all messages with their trails. One that carries a version is a chip.
+    /// Draws all messages with their trails. A message that carries a version is drawn as a chip.
     pub(super) fn versioned_messages(&mut self) {
         let all = self.begin_messages();
         self.versioned(&all);
     }
 
-    /// The same, for messages that have been begun.
+    /// Draws messages like [`Self::versioned_messages`], for a caller that has already called
+    /// [`Self::begin_messages`].
     pub(super) fn versioned(&mut self, all: &[Message<'_>]) {
         let mut chips = Vec::new();
         for message in all {
@@ -339,7 +355,7 @@ impl<'a> Canvas<'a> {
                 None => self.glyph(message, middle, 6.0),
             }
         }
-        // The room for texts goes first to those that matter.
+        // Draw the important chips first, so that they get the room for their texts.
         for is_faint in [false, true] {
             for &(message, middle, chip, text) in &chips {
                 if message.is_faint == is_faint {
@@ -349,7 +365,8 @@ impl<'a> Canvas<'a> {
         }
     }
 
-    /// Draws a chip in flight. Where its text has no room, it is small and lies behind the others.
+    /// Draws a message in flight as a chip. If its text has no room, the chip is small and lies
+    /// behind the others.
     pub(super) fn flying_chip(
         &mut self,
         message: &Message<'_>,
@@ -367,7 +384,8 @@ impl<'a> Canvas<'a> {
         if is_free(bounds, self.layout, self.taken) {
             self.taken.push(bounds);
             if is_unnamed {
-                // A tint would let its trail strike out its text.
+                // A pale chip needs an opaque base, or the message's trail would strike out its
+                // text.
                 self.above.rounded_rect(bounds, 8.0, Some(Ink::Paper), None);
             }
             chip.draw(self.above, bounds, &[text]);
@@ -378,8 +396,8 @@ impl<'a> Canvas<'a> {
     }
 }
 
-/// The keys of the kinds that have been sent, and of which `is_glyph` says that [`Canvas::glyph`]
-/// draws them.
+/// Returns the keys for the kinds of message that have been sent. `is_glyph` says which kinds
+/// [`Canvas::glyph`] draws.
 pub(super) fn kind_keys(present: &Present, is_glyph: &dyn Fn(u8) -> bool) -> Vec<Key> {
     let kinds = (0_u8..).zip(present.kinds.iter().zip(&present.stats.sent));
     let drawn = kinds.filter(|(index, (_, sent))| **sent > 0 && is_glyph(*index));
@@ -391,7 +409,7 @@ pub(super) fn kind_keys(present: &Present, is_glyph: &dyn Fn(u8) -> bool) -> Vec
     }))
 }
 
-/// The longest form of a name that fits.
+/// Returns the longest form of a name that fits, abbreviating it as a last resort.
 fn fitted(pen: Pen, name: &Text, room: f32) -> Option<FittedText> {
     pen.fit(name, room).or_else(|| {
         let first = name.short.split(' ').next().filter(|word| !word.is_empty());
@@ -402,7 +420,7 @@ fn fitted(pen: Pen, name: &Text, room: f32) -> Option<FittedText> {
     })
 }
 
-/// Draws a shape of a message. A response is hollow, so that the requests stand out.
+/// Draws the shape of a message. A response is hollow, so that the requests stand out.
 pub(super) fn glyph(
     scene: &mut Scene,
     form: u8,

@@ -1,4 +1,5 @@
-//! A chip: a version or a word, in a box of its colour.
+//! Draws *chips* for schematics. A chip is a small coloured box that stands for a version of a
+//! value, or for a word in a MapReduce job.
 
 use super::canvas::ink;
 use super::{at_most, column, row};
@@ -10,19 +11,21 @@ use crate::shapes::colour;
 use crate::{Ink, Scene};
 use quorumscope_engine::drawing::stage::{Cell, Fill, Hue};
 
-/// The usual height of a chip, and the least that has room for a text.
+/// The usual height of a chip, and the minimum height at which it has room for a text.
 pub(super) const HEIGHT: f32 = 20.0;
 pub(super) const MIN_HEIGHT: f32 = 11.5;
 
+/// The style of a chip.
 #[derive(Clone, Copy)]
 pub(super) struct Chip {
     pub(super) hue: Hue,
     pub(super) fill: Fill,
-    /// Whether its colour also gives it a shape, so that consecutive versions differ in both.
+    /// Whether the colour also decides the shape, so that consecutive versions differ in both.
     is_shaped: bool,
 }
 
 impl Chip {
+    /// Returns the chip of the version with this colour.
     pub(super) const fn version(hue: Hue) -> Self {
         Self {
             hue,
@@ -31,7 +34,7 @@ impl Chip {
         }
     }
 
-    /// That of the word with this index.
+    /// Returns the chip of the word with this index.
     pub(super) const fn word(index: usize) -> Self {
         Self {
             hue: Hue::nth(index as u64 + 1),
@@ -40,7 +43,7 @@ impl Chip {
         }
     }
 
-    /// The same, but only a tint unless it `is_final`.
+    /// Returns this chip with a solid fill if `is_final`, and otherwise with a pale tint.
     pub(super) const fn solid_if(mut self, is_final: bool) -> Self {
         self.fill = if is_final {
             Fill::Solid
@@ -50,7 +53,7 @@ impl Chip {
         self
     }
 
-    /// Draws it with the first of these texts that fits.
+    /// Draws the chip with the first of `texts` that fits.
     pub(super) fn draw(self, scene: &mut Scene, bounds: Rect, texts: &[&str]) {
         let (fill, edge, alpha, text_ink) = match self.fill {
             Fill::Solid => (
@@ -98,8 +101,11 @@ impl Chip {
     }
 }
 
-/// Draws the versions that a node stores, and counts those that do not fit with `more` others. A bar
-/// is the time that one has left.
+/// Draws the versions that a node stores, as a grid of chips. A bar below a chip shows the time
+/// that the version has left.
+///
+/// A count such as "+3" stands for the cells that do not fit, plus `more` that the caller has left
+/// out.
 pub(super) fn entries(scene: &mut Scene, cells: &[Cell], more: usize, room: Rect) {
     const MIN_WIDTH: f32 = 15.0;
     let all = cells.len() + more;

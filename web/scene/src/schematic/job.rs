@@ -1,5 +1,11 @@
-//! A MapReduce job: a lane for each DataNode, and a column for each phase. A word keeps its colour
-//! from its block to its count.
+//! Draws the schematic of a MapReduce job that counts words.
+//!
+//! Each DataNode has a horizontal lane, and each phase has a column: store, map, shuffle and
+//! reduce. The client stands at the right. A word keeps its colour all the way from its block to
+//! its final count, so the reader can follow it across the picture.
+//!
+//! The `plan` module computes the positions, `words` draws the contents of blocks and tasks, and
+//! `shuffle` draws the paths between them.
 
 mod plan;
 mod shuffle;
@@ -26,7 +32,8 @@ use quorumscope_session::present::Present;
 use quorumscope_session::schematic::Sizes;
 use quorumscope_session::target::Target;
 
-/// The words and counts of the stripes in a key. A block has none before the job begins.
+/// The words and counts for the sample stripes in the legend. Real ones cannot be used, because a
+/// block has none before the job begins.
 const SAMPLE: &[(usize, u32)] = &[(0, 3), (1, 2), (2, 1)];
 
 impl Picture for Job {
@@ -161,7 +168,7 @@ impl Picture for Job {
     }
 }
 
-/// The index of the attempt that the one with this index repeats.
+/// Returns the index of the previous attempt at the same task, if there is one.
 fn predecessor(job: &Job, index: usize) -> Option<usize> {
     let own = &job.tasks[index];
     job.tasks[..index]
@@ -169,7 +176,8 @@ fn predecessor(job: &Job, index: usize) -> Option<usize> {
         .rposition(|other| (other.is_reduce, other.number) == (own.is_reduce, own.number))
 }
 
-/// Draws a DataNode's lane and its blocks. A block that was read elsewhere is a spare copy.
+/// Draws a DataNode's lane and its blocks. A block whose map task read another replica is pale, as
+/// a spare copy.
 fn draw_lane(
     canvas: &mut Canvas<'_>,
     node: &Node<'_>,
@@ -233,7 +241,8 @@ fn draw_lane(
         let drawn = readers.filter(|(task, _)| task.node != id || grid.is_one_column());
         reads.extend(drawn.map(|(task, map)| (bounds, map.bounds, task.node != id)));
     }
-    // Behind a block, a line would seem to begin at that block.
+    // Draw the lines last, because a line that passed behind a block would seem to begin at that
+    // block.
     for (block, map, is_remote) in reads {
         draw_read(canvas.above, block, map, is_remote);
     }
@@ -271,6 +280,7 @@ fn draw_read(scene: &mut Scene, block: Rect, map: Rect, is_remote: bool) {
     );
 }
 
+/// Returns the part of the client's box below its name.
 fn result_area(client: Rect) -> Rect {
     rect(
         client.x + 3.0,
@@ -280,7 +290,8 @@ fn result_area(client: Rect) -> Rect {
     )
 }
 
-/// Draws the file until it is stored, and the counts once they are read.
+/// Draws the client, with the file's blocks until they are stored, and the final counts once they
+/// have been read.
 fn draw_client(canvas: &mut Canvas<'_>, node: &Node<'_>, job: &Job) {
     let area = result_area(node.bounds);
     canvas.name(
@@ -301,6 +312,7 @@ fn draw_client(canvas: &mut Canvas<'_>, node: &Node<'_>, job: &Job) {
     }
 }
 
+/// Draws one attempt at a task, with a progress bar while it runs.
 fn draw_task(scene: &mut Scene, job: &Job, task: &TaskAttempt, place: AttemptPlace) {
     let bounds = place.bounds;
     if task.state == TaskState::Lost {
@@ -318,6 +330,7 @@ fn draw_task(scene: &mut Scene, job: &Job, task: &TaskAttempt, place: AttemptPla
     }
 }
 
+/// Draws a lost attempt as a dashed red box with a cross.
 fn draw_lost(scene: &mut Scene, name: &str, place: Rect) {
     scene
         .rounded_rect(place, 4.0, Some(Ink::BadWash), Some((Ink::Bad, 1.25)))
@@ -335,7 +348,8 @@ fn draw_lost(scene: &mut Scene, name: &str, place: Rect) {
     }
 }
 
-/// Draws the arrow from an attempt to the next, which is a backup unless the first is lost.
+/// Draws the arrow from one attempt to the next. The arrow is red if the `first` was lost, and has
+/// the warning colour if the next is a backup.
 fn draw_move(scene: &mut Scene, from: Rect, to: Rect, first: TaskState) {
     let [from, to] = [from, to].map(|task| at(task.x - 2.0, task.center().y));
     let lane = Lane::bent(from, to, 34.0 / (to.y - from.y));

@@ -1,4 +1,12 @@
-//! A service: a request is one dot, from its client through a queue to a core.
+//! Draws the schematic of a service, in which a request is one dot that travels from its client
+//! through a queue to a core.
+//!
+//! The tiers of the service stand from left to right. Each machine is a queue followed by a box
+//! with its cores, and the clients show their last results. A run about availability is drawn
+//! differently, as strips of up and down time.
+//!
+//! The submodules compute the positions (`plan`), and draw the clients' results (`results`), the
+//! frames around providers (`owners`), the strips (`strips`) and the keys above the stage (`keys`).
 
 mod keys;
 mod owners;
@@ -200,12 +208,14 @@ impl Picture for ServiceQueues {
     }
 }
 
-/// The strips of a run about availability, if they fit.
+/// Returns the uptime data and the plan of its strips, if the run is about availability and the
+/// strips fit.
 fn strips_in(service: &ServiceQueues, area: Rect) -> Option<(&Uptime, strips::StripPlan)> {
     let uptime = service.uptime.as_ref()?;
     Some((uptime, strips::StripPlan::of(uptime, area)?))
 }
 
+/// Returns whether a machine's queue is at its capacity and all its cores are busy.
 fn is_full(machine: &ServiceMachine) -> bool {
     machine
         .capacity
@@ -213,6 +223,8 @@ fn is_full(machine: &ServiceMachine) -> bool {
         && machine.cores.iter().all(Option::is_some)
 }
 
+/// Draws a machine's box, its cores and its queue. A machine that is down has a cross, and a dashed
+/// line in place of its queue.
 fn draw_machine(canvas: &mut Canvas<'_>, node: &Node<'_>, machine: &ServiceMachine, part: &Part) {
     let body = part.body();
     let cores = part.cores();
@@ -247,7 +259,7 @@ fn draw_machine(canvas: &mut Canvas<'_>, node: &Node<'_>, machine: &ServiceMachi
         let place = column(row(cores, index / columns, rows), index % columns, columns);
         core(canvas.above, place.center(), part.core * 0.42, *task);
     }
-    // Requests that wait for a provider hang on the server's far side.
+    // Requests that are waiting for a provider hang on the server's right edge.
     for call in 0..machine.calls.min((body.h / 8.0) as usize) {
         let place = at(body.right() + 1.0, body.y + 5.0 + 8.0 * call as f32);
         canvas
@@ -259,10 +271,13 @@ fn draw_machine(canvas: &mut Canvas<'_>, node: &Node<'_>, machine: &ServiceMachi
     }
 }
 
+/// Draws a machine's queue, with a count of the entries that do not fit, and the word "full" if it
+/// is.
 fn draw_queue(canvas: &mut Canvas<'_>, machine: &ServiceMachine, part: &Part) {
     let queue = part.queue();
     let is_full = is_full(machine);
-    // A longer queue gives its last places to the number of the entries that are not drawn.
+    // A queue with more entries than places gives its last places to a count of those that are not
+    // drawn.
     let room = ((machine.length.max(1).ilog10() as f32 * 7.5 + 19.0) / part.pitch).ceil() as usize;
     let shown = if machine.length > queue.places {
         queue.places.saturating_sub(room)
@@ -289,7 +304,7 @@ fn draw_queue(canvas: &mut Canvas<'_>, machine: &ServiceMachine, part: &Part) {
             Ink::Bad,
         );
     }
-    // The word stands within the node's bounds, or wholly above them.
+    // The word "full" stands either within the node's bounds or wholly above them.
     let top = if queue.bounds.y - part.bounds.y > LINE {
         queue.bounds.y
     } else {
@@ -312,7 +327,8 @@ fn draw_queue(canvas: &mut Canvas<'_>, machine: &ServiceMachine, part: &Part) {
     }
 }
 
-/// Draws a core. Its request arrives as a whole dot, and is used up clockwise.
+/// Draws a core. `task` is the colour of its request and the fraction that is done. The request
+/// starts as a whole dot, and is used up clockwise.
 fn core(scene: &mut Scene, middle: Point, radius: f32, task: Option<(Hue, f32)>) {
     let Some((hue, done)) = task else {
         scene.disc(middle, radius, Some(Ink::Paper), Some((Ink::Edge, 1.0)));
@@ -327,7 +343,7 @@ fn core(scene: &mut Scene, middle: Point, radius: f32, task: Option<(Hue, f32)>)
     scene.disc(middle, radius, None, Some((ink(hue), 1.5)));
 }
 
-/// Draws a sign of no entry.
+/// Draws a "no entry" sign.
 fn barrier(scene: &mut Scene, middle: Point) {
     scene.disc(middle, 6.0, Some(Ink::Bad), None);
     scene.line(
@@ -338,11 +354,11 @@ fn barrier(scene: &mut Scene, middle: Point) {
     );
 }
 
-/// The machine at one end of a message's way, with its place.
+/// The machine at one end of a message's path, with its place, or `None` for a client.
 type End<'a> = Option<(&'a ServiceMachine, &'a Part)>;
 
-/// Where a message is. A request goes on to the first free place, a response leaves along the queue,
-/// and a rejection bounces off its mouth.
+/// Returns the position of a message. A request travels on to the first free place of the queue, a
+/// response leaves along the queue, and a rejection bounces off the queue's mouth.
 fn position(message: &Message<'_>, from: End<'_>, to: End<'_>) -> Point {
     let lane = message.lane;
     let flight = message.flight;

@@ -1,4 +1,8 @@
-//! A replicated store: the replicas in a row, within the outlines of a write quorum and a read quorum.
+//! Draws the schematic of a replicated store with quorums.
+//!
+//! The replicas stand in a row above their clients. A tinted outline surrounds the replicas of the
+//! write quorum, and a dashed one surrounds those of the read quorum. The replicas in both are
+//! highlighted, and the picture says so if the quorums do not overlap. Colours stand for versions.
 
 use super::arrow;
 use super::canvas::{Canvas, LINE, Message, Node, ink, plain_key};
@@ -19,12 +23,13 @@ use quorumscope_engine::t;
 use quorumscope_session::present::Present;
 use quorumscope_session::schematic::Sizes;
 
-/// The least room for a replica and for a client.
+/// The minimum width for a replica and for a client.
 const MIN_REPLICA: f32 = 36.0;
 const MIN_CLIENT: f32 = 70.0;
 /// The width of a client whose name and operation are whole.
 const MAX_CLIENT: f32 = 128.0;
-/// How far an outline reaches on the side of its name, and on the other.
+/// How far a quorum's outline reaches beyond the replicas: on the side of its name, and on the
+/// other side.
 const FAR: f32 = 13.0;
 const NEAR: f32 = 6.0;
 
@@ -168,12 +173,12 @@ fn has_one_key(quorums: &QuorumOperation) -> bool {
     quorums.replicas.iter().all(|cells| cells.len() <= 1)
 }
 
-/// The most room that a replica can use, with the gap to its neighbours.
+/// Returns the most width that a replica can use, including the gap to its neighbours.
 fn replica_room(quorums: &QuorumOperation) -> f32 {
     if has_one_key(quorums) { 140.0 } else { 190.0 }
 }
 
-/// Draws the messages. Colours stand for versions, so one that carries none is grey.
+/// Draws the messages. Colours stand for versions, so a message that carries none is grey.
 fn draw_messages(canvas: &mut Canvas<'_>) {
     let membership = canvas.present.membership;
     let names = canvas.taken.clone();
@@ -185,7 +190,7 @@ fn draw_messages(canvas: &mut Canvas<'_>) {
     canvas.versioned(&all);
 }
 
-/// The nearest fraction of its way at which no name covers a message.
+/// Returns the fraction of its lane, near its true one, at which no name covers a message.
 fn clear_of(names: &[Rect], message: &Message<'_>) -> f32 {
     let is_clear = |fraction: &f32| {
         let middle = message.lane.at(message.lane.inset(*fraction, 14.0));
@@ -197,6 +202,7 @@ fn clear_of(names: &[Rect], message: &Message<'_>) -> f32 {
     near.find(is_clear).unwrap_or(message.fraction)
 }
 
+/// Returns the replicas that are in both quorums.
 fn common(quorums: &QuorumOperation) -> Vec<NodeId> {
     quorums
         .read
@@ -244,7 +250,8 @@ fn draw_client(canvas: &mut Canvas<'_>, node: &Node<'_>, header: Rect, body: Rec
     }
 }
 
-/// Keeps the replies to the last read, because the replicas may have changed since.
+/// Draws the replies to the last read as lasting arrows, because the replicas may have changed
+/// since. The arrows disappear while the reader waits for another operation.
 fn draw_replies(canvas: &mut Canvas<'_>, quorums: &QuorumOperation) {
     let layout = canvas.layout;
     let reader = quorums.reader;
@@ -269,7 +276,7 @@ fn draw_replies(canvas: &mut Canvas<'_>, quorums: &QuorumOperation) {
     }
 }
 
-/// The bounds of each run of neighbours among these replicas.
+/// Returns the bounds of each run of adjacent replicas among `nodes`.
 fn runs(nodes: &[NodeId], layout: &Layout) -> Vec<Rect> {
     Vec::from_iter(
         nodes
@@ -285,7 +292,8 @@ fn runs(nodes: &[NodeId], layout: &Layout) -> Vec<Rect> {
     )
 }
 
-/// If a member has another version by now, the outline must not pass for the quorum of that one.
+/// Returns the name of the write quorum. The name says "earlier" if a member has another version by
+/// now, so that the outline is not mistaken for the quorum of that version.
 fn write_name(quorums: &QuorumOperation) -> &'static str {
     let has_version = |node: &NodeId| {
         quorums.replicas[node.index()]
@@ -299,6 +307,7 @@ fn write_name(quorums: &QuorumOperation) -> &'static str {
     }
 }
 
+/// Draws the outlines of both quorums and of their overlap, with their names.
 fn draw_quorums(canvas: &mut Canvas<'_>, quorums: &QuorumOperation) {
     let layout = canvas.layout;
     let line = layout.nodes[0].bounds();
@@ -335,7 +344,8 @@ fn draw_quorums(canvas: &mut Canvas<'_>, quorums: &QuorumOperation) {
             ),
             None,
         );
-        // The name leaves the room below the common replicas to theirs.
+        // Put the name at an end that is not in the write quorum, leaving the room below the common
+        // replicas for their own name.
         let is_left_common = both.iter().any(|common| common.x == run.x);
         let x = if is_left_common {
             run.right() - line.w / 2.0
@@ -382,7 +392,8 @@ fn draw_name(canvas: &mut Canvas<'_>, name: &str, ink: Ink, anchors: Vec<Point>)
     }
 }
 
-/// Draws a write quorum in the colour of its version, or else a read quorum.
+/// Draws the outline of a write quorum in the colour of its `version`. Without a version, draws the
+/// dashed outline of a read quorum.
 fn outline(scene: &mut Scene, bounds: Rect, version: Option<Hue>) {
     if let Some(colour) = version.map(ink) {
         scene

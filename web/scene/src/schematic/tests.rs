@@ -1,4 +1,5 @@
-//! Each schematic fits its sliders' whole range, and shows what its run holds.
+//! Tests that each schematic fits over the whole range of its sliders, and shows the true state of
+//! its run.
 
 mod topics;
 mod words;
@@ -21,7 +22,7 @@ use quorumscope_session::testing::seek;
 use quorumscope_systems::{LISTED, presets};
 use serde_json::{Value, json};
 
-/// A preset with some of its fields replaced, at this many milliseconds.
+/// Returns the instant at `ms` milliseconds of a preset in which some fields are replaced.
 fn run(preset: &str, changes: &Value, ms: u64) -> Present {
     let mut document: Value =
         serde_json::from_str(presets::find(preset).unwrap().document).unwrap();
@@ -57,7 +58,7 @@ fn count(present: &Present, wanted: &str) -> usize {
         .count()
 }
 
-/// How many separate lines of a colour are drawn.
+/// Counts the separate lines of a colour.
 fn strokes(present: &Present, wanted: Ink) -> usize {
     let marks = render(present, STAGES[0]).1.marks.into_iter();
     let lines = marks.flat_map(|mark| match mark {
@@ -297,7 +298,7 @@ fn a_finished_map_has_a_source_which_may_be_remote() {
     assert!(remote > 0);
 }
 
-/// Whether the line of a read goes from the lane of one DataNode to that of another.
+/// Returns whether the line of a read goes from the lane of one DataNode to that of another.
 fn has_line(present: &Present, from: NodeId, to: NodeId) -> bool {
     let (layout, scene) = render(present, STAGES[0]);
     let is_in = |node: NodeId, y: f32| {

@@ -1,7 +1,8 @@
-//! Places readers and caches by their latency.
+//! Places the readers and the caches so that distance on the screen shows latency.
 //!
-//! One scale holds for a reader's ways to the origin and to its cache. The cache stands on the way
-//! to the origin, so no reader moves when one is added, and the rest of that way is drawn too short.
+//! The origin stands at the right. One scale applies to a reader's distances from the origin and
+//! from its cache. The cache stands on the way to the origin, so that no reader moves when a cache
+//! is added. The price is that the link from the cache to the origin is drawn too short.
 
 use crate::geometry::{Point, Rect, at};
 use quorumscope_engine::base::sorted::insertion_sort_by_key;
@@ -18,9 +19,9 @@ const MIN_LINK: f32 = 14.0;
 /// The boxes of all nodes.
 pub(super) struct CachePlan {
     pub(super) origin: Rect,
-    /// By the order of their IDs.
+    /// The boxes of the caches, in the order of their IDs.
     pub(super) caches: Vec<Rect>,
-    /// With the first client of each.
+    /// The box of each reader, with the first client in that box.
     pub(super) readers: Vec<(NodeId, Rect)>,
 }
 
@@ -40,7 +41,8 @@ impl CachePlan {
             (server, wanted.1.min(area.h)),
         );
         let longest = area.w - server - reader;
-        // Rows stay close on a tall stage, where they would use up the length of the links.
+        // Keep the rows close together on a tall stage, where their vertical distances would use up
+        // the length of the links.
         let pitch = |rows: usize, height: f32| {
             let spread = 0.6 * longest / (rows.max(2) - 1) as f32;
             spread.max(height + 6.0).min(area.h / rows.max(1) as f32)
@@ -60,6 +62,8 @@ impl CachePlan {
             let size = (reader, (step - 4.0).min(54.0));
             (*first, Rect::from_center(middle, size))
         }));
+        // A cache stands in the row of its region's readers. If the caches have no such rows, they
+        // are spread evenly and serve all readers.
         let homes = home_rows(present, &firsts);
         let caches = Vec::from_iter((0..count).map(|index| {
             let cache = NodeId(index as u16 + 1);
@@ -74,7 +78,8 @@ impl CachePlan {
                 let near = latency(present, *first, cache);
                 let far = latency(present, cache, ORIGIN);
                 let room = port.x - bounds.right() - server;
-                // The shorter part of the way must not be drawn as the longer one.
+                // If the cache is nearer to the reader than to the origin, it must not be drawn
+                // nearer to the origin.
                 let share = (near / (near + far).max(1.0)).max(0.5);
                 let link = (scale * near).min(room * share);
                 bounds.right() + link.min(room - MIN_LINK).max(MIN_LINK)
@@ -91,7 +96,8 @@ impl CachePlan {
     }
 }
 
-/// The pixels for a microsecond with which the furthest reader reaches the edge of the stage.
+/// Returns the scale, in pixels per microsecond, at which the furthest reader just reaches the edge
+/// of the stage.
 fn scale(present: &Present, readers: &[NodeId], rows: &[f32], port: Point, room: f32) -> f32 {
     let each = readers.iter().zip(rows).map(|(reader, y)| {
         at(port.x - room, *y).distance(port) / latency(present, *reader, ORIGIN).max(1.0)
@@ -99,18 +105,19 @@ fn scale(present: &Present, readers: &[NodeId], rows: &[f32], port: Point, room:
     each.fold(f32::MAX, f32::min)
 }
 
-/// The horizontal extent of a link with this length and height.
+/// Returns the horizontal extent of a link with this length and vertical extent.
 fn leg(length: f32, rise: f32) -> f32 {
     (length * length - rise * rise).max(0.0).sqrt()
 }
 
-/// The one-way latency in microseconds. Without regions, all links are equally long.
+/// Returns the one-way latency in microseconds. Without regions, all links count as equally long.
 fn latency(present: &Present, from: NodeId, to: NodeId) -> f32 {
     let regions = present.board.regions.as_ref();
     regions.map_or(1000.0, |regions| regions.one_way_latency(from, to).0 as f32)
 }
 
-/// The first client of each box. Their order does not change as caches are added.
+/// Returns the first client of each reader's box, in an order that does not change as caches are
+/// added.
 pub(super) fn readers(present: &Present) -> Vec<NodeId> {
     let firsts = present.board.arrangement.slots().map(|slot| slot.nodes[0]);
     let mut readers = Vec::from_iter(firsts.filter(|node| present.membership.is_client(*node)));
@@ -118,7 +125,8 @@ pub(super) fn readers(present: &Present) -> Vec<NodeId> {
     readers
 }
 
-/// For each cache, the row of the readers in its region, if each has its own.
+/// Returns, for each cache, the row of the readers in its region. Returns `None` unless every cache
+/// has a row of its own.
 pub(super) fn home_rows(present: &Present, readers: &[NodeId]) -> Option<Vec<usize>> {
     let regions = present.board.regions.as_ref()?;
     let mut rows = Vec::new();

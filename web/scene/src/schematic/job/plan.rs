@@ -1,4 +1,8 @@
-//! The lanes and columns of a job, and the places of its tasks.
+//! Computes the lanes and columns of a MapReduce job's schematic, and the places of its tasks.
+//!
+//! The plan leaves room for each DataNode's share of the blocks and tasks from the start, so that
+//! little moves while the job runs. Columns and gaps give up spare room if that lets the words be
+//! spelt out.
 
 use super::words;
 use crate::geometry::{Rect, at, rect};
@@ -14,21 +18,23 @@ const SHUFFLE: usize = 2;
 pub(super) const REDUCE: usize = 3;
 /// The room before each column and its usual width, as fractions of a lane without its name.
 const COLUMNS: [(f32, f32); 4] = [(0.005, 0.31), (0.035, 0.21), (0.01, 0.17), (0.01, 0.24)];
-/// The least width in which the paths of the shuffle can be told apart.
+/// The minimum width in which the paths of the shuffle can be told apart.
 const MIN_SHUFFLE: f32 = 30.0;
 const SHUFFLE_TITLE: f32 = 40.0;
 const MIN_LANE: f32 = 20.0;
 const GAP: f32 = 2.0;
-/// The height of a row of chips, and what a lane and the client's box need besides their rows.
+/// The height of a row of chips, and the height that a lane and the client's box need besides their
+/// rows.
 const ROW: f32 = HEIGHT + 6.0;
 const LANE_MARGIN: f32 = 16.0;
 const CLIENT_MARGIN: f32 = 36.0;
-/// What that box needs besides the width of a chip.
+/// The width that the client's box needs besides the width of a chip.
 const CLIENT_PADDING: f32 = 8.0;
 /// The height of a box with a name and a note.
 const NAME_HEIGHT: f32 = 42.0;
 
-/// The rows that a lane can use: for its share of the blocks, of the map outputs or of the sums.
+/// Returns the number of rows that a lane can use, for its share of the blocks, of the map outputs
+/// or of the sums.
 pub(super) fn lane_rows(job: &Job) -> usize {
     let share = |count: usize| count.div_ceil(job.workers.len().max(1));
     let replicas = share(job.blocks.len() * job.replication).min(job.blocks.len());
@@ -37,8 +43,10 @@ pub(super) fn lane_rows(job: &Job) -> usize {
     replicas.max(outputs).max(sums).max(2)
 }
 
-/// The widths of the columns in a lane of this size. Those with room to spare give it to the others,
-/// if that lets all words be whole; `whole` has the [widths for that](words::whole_widths).
+/// Returns the widths of the columns in a lane of this size.
+///
+/// Columns with room to spare give it to the others, if that lets all words be spelt out. `whole`
+/// holds the [widths that whole words need](words::whole_widths).
 fn widths(job: &Job, whole: Option<(f32, f32)>, w: f32, h: f32) -> [f32; 4] {
     let usual = COLUMNS.map(|(_, share)| share * w);
     let Some((block, count)) = whole else {
@@ -55,7 +63,8 @@ fn widths(job: &Job, whole: Option<(f32, f32)>, w: f32, h: f32) -> [f32; 4] {
             std::array::from_fn(|index| least[index] + spare[index].max(0.0) * kept)
         })
     };
-    // In a low lane, words stand side by side. One reduce task may get all of them.
+    // In a low lane, words stand side by side, and one reduce task may get all of them. Try to fit
+    // all those chips, and then settle for fewer.
     let maps = job.blocks.len().div_ceil(job.workers.len().max(1));
     let mapped = longest_output(job).div_ceil(text_rows(h / maps.max(1) as f32));
     let reduced = job.words.len().div_ceil(text_rows(h));
@@ -63,36 +72,39 @@ fn widths(job: &Job, whole: Option<(f32, f32)>, w: f32, h: f32) -> [f32; 4] {
     wishes.into_iter().find_map(shared).unwrap_or(usual)
 }
 
-/// The most distinct words of a block.
+/// Returns the largest number of distinct words in any block.
 fn longest_output(job: &Job) -> usize {
     let lengths = job.blocks.iter().map(|block| block.counts.len());
     lengths.max().unwrap_or(0)
 }
 
-/// How many rows of chips with a text this height has, at least one.
+/// Returns how many rows of chips with a text fit in this height, but at least one.
 fn text_rows(h: f32) -> usize {
     ((h / (MIN_HEIGHT + GAP)) as usize).max(1)
 }
 
-/// The room between two rows of this height.
+/// Returns the usual gap between two rows of this height.
 fn usual_gap(h: f32) -> f32 {
     (h * 0.12).min(7.0)
 }
 
-/// That between two lanes. It gives way if that lets each word have its own row.
+/// Returns the gap between two lanes of this height. The gap shrinks if that lets each word have
+/// its own row.
 fn lane_gap(job: &Job, h: f32) -> f32 {
     let usual = usual_gap(h);
     let spare = h - GAP - (MIN_HEIGHT + GAP) * lane_rows(job) as f32 - 0.1;
     if spare < 0.0 { usual } else { usual.min(spare) }
 }
 
-/// The rows that the client can use: for its blocks, and then for the counts.
+/// Returns the number of rows that the client can use, first for its blocks and later for the
+/// counts.
 pub(super) fn client_rows(job: &Job) -> usize {
     job.blocks.len().max(job.words.len())
 }
 
+/// The positions of a job's lanes, columns and client.
 pub(super) struct JobPlan {
-    /// The room of the NameNodes' names, and their number.
+    /// The area for the NameNodes' boxes, and the number of NameNodes.
     masters: (Rect, usize),
     pub(super) lanes: Rect,
     count: usize,
@@ -103,10 +115,12 @@ pub(super) struct JobPlan {
 }
 
 impl JobPlan {
+    /// Lays out a job in an area, or returns `None` if the area is too small.
     pub(super) fn of(job: &Job, area: Rect) -> Option<Self> {
         let whole = words::whole_widths(job);
         let (name, client) = if area.w >= 560.0 {
-            // The client has the blocks first, so it grows a little to spell them.
+            // The client holds the blocks at first, so its box grows a little if that lets them be
+            // spelt out.
             let spelled = whole.map_or(0.0, |(block, _)| block + CLIENT_PADDING);
             let is_modest = spelled <= area.w * 0.2;
             (
@@ -122,7 +136,7 @@ impl JobPlan {
         // On a phone, the words of the blocks need all the room there is.
         let share = if area.w < 360.0 { 0.98 } else { 0.97 };
         let lanes = rect(used.x, used.y + top, used.w * share - client, used.h - top);
-        // Messages between servers pass beside their names.
+        // Leave a gap after the servers' names, where the messages between servers pass.
         let left = name + (area.w - 340.0).clamp(0.0, 400.0) * 0.07;
         let count = job.workers.len();
         let inner = lanes.w - left;
@@ -149,8 +163,8 @@ impl JobPlan {
         })
     }
 
-    /// The room of each column's title. That of a narrow shuffle reaches over the maps, whose own
-    /// title is short.
+    /// Returns the room for each column's title. The title of a narrow shuffle column reaches over
+    /// the map column, whose own title is short.
     pub(super) fn titles(&self) -> [Rect; 4] {
         let mut titles = self.columns;
         let shuffle = &mut titles[SHUFFLE];
@@ -159,7 +173,7 @@ impl JobPlan {
         titles
     }
 
-    /// The row of a server.
+    /// Returns the row of a server.
     pub(super) fn lane(&self, node: NodeId) -> Rect {
         let (room, masters) = self.masters;
         let (own, gap) = match node.index().checked_sub(masters) {
@@ -172,7 +186,7 @@ impl JobPlan {
         at_most(own, own.w, own.h - gap)
     }
 
-    /// The box with a server's name.
+    /// Returns the box with a server's name.
     pub(super) fn name(&self, node: NodeId) -> Rect {
         let start = Rect {
             w: self.masters.0.w,
@@ -181,7 +195,7 @@ impl JobPlan {
         at_most(start, start.w, NAME_HEIGHT)
     }
 
-    /// Where a DataNode's lane crosses a column.
+    /// Returns the area where a DataNode's lane crosses a column.
     pub(super) fn cell(&self, node: NodeId, column: usize) -> Rect {
         let lane = self.lane(node);
         Rect {
@@ -191,7 +205,8 @@ impl JobPlan {
         }
     }
 
-    /// The place of each attempt. A lane has room for its share of the tasks before they begin.
+    /// Returns the place of each attempt. A lane keeps room for its share of the tasks even before
+    /// they begin.
     pub(super) fn tasks(&self, job: &Job) -> Vec<AttemptPlace> {
         Vec::from_iter(job.tasks.iter().enumerate().map(|(index, task)| {
             let is_beside =
@@ -210,7 +225,7 @@ impl JobPlan {
             let cell = self.cell(task.node, column);
             let room = ItemGrid::of(cell, count, cell.w)
                 .cell(job.tasks[..index].iter().filter(is_beside).count());
-            // The gap between tasks gives way if that gives the words another row.
+            // Shrink the gap between tasks if that gives the words another row.
             let rows = task.counts.len().min(text_rows(room.h));
             let spare = room.h - (MIN_HEIGHT + GAP) * rows as f32 - 0.01;
             let usual = (room.h * 0.14).min(8.0);
@@ -230,11 +245,11 @@ impl JobPlan {
 #[derive(Clone, Copy)]
 pub(super) struct AttemptPlace {
     pub(super) bounds: Rect,
-    /// The chips of its words, unless they are stripes.
+    /// The grid for the chips of the attempt's words, or `None` if the words are drawn as stripes.
     pub(super) words: Option<ItemGrid>,
 }
 
-/// Places for equal things, in as few columns as leave each the height of a text.
+/// A grid of places for equal items, in as few columns as leave each item the height of a text.
 #[derive(Clone, Copy)]
 pub(super) struct ItemGrid {
     area: Rect,
@@ -243,7 +258,7 @@ pub(super) struct ItemGrid {
 }
 
 impl ItemGrid {
-    /// That for `count` things, which have no use for more than this width.
+    /// Returns a grid for `count` items that need no more than `width` pixels each.
     pub(super) fn of(area: Rect, count: usize, width: f32) -> Self {
         let fitting = |height: f32| count.div_ceil(((area.h / (height + GAP)) as usize).max(1));
         let columns = fitting(HEIGHT)
@@ -261,7 +276,8 @@ impl ItemGrid {
         self.columns == 1
     }
 
-    /// The height at which a line meets a chip. The lines of one row keep apart.
+    /// Returns the y coordinate at which a line meets a chip. Chips in the same row get different
+    /// heights, so that their lines stay apart.
     pub(super) fn level(self, index: usize) -> f32 {
         let within = row(self.chip(index), index % self.columns, self.columns);
         within.center().y
@@ -275,6 +291,7 @@ impl ItemGrid {
         )
     }
 
+    /// Returns the bounds of the chip with this index, with a gap to its neighbours.
     pub(super) fn chip(self, index: usize) -> Rect {
         let cell = self.cell(index);
         at_most(cell, (cell.w - GAP).max(1.0), HEIGHT.min(cell.h - GAP))

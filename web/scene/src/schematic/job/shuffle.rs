@@ -1,4 +1,9 @@
-//! The paths of the words from map tasks to reduce tasks and on to the client, and what is in flight.
+//! Draws the shuffle of a MapReduce job: the paths of the words from map tasks to reduce tasks, and
+//! on to the client.
+//!
+//! Each path has the colour of its word, and stays in the picture once the word has arrived. A word
+//! that is still in flight travels along its path as a chip. This module draws the job's other
+//! messages too.
 
 use super::plan::AttemptPlace;
 use super::words;
@@ -10,10 +15,10 @@ use crate::{Scene, Seg};
 use quorumscope_engine::drawing::schematic::{Job, TaskState};
 use quorumscope_engine::drawing::shape::DOT;
 
-/// With more paths, they are hairlines, and the words on them are dots.
+/// With more paths than this, the paths become thin, and the words on them become dots.
 const MAX_BOLD: usize = 24;
 
-/// A path that leaves and arrives horizontally.
+/// An S-shaped path between two points, which leaves and arrives horizontally.
 #[derive(Clone, Copy)]
 pub(super) struct ShuffleCurve(pub(super) Point, pub(super) Point);
 
@@ -27,7 +32,8 @@ impl ShuffleCurve {
         at(self.0.lerp(self.1, fraction).x, self.0.lerp(self.1, rise).y)
     }
 
-    /// Its two parabolas, up to a fraction of its width.
+    /// Returns the path up to a fraction of its width. The path consists of two parabolas that meet
+    /// in the middle.
     pub(super) fn up_to(self, fraction: f32) -> Vec<Seg> {
         let mut path = vec![Seg::Move(self.0)];
         for (from, to) in [(0.0, fraction.min(0.5)), (0.5, fraction)] {
@@ -43,7 +49,7 @@ impl ShuffleCurve {
     }
 }
 
-/// Where a word leaves a task: at the right of its chip, or of the stripes.
+/// Returns the point at which a word leaves a task: at the right of its chip, or of the stripes.
 fn exit(job: &Job, places: &[AttemptPlace], task: usize, word: usize) -> Point {
     let counts = &job.tasks[task].counts;
     let index = counts.iter().position(|(own, _)| *own == word).unwrap_or(0);
@@ -54,7 +60,7 @@ fn exit(job: &Job, places: &[AttemptPlace], task: usize, word: usize) -> Point {
     }
 }
 
-/// The path of a word from the edge of a map task to that of a reduce task.
+/// Returns the path of a word from the edge of a map task to the edge of a reduce task.
 fn path(job: &Job, places: &[AttemptPlace], ends: (usize, usize), word: usize) -> ShuffleCurve {
     let (map, reduce) = ends;
     ShuffleCurve(
@@ -63,7 +69,8 @@ fn path(job: &Job, places: &[AttemptPlace], ends: (usize, usize), word: usize) -
     )
 }
 
-/// A curve up to a fraction, after a straight line that leads to it behind the chips of a row.
+/// Returns a curve up to a fraction, preceded by a straight line from `start`. The line passes
+/// behind the other chips in the word's row.
 fn led_from(start: Point, curve: ShuffleCurve, fraction: f32) -> Vec<Seg> {
     let mut path = curve.up_to(fraction);
     path[0] = Seg::Line(curve.0);
@@ -90,7 +97,7 @@ fn draw_word(scene: &mut Scene, job: &Job, word: usize, path: Vec<Seg>) {
         .faded(alpha);
 }
 
-/// Draws the way of every count that has arrived, as one path for each word.
+/// Draws the route of every count that has arrived, as one path for each word.
 pub(super) fn draw_paths(scene: &mut Scene, job: &Job, places: &[AttemptPlace], result: Rect) {
     let mut paths = vec![Vec::new(); job.words.len()];
     let results = words::grid(result, job.words.len());
@@ -126,7 +133,8 @@ pub(super) fn draw_paths(scene: &mut Scene, job: &Job, places: &[AttemptPlace], 
     }
 }
 
-/// Draws blocks as stripes, map outputs as words on their paths, and all else as grey dots.
+/// Draws the messages in flight: blocks as stripes, map outputs as words on their paths, and all
+/// others as grey dots.
 pub(super) fn draw_messages(canvas: &mut Canvas<'_>, job: &Job, places: &[AttemptPlace]) {
     for message in canvas.begin_messages() {
         let message = message.plain(DOT);
@@ -164,7 +172,8 @@ pub(super) fn draw_messages(canvas: &mut Canvas<'_>, job: &Job, places: &[Attemp
                 canvas.mark(&message, head, 3.0);
                 canvas.messages.disc(head, 3.0, Some(ink(chip.hue)), None);
             } else {
-                // Near a task, the word would cover the task's own.
+                // Limit the chip's text near either end of the path, where it would cover the
+                // task's own words.
                 let room = 2.0 * (head.x - curve.0.x).min(curve.1.x - head.x);
                 let text = words::label(job, word, Some(count), room.min(words::WIDTH));
                 canvas.flying_chip(&message, head, chip, &text.unwrap_or_default());

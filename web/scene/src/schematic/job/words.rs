@@ -1,4 +1,7 @@
-//! Words as chips with their counts. Too many become stripes, whose widths are their shares.
+//! Draws the words in the blocks and tasks of a MapReduce job.
+//!
+//! Where there is room, each word is a chip with its text and its count. Otherwise the whole block
+//! or task becomes a row of *stripes*, one for each word, whose widths show the words' shares.
 
 use super::plan::{AttemptPlace, ItemGrid};
 use crate::geometry::{Rect, at, rect};
@@ -9,23 +12,25 @@ use crate::schematic::column;
 use crate::{Ink, Scene};
 use quorumscope_engine::drawing::schematic::{Job, TaskAttempt, TaskState};
 
-/// The width of a chip with a word and its count, and the least of stripes beside a name.
+/// The usual width of a chip with a word and its count, and the minimum width of the stripes beside
+/// a name.
 pub(super) const WIDTH: f32 = 56.0;
 const MIN_WIDTH: f32 = 12.0;
-/// A narrower chip has a whole word, or only its colour.
+/// A chip narrower than this shows either a whole word or only its colour.
 const MIN_ABRIDGED: f32 = WIDTH * 0.8;
-/// What a chip needs besides the width of its text.
+/// The width that a chip needs besides its text.
 const PADDING: f32 = 3.5;
-/// The same for a name before stripes.
+/// The width that a name before stripes needs besides its text.
 const NAME_PADDING: f32 = 5.0;
-/// With more blocks, a reduce task does not show the terms of its sums.
+/// With more blocks than this, a reduce task does not show the terms of its sums.
 const FEW: usize = 4;
 
 pub(super) fn grid(area: Rect, count: usize) -> ItemGrid {
     ItemGrid::of(area, count, WIDTH * 1.5)
 }
 
-/// The places of a task's words, unless one has no room, and so all are stripes.
+/// Returns the grid for a task's words, or `None` if any word has no room, in which case all become
+/// stripes.
 pub(super) fn listed(job: &Job, task: &TaskAttempt, place: Rect) -> Option<ItemGrid> {
     let grid = grid(place, task.counts.len());
     let has_room =
@@ -33,13 +38,13 @@ pub(super) fn listed(job: &Job, task: &TaskAttempt, place: Rect) -> Option<ItemG
     (!task.counts.is_empty() && task.counts.iter().all(has_room)).then_some(grid)
 }
 
-/// The rows that a task takes of this room.
+/// Returns the number of rows that a task takes in this room.
 pub(super) fn rows(job: &Job, task: &TaskAttempt, room: Rect) -> usize {
     listed(job, task, room).map_or(1, |grid| grid.rows)
 }
 
-/// The text of a chip of this width: a word, with its count once it has one. Only a word that is
-/// too long for a chip of about the usual width is abridged.
+/// Returns the text for a chip of width `w`: a word, with its count once it has one. A word is
+/// abridged only on a chip of about the usual width. Returns `None` if no text fits.
 pub(super) fn label(job: &Job, word: usize, count: Option<u32>, w: f32) -> Option<String> {
     let suffix = count.map_or(String::new(), |count| format!(" {count}"));
     let room = w - width(&suffix, SMALL, true) - PADDING;
@@ -48,7 +53,7 @@ pub(super) fn label(job: &Job, word: usize, count: Option<u32>, w: f32) -> Optio
     (short == whole || w >= MIN_ABRIDGED).then(|| short + &suffix)
 }
 
-/// The width that a block can use.
+/// Returns the most width that a block can use.
 pub(super) fn block_width(job: &Job) -> f32 {
     WIDTH
         * job
@@ -58,15 +63,15 @@ pub(super) fn block_width(job: &Job) -> f32 {
             .fold(0.7, f32::max)
 }
 
-/// The width of a word within a block.
+/// Returns the width of a word within a block.
 fn needed(word: &str) -> f32 {
     width(word, SMALL, true) + PADDING + 1.0
 }
 
-/// The least widths in which every block and every count have whole words. `None` unless all blocks
-/// are short enough to be written out.
+/// Returns the minimum widths at which every block, and every count, shows whole words. Returns
+/// `None` unless all blocks are short enough to be written out.
 pub(super) fn whole_widths(job: &Job) -> Option<(f32, f32)> {
-    /// Keeps rounding errors from costing a word.
+    /// Extra width, so that a rounding error never shortens a word.
     const SLACK: f32 = 0.1;
     let mut widest = 0.0_f32;
     for block in &job.blocks {
@@ -80,9 +85,10 @@ pub(super) fn whole_widths(job: &Job) -> Option<(f32, f32)> {
     Some((widest + SLACK, count + SLACK))
 }
 
-/// The text and the width of each word of a block, if each has room to be whole or to have an ellipsis.
+/// Returns the text and the width of each word of a block, stretched to fill `room`. Returns `None`
+/// unless every word fits, either whole or with an ellipsis.
 fn fitted_words(job: &Job, text: &[usize], room: f32) -> Option<Vec<(String, f32)>> {
-    /// The least that an abridged word may take.
+    /// The minimum width to which a word is abridged.
     const ABRIDGED: f32 = 40.0;
     let words = text.iter().map(|word| job.words[*word]);
     let longest = if words.clone().map(needed).sum::<f32>() <= room {
@@ -105,10 +111,12 @@ fn fitted_words(job: &Job, text: &[usize], room: f32) -> Option<Vec<(String, f32
     (!all.is_empty()).then_some(all)
 }
 
+/// Draws a block as its words, or as stripes if they do not fit. The block is pale unless it
+/// `is_used`.
 pub(super) fn draw_block(scene: &mut Scene, job: &Job, index: usize, bounds: Rect, is_used: bool) {
     let block = &job.blocks[index];
     let Some(words) = fitted_words(job, &block.text, bounds.w) else {
-        // A bare number would read as a count.
+        // The short name is "#3" and not "3", because a bare number would read as a count.
         let number = match block.name.trim_start_matches(char::is_alphabetic) {
             "" => String::new(),
             digits => format!("#{digits}"),
@@ -131,7 +139,7 @@ pub(super) fn draw_block(scene: &mut Scene, job: &Job, index: usize, bounds: Rec
     }
 }
 
-/// Draws stripes, and before them the first of these names that has room.
+/// Draws stripes in a box, preceded by the first of `names` that has room.
 fn draw_summary(
     scene: &mut Scene,
     names: &[&str],
@@ -167,7 +175,8 @@ fn draw_summary(
     );
 }
 
-/// Draws a stripe for each word. Those that would be hairlines are left out.
+/// Draws a stripe for each word, as wide as the word's share. Stripes under two pixels wide are
+/// left out.
 pub(super) fn stripes(scene: &mut Scene, counts: &[(usize, u32)], bounds: Rect, alpha: f32) {
     let all: u32 = counts.iter().map(|(_, count)| count).sum();
     let visible = || {
@@ -202,7 +211,8 @@ pub(super) fn draw_count(
     count: Option<u32>,
     bounds: Rect,
 ) {
-    // A count alone would say nothing. Without room, the colour identifies the word.
+    // A count alone would say nothing, so keep the word's initial. If that has no room either, only
+    // the colour identifies the word.
     let initial = || {
         let letter = job.words[word].chars().next()?;
         (bounds.w >= MIN_ABRIDGED).then_some(format!("{letter}… {}", count?))
@@ -238,7 +248,7 @@ pub(super) fn draw_task(scene: &mut Scene, job: &Job, task: &TaskAttempt, place:
                 .filter(|(other, _)| *other == word);
             let sum = Vec::from_iter(parts.map(|(_, count)| count.to_string())).join("+");
             let terms = column(bounds, 0, 2);
-            // The sign ties even a single term to its word.
+            // The equals sign ties even a single term to its word.
             let sum = if sum.is_empty() {
                 sum
             } else {

@@ -1,4 +1,5 @@
-//! The keys to the marks of a service. One that is unusual appears once the run has drawn it.
+//! Builds the keys that the strip above the stage shows for a service. The key of an unusual mark,
+//! such as a retry, appears only once the run has drawn that mark.
 
 use super::{barrier, results, strips};
 use crate::legend::Key;
@@ -10,6 +11,7 @@ use quorumscope_engine::drawing::stage::Hue;
 use quorumscope_engine::{t, text};
 use quorumscope_session::present::Present;
 
+/// Returns the keys for the marks that the service's picture uses.
 pub(super) fn legend_keys(service: &ServiceQueues, present: &Present) -> Vec<Key> {
     let message = |name, form, hue| {
         Key::new(name, &|scene, middle| {
@@ -46,7 +48,8 @@ pub(super) fn legend_keys(service: &ServiceQueues, present: &Present) -> Vec<Key
     if has_ended(RequestEnding::Fallback) {
         keys.push(message(t!("fallback response"), DIAMOND, Hue::YELLOW));
     }
-    // A request and its response keep their look from hop to hop.
+    // Add keys for the other kinds of message. Requests and responses need no more, because they
+    // keep their look from hop to hop.
     let is_other = |kind: u8| style(present.spec, kind).0 != colour(Hue::BLUE.0);
     keys.extend(kind_keys(present, &is_other));
     keys

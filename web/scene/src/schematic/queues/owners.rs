@@ -1,4 +1,5 @@
-//! Delegation: one frame around the machines of the service, and one around those of its providers.
+//! Shows who runs which machines of a service that delegates work. One frame surrounds the
+//! service's own machines, and another surrounds those of its external providers.
 
 use super::plan::QueuePlan;
 use crate::geometry::{Rect, rect};
@@ -7,24 +8,27 @@ use quorumscope_engine::drawing::schematic::ServiceQueues;
 use quorumscope_engine::drawing::stage::Arrangement;
 use quorumscope_engine::t;
 
-/// The room of a frame above its machines, which holds its title, and at most on its other sides.
+/// The room in a frame above its machines, which holds the title, and the usual room on the other
+/// sides.
 const TITLE: f32 = 26.0;
 const PADDING: f32 = 12.0;
 const MAX_ROW: f32 = 50.0;
-/// A title fits into a frame of this width.
+/// The width that a frame needs for its title.
 const MIN_WIDTH: f32 = 92.0;
 
-/// The area for the nodes that leaves room for the frames, if the service has a provider.
+/// Returns the part of `area` for the nodes that leaves room for the frames, or `None` if the
+/// service has no provider.
 pub(super) fn inner(service: &ServiceQueues, area: Rect) -> Option<Rect> {
     let has_provider = service.machines.iter().any(|machine| machine.is_external);
     let size = (area.w - 1.5 * PADDING, area.h - TITLE - PADDING);
     let room = rect(area.x, area.y + TITLE, size.0, size.1);
-    // Rows stay close, so that a frame holds little else.
+    // Keep the rows close together, so that a frame holds little but its machines.
     let height = MAX_ROW * service.machines.len().max(3) as f32;
     has_provider.then(|| at_most(room, room.w, height))
 }
 
-/// The frames with their titles.
+/// Returns the two frames with their titles, or `None` if either would be empty or would enclose a
+/// client.
 pub(super) fn frames(
     service: &ServiceQueues,
     arrangement: &Arrangement,
@@ -40,6 +44,7 @@ pub(super) fn frames(
     };
     let ours = around(false)?;
     let theirs = around(true)?;
+    // Each frame may take up to half of the gap between the two groups.
     let room = (theirs.x - ours.right()) / 2.0 - 2.0;
     let frame = |machines: Rect| {
         let padding = PADDING.max((MIN_WIDTH - machines.w) / 2.0).min(room);

@@ -1,4 +1,8 @@
-//! Sizes the tiers of a service: all measures follow the largest dot with which they fit.
+//! Lays out the tiers of a service.
+//!
+//! Most measures follow from one number, the *pitch*, which is the distance between two places of a
+//! queue. The plan uses the largest pitch at which all tiers fit, and so has the largest possible
+//! dots.
 
 use crate::geometry::{Rect, at, rect};
 use crate::queue::Queue;
@@ -6,42 +10,45 @@ use crate::schematic::{at_most, row};
 use quorumscope_engine::drawing::schematic::{ServiceMachine, ServiceQueues};
 use quorumscope_engine::drawing::stage::{Arrangement, Slot};
 
-/// The distances between the places of a queue that are tried.
+/// The pitches that are tried, the largest first.
 const PITCHES: [f32; 9] = [28.0, 24.0, 21.0, 18.0, 16.0, 14.0, 12.0, 10.0, 8.0];
-/// The width of a tier with room for whole names, and the least pitch at which they are kept.
+/// The width that a tier needs for whole names, and the smallest pitch that is accepted in order to
+/// keep them.
 const NAMED_SHARE: f32 = 180.0;
 const MIN_NAMED_PITCH: f32 = 12.0;
-/// The places drawn of an unbounded queue, and the most of a bounded one.
+/// The number of places drawn for an unbounded queue, and the maximum for a bounded one.
 const UNBOUNDED: usize = 5;
 const MAX_PLACES: usize = 8;
 const MIN_HEIGHT: f32 = 16.0;
 const PADDING: f32 = 4.0;
-/// The height of the clients' name, and their most results in a row and in all.
+/// The height of the clients' name, the number of results in a row, and the maximum number of
+/// results.
 pub(super) const HEADER: f32 = 22.0;
 const COLUMNS: usize = 6;
 const MAX_RESULTS: usize = 60;
 
+/// The places of all machines and clients of a service.
 pub(super) struct QueuePlan {
-    /// By slot.
+    /// The place of each slot.
     pub(super) parts: Vec<Part>,
-    /// Whether it leaves room for the frames of the owners.
+    /// Whether the plan leaves room for the frames of the owners.
     pub(super) has_frames: bool,
 }
 
-/// The place of a machine with its queue, or of clients.
+/// The place of a machine with its queue, or of a box of clients.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Part {
     pub(super) bounds: Rect,
     pub(super) tier: usize,
     pub(super) places: usize,
     pub(super) pitch: f32,
-    /// The columns and rows of its cores, or of its results.
+    /// The numbers of columns and rows of the machine's cores, or of the clients' results.
     pub(super) grid: (usize, usize),
-    /// The distance between its cores.
+    /// The distance between the centres of neighbouring cores.
     pub(super) core: f32,
 }
 
-/// How many places of a machine's queue are drawn.
+/// Returns how many places of a machine's queue are drawn.
 pub(super) fn places(machine: &ServiceMachine) -> usize {
     usize::from(machine.has_queue)
         * machine
@@ -50,6 +57,8 @@ pub(super) fn places(machine: &ServiceMachine) -> usize {
 }
 
 impl QueuePlan {
+    /// Lays out a service in an area, with room for the owners' frames if possible. Returns `None`
+    /// if it does not fit at any pitch.
     pub(super) fn of(
         service: &ServiceQueues,
         arrangement: &Arrangement,
@@ -57,7 +66,7 @@ impl QueuePlan {
     ) -> Option<Self> {
         let within = |area: Rect| {
             let share = area.w / arrangement.tiers.len() as f32;
-            // Whole names come before large dots.
+            // Whole names matter more than large dots, so first try the pitches with wide names.
             let named = PITCHES
                 .into_iter()
                 .filter(|pitch| *pitch >= MIN_NAMED_PITCH);
@@ -74,12 +83,14 @@ impl QueuePlan {
         }
     }
 
-    /// The radius of a request.
+    /// Returns the radius of a request's dot.
     pub(super) fn radius(&self) -> f32 {
         (self.parts[0].pitch * 0.4).max(4.0)
     }
 
-    /// The plan with a pitch, and with names as wide as on a stage of `naming` pixels for each tier.
+    /// Tries a plan with this pitch. Names get the width that they would have with `naming` pixels
+    /// for each tier. Returns `None` if a part is too high, or the gaps between tiers are too
+    /// narrow.
     fn with(
         pitch: f32,
         naming: f32,
@@ -125,11 +136,13 @@ impl QueuePlan {
 }
 
 impl Part {
-    /// A machine in a row of this height, on a stage that has this width for each tier.
+    /// Returns the unpositioned part of a machine, for a row of this height and a tier that is
+    /// `share` pixels wide.
     fn machine(machine: &ServiceMachine, pitch: f32, share: f32, height: f32) -> Self {
         let count = machine.cores.len();
         let core = pitch * 1.1;
         let places = places(machine);
+        // The wider the tier, the more room the name gets beside the cores.
         let name = match (share, count) {
             (180.0.., 0) => 92.0,
             (220.0.., _) => 96.0,
@@ -157,6 +170,8 @@ impl Part {
         }
     }
 
+    /// Returns the unpositioned part of a box of clients, with as many rows of results as fit in
+    /// `height`.
     fn clients(service: &ServiceQueues, slot: &Slot, share: f32, height: f32) -> Self {
         let pitch = (share / 11.0).clamp(9.5, 20.0);
         let results = (service.kept * slot.nodes.len()).clamp(2 * COLUMNS, MAX_RESULTS);
@@ -175,6 +190,7 @@ impl Part {
         }
     }
 
+    /// Returns the machine's queue, which takes the left of the part.
     pub(super) fn queue(&self) -> Queue {
         let room = Rect {
             w: self.pitch * self.places as f32,
@@ -186,7 +202,7 @@ impl Part {
         }
     }
 
-    /// Its box, without the queue.
+    /// Returns the machine's box, without the queue.
     pub(super) fn body(&self) -> Rect {
         let x = self.queue().bounds.right();
         Rect {
@@ -196,6 +212,7 @@ impl Part {
         }
     }
 
+    /// Returns the area of the cores, at the left of the machine's box.
     pub(super) fn cores(&self) -> Rect {
         let body = self.body();
         let size = (

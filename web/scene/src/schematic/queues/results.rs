@@ -1,4 +1,7 @@
-//! The clients' last results, in reading order. The grid scrolls by whole rows.
+//! Draws a box of clients with the results of their last requests.
+//!
+//! The results fill a grid in reading order. When the grid is full it scrolls by a whole row, so
+//! that each result keeps its column.
 
 use super::plan::HEADER;
 use crate::geometry::{Point, Rect, rect};
@@ -16,7 +19,7 @@ pub(super) const ENDINGS: [RequestEnding; 3] = [
     RequestEnding::Failed,
 ];
 
-/// The results of these clients that a grid shows, oldest first.
+/// Returns the results of these clients that a grid of this size shows, oldest first.
 pub(super) fn latest(
     service: &ServiceQueues,
     clients: &[NodeId],
@@ -28,6 +31,8 @@ pub(super) fn latest(
             .iter()
             .map(|client| &service.clients[client.index() - service.machines.len()])
     };
+    // Pack each time and ending into one number, so that sorting the numbers sorts the results by
+    // time.
     let all = few_ascending(
         own()
             .flat_map(|client| &client.latest)
@@ -44,6 +49,7 @@ pub(super) fn latest(
         .collect()
 }
 
+/// Draws the box of some clients, with their name and their last results.
 pub(super) fn draw(
     canvas: &mut Canvas<'_>,
     node: &Node<'_>,
@@ -53,7 +59,7 @@ pub(super) fn draw(
     let (columns, rows) = grid_size;
     let endings = latest(service, node.ids, columns, rows);
     let pitch = (node.bounds.h - HEADER - 4.0) / rows.max(1) as f32;
-    // The box grows with its results. It keeps a row for the first.
+    // The box grows with its results, but always has a row ready for the first.
     let rows = rows.min(endings.len().div_ceil(columns).max(1));
     let bounds = match rows {
         0 => node.bounds,

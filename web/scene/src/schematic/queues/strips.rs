@@ -1,7 +1,9 @@
-//! Availability over time: a strip of up and down for each server, and one for the service.
+//! Shows availability over time, with a strip of up and down time for each server, and one for the
+//! whole service.
 //!
-//! The service's strip is what its clients saw. It so holds for any policy, and shows what a retry
-//! hides and what a late health check costs.
+//! The service's strip is what its clients saw. It is therefore right under any policy, and shows
+//! what a retry hides and what a late health check costs. If the servers are separate services,
+//! there is no common strip.
 
 use crate::geometry::{Point, Rect, at, rect};
 use crate::legend::{Entry, Key};
@@ -17,33 +19,36 @@ use quorumscope_engine::text::language::decimal;
 use quorumscope_engine::{t, text};
 use quorumscope_session::present::Present;
 
-/// The line of the note above the strips, and that of the time axis below them.
+/// The height of the note above the strips, and of the time axis below them.
 const MARGIN: f32 = 16.0;
-/// The room that sets the service apart from its servers.
+/// The gap that sets the service apart from its servers.
 const GAP: f32 = 8.0;
 const MIN_ROW: f32 = 17.0;
 const MAX_ROW: f32 = 56.0;
 /// Separate servers each have a note above their strip, if their rows are at least this high.
 const NOTED_ROW: f32 = 48.0;
 const MAX_NOTED_ROW: f32 = 96.0;
-/// A short outage stays visible.
+/// The minimum width of an outage, which keeps a short one visible.
 const MIN_OUTAGE: f32 = 1.5;
 
 type Period = (Time, Time);
 
 /// The columns and rows of the picture.
 pub(super) struct StripPlan {
-    /// The rows of all servers, and that of the service, over the whole width.
+    /// The area of all servers' rows, and that of the service's row, each over the whole width.
     servers: Rect,
     service: Rect,
     count: usize,
-    /// The left edge and the width of the load balancer and the clients, the servers, and the strips.
+    /// The left edge and the width of three columns: the load balancer and the clients, the
+    /// servers' names, and the strips.
     front: (f32, f32),
     names: (f32, f32),
     strips: (f32, f32),
 }
 
 impl StripPlan {
+    /// Lays out the strips in an area, or returns `None` if the rows would be too low or the strips
+    /// too short.
     pub(super) fn of(uptime: &Uptime, area: Rect) -> Option<Self> {
         let count = uptime.servers.len();
         let (rows, highest) = if uptime.are_separate {
@@ -72,7 +77,7 @@ impl StripPlan {
         (pitch >= MIN_ROW && plan.strips.1 >= 100.0).then_some(plan)
     }
 
-    /// The box of a slot, and its tier.
+    /// Returns the box of a slot, and its tier.
     pub(super) fn place(&self, uptime: &Uptime, present: &Present, slot: &Slot) -> (Rect, usize) {
         let node = slot.nodes[0];
         let servers = present.membership.servers();
@@ -98,7 +103,7 @@ impl StripPlan {
     }
 }
 
-/// Draws all but the messages.
+/// Draws the nodes, the strips, their notes and the time axis, but not the messages.
 pub(super) fn draw(canvas: &mut Canvas<'_>, uptime: &Uptime, plan: &StripPlan) {
     for node in canvas.nodes() {
         canvas.frame(&node, node.bounds);
@@ -132,7 +137,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, uptime: &Uptime, plan: &StripPlan) {
     }
 }
 
-/// The title of a box. In a figure, the client of a separate server needs no number.
+/// Returns the title of a box. In a figure, the client of a separate server needs no number.
 fn title(canvas: &Canvas<'_>, uptime: &Uptime, nodes: &[NodeId]) -> Text {
     let membership = &canvas.present.membership;
     let is_plain_client = matches!(*nodes, [node] if membership.is_client(node) && membership.given_name(node).is_none());
@@ -143,6 +148,7 @@ fn title(canvas: &Canvas<'_>, uptime: &Uptime, nodes: &[NodeId]) -> Text {
     }
 }
 
+/// Draws the strip of the whole service, with the share of requests that were answered.
 fn draw_service(canvas: &mut Canvas<'_>, uptime: &Uptime, plan: &StripPlan) {
     let bounds = plan.strip(plan.service);
     let observed = uptime.observed;
@@ -160,7 +166,7 @@ fn draw_service(canvas: &mut Canvas<'_>, uptime: &Uptime, plan: &StripPlan) {
     draw_axis(canvas.above, bounds, uptime.until);
 }
 
-/// Writes a figure at the end of a strip. A narrow column has only the number.
+/// Writes a statistic at the right end of a strip. A narrow column has only the number.
 fn beside(canvas: &mut Canvas<'_>, plan: &StripPlan, strip: Rect, pen: Pen, text: &Text) {
     let left = strip.right() + 6.0;
     let room = plan.service.right() + 4.0 - left;
@@ -170,7 +176,7 @@ fn beside(canvas: &mut Canvas<'_>, plan: &StripPlan, strip: Rect, pen: Pen, text
     }
 }
 
-/// The part of a strip that a period covers.
+/// Returns the part of a strip that a period covers, where the whole strip ends at `until`.
 fn part(strip: Rect, until: Time, period: Period) -> Rect {
     let (from, to) = period;
     let x = |time: Time| strip.w * (time.0 as f32 / until.0.max(1) as f32).min(1.0);
@@ -181,7 +187,7 @@ fn part(strip: Rect, until: Time, period: Period) -> Rect {
     }
 }
 
-/// Draws the known period of a strip as up, with its outages. The rest is a line.
+/// Draws the `known` period of a strip as up, with its outages on top. The future is a thin line.
 fn strip(scene: &mut Scene, bounds: Rect, until: Time, known: Period, outages: &[Period]) {
     let y = bounds.center().y;
     let past = part(bounds, until, known);
@@ -193,7 +199,8 @@ fn strip(scene: &mut Scene, bounds: Rect, until: Time, known: Period, outages: &
     down(scene, &Vec::from_iter(pieces));
 }
 
-/// Up is pale and thinner than down, so that the two differ without colour.
+/// Draws a period of up time. Up is paler and thinner than down, so that the two differ even
+/// without colour.
 fn up(scene: &mut Scene, bounds: Rect) {
     let thin = at_most(bounds, bounds.w, bounds.h * 0.6);
     (scene.rounded_rect(thin, 0.0, Some(Ink::Good), None)).faded(0.4);
@@ -227,7 +234,8 @@ fn draw_axis(scene: &mut Scene, strip: Rect, until: Time) {
     }
 }
 
-/// Marks the reliability of the server with this index.
+/// Shows the reliability of the server with this index, as a bracket over its longest run without a
+/// crash.
 fn mark_longest_run(canvas: &mut Canvas<'_>, uptime: &Uptime, plan: &StripPlan, index: usize) {
     let now = canvas.present.now.min(uptime.until);
     let Some(period) = longest_run(&uptime.servers[index].1, now) else {
@@ -250,7 +258,7 @@ fn mark_longest_run(canvas: &mut Canvas<'_>, uptime: &Uptime, plan: &StripPlan, 
     draw_note(canvas, plan, bounds, &text);
 }
 
-/// Marks the longest time with all of several servers down.
+/// Frames the longest period in which all servers were down, if there are several servers.
 fn mark_all_down(canvas: &mut Canvas<'_>, uptime: &Uptime, plan: &StripPlan) {
     let Some(period) = longest(all_down(uptime)).filter(|_| plan.count > 1) else {
         return;
@@ -282,12 +290,12 @@ fn longest(periods: Vec<Period>) -> Option<Period> {
     lasting.max_by_key(|(from, to)| to.since(*from))
 }
 
-/// Whether each server is a whole service, so that its own reliability is what clients get.
+/// Returns whether each server is a whole service, so that its own reliability is what clients get.
 fn has_own_note(uptime: &Uptime, present: &Present) -> bool {
     uptime.are_separate || present.servers() == 1
 }
 
-/// The longest period without a crash so far.
+/// Returns the longest period without a crash so far.
 fn longest_run(outages: &[Period], now: Time) -> Option<Period> {
     let starts = [Time::ZERO].into_iter();
     let starts = starts.chain(outages.iter().map(|(_, restart)| *restart));
@@ -296,12 +304,12 @@ fn longest_run(outages: &[Period], now: Time) -> Option<Period> {
     longest(starts.zip(ends).collect())
 }
 
-/// The periods in which no server was up.
+/// Returns the periods in which no server was up.
 pub(super) fn all_down(uptime: &Uptime) -> Vec<Period> {
     let mut common = vec![(Time::ZERO, uptime.until)];
     for (_, outages) in &uptime.servers {
         let mut shared = Vec::new();
-        // Both lists ascend, so each step can drop the period that ends first.
+        // Intersect the two lists. Both ascend, so each step can drop the period that ends first.
         let mut one = &common[..];
         let mut other = &outages[..];
         while let ([a, later_a @ ..], [b, later_b @ ..]) = (one, other) {
@@ -317,12 +325,13 @@ pub(super) fn all_down(uptime: &Uptime) -> Vec<Period> {
     common
 }
 
+/// Returns the fraction of the time so far that a server was up, or `None` at time zero.
 fn share_up(outages: &[Period], now: Time) -> Option<f64> {
     let down: u64 = outages.iter().map(|(from, to)| to.since(*from).0).sum();
     (now > Time::ZERO).then(|| 1.0 - down as f64 / now.0 as f64)
 }
 
-/// A fraction in percent. Only the whole is 100 %.
+/// Formats a fraction as a percentage. Anything less than the whole shows as at most 99.9 %.
 fn percent(share: f64) -> String {
     match share {
         1.0.. => "100 %".into(),
@@ -330,6 +339,7 @@ fn percent(share: f64) -> String {
     }
 }
 
+/// Describes the strips for screen readers, with the same statistics as the picture.
 pub(super) fn describe(uptime: &Uptime, present: &Present) -> Vec<String> {
     let now = present.now.min(uptime.until);
     let server = |(node, outages): &(NodeId, Vec<Period>)| {

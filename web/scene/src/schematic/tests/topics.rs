@@ -1,18 +1,18 @@
-//! Availability is drawn over time, caching by distance, and delegation by owner.
+//! Tests that availability is drawn over time, caching by distance, and delegation by owner.
 
 use super::*;
-use quorumscope_engine::model::schematic::Uptime;
+use quorumscope_engine::drawing::schematic::Uptime;
 use quorumscope_engine::world::{self, issued_requests};
 
 fn uptime(present: &Present) -> &Uptime {
-    data::<Queues>(present).uptime.as_ref().unwrap()
+    data::<ServiceQueues>(present).uptime.as_ref().unwrap()
 }
 
 fn with_servers(count: u16) -> Value {
     json!({ "cast": { "servers": count } })
 }
 
-/// The filled rectangles of a colour, as their left and right edges and their top.
+/// Returns the filled rectangles of a colour, each as its left edge, right edge and top.
 fn pieces(present: &Present, wanted: Ink) -> Vec<(f32, f32, f32)> {
     let mut found = Vec::new();
     for mark in render(present, STAGES[0]).1.marks {
@@ -159,7 +159,7 @@ fn a_client_whose_cache_has_crashed_names_the_one_that_answers() {
 fn each_machine_stands_in_the_frame_of_its_owner() {
     for (preset, providers) in [("provider", 1), ("provider", 2), ("delegation", 2)] {
         let present = run(preset, &json!({ "cast": { "providers": providers } }), 1000);
-        let machines = &data::<Queues>(&present).machines;
+        let machines = &data::<ServiceQueues>(&present).machines;
         assert!(machines.iter().all(|machine| !machine.has_queue));
         for size in STAGES {
             let layout = render(&present, size).0;
@@ -193,7 +193,7 @@ fn each_machine_stands_in_the_frame_of_its_owner() {
 fn a_request_that_waits_where_no_queue_is_drawn_is_counted() {
     let slow = json!({ "script": [{ "do": "weaken", "node": 0, "per_mille": 100 }] });
     let present = run("provider", &slow, 2000);
-    let waiting = data::<Queues>(&present).machines[0].length;
+    let waiting = data::<ServiceQueues>(&present).machines[0].length;
     assert!(waiting > 0);
     assert_eq!(count(&present, &format!("{waiting} waiting")), 1);
 }

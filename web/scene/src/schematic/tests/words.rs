@@ -1,15 +1,17 @@
-//! A job's counts stand beside their words, and its paths begin at them.
+//! Tests that a job's counts stand beside their words, and that its paths begin at those words.
 
 use super::*;
 use crate::geometry::{Point, rect};
+use quorumscope_engine::declarations::demo;
 
 /// A stage so low that words stand side by side.
 const LOW: (f32, f32) = (440.0, 150.0);
 
-/// The demo with each number of DataNodes, at these milliseconds, on each stage.
+/// Calls `check` with the demo's picture for each number of DataNodes, at each of these instants in
+/// milliseconds, and on each stage.
 fn for_each_picture(instants: &[u64], check: &mut dyn FnMut(&Scene, &str)) {
     let opening = presets::find("parallelism").unwrap().scenario();
-    let slider = &demo::of(&opening).unwrap().sliders[0];
+    let slider = &demo::find_demo(&opening).unwrap().sliders[0];
     for &workers in slider.values {
         let mut session = Session::open(&slider.with(&opening, workers));
         for &ms in instants {
@@ -67,7 +69,7 @@ fn a_path_begins_at_a_chip_or_a_stripe_of_its_word() {
     assert!(paths > 100, "{paths}");
 }
 
-/// Whether a point is at a chip of this colour, or at the frame around some stripes.
+/// Returns whether a point is at a chip of this colour, or at the frame around some stripes.
 fn touches(scene: &Scene, ink: Ink, point: Point) -> bool {
     scene.marks.iter().any(|mark| {
         let Mark::Path {
