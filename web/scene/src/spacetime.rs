@@ -1,7 +1,14 @@
-//! The space-time diagram: one lane per node, time from left to right, and messages as arrows.
+//! Draws the space-time diagram: one lane per node, time from left to right, and messages as
+//! arrows.
+//!
+//! A [`Window`] says which range of time is visible, and a `Grid` maps times and nodes to points.
+//! The `sketch` module first collects the arrows and markers in the window. [`spacetime_with`] then
+//! draws the layers in order, each with its own submodule, and ends with the labels, which take
+//! whatever room is still free.
 //!
 //! Only the visible window is read, and dense windows are sampled, so the cost of drawing is
-//! bounded.
+//! bounded. Long idle periods may be compressed, so a position on the axis is not always a time; a
+//! [`TimeScale`] converts between the two.
 
 pub mod aligned;
 
@@ -72,13 +79,14 @@ const SPAN_LIMITS: (f64, f64) = (50.0, 3.6e9);
 /// The visible range, in positions on the diagram's [`TimeScale`].
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Window {
-    /// Its left edge, in microseconds.
+    /// The position of the left edge, in microseconds.
     pub from: f64,
-    /// Its width, in microseconds.
+    /// The width, in microseconds.
     pub span: f64,
-    /// Whether it scrolls with the playhead.
+    /// Whether the window scrolls with the playhead.
     pub follow: bool,
-    /// The default width while the window auto-fits the events; `None` once the user zooms.
+    /// The default width while the window fits itself to the events, or `None` once the user has
+    /// zoomed.
     pub default_span: Option<f64>,
 }
 
@@ -86,7 +94,7 @@ impl Window {
     /// The playhead's position in a following window, as a fraction of its width.
     pub const PLAYHEAD: f64 = 0.72;
 
-    /// A window of `span` microseconds from time 0 that follows the playhead.
+    /// Creates a window of `span` microseconds from time 0 that follows the playhead.
     #[must_use]
     pub fn following(span: f64) -> Self {
         Self {
@@ -97,7 +105,7 @@ impl Window {
         }
     }
 
-    /// The initial window of a run whose typical message delay is `latency`.
+    /// Creates the initial window of a run whose typical message delay is `latency`.
     #[must_use]
     pub fn initial(scenario: &Scenario, latency: Span) -> Self {
         let delays = if scenario.spec.uses.events { 8.5 } else { 7.0 };
@@ -118,7 +126,7 @@ impl Window {
         Self { from, ..self }
     }
 
-    /// Zooms by a factor around a fraction of its width.
+    /// Zooms by a factor, keeping the point at the fraction `around` of the width in place.
     #[must_use]
     pub fn zoomed(self, factor: f64, around: f64) -> Self {
         let span = (self.span * factor).clamp(SPAN_LIMITS.0, SPAN_LIMITS.1);
@@ -141,20 +149,21 @@ impl Window {
         }
     }
 
-    /// An x coordinate as a fraction of the diagram's width.
+    /// Converts an x coordinate to a fraction of the lanes' width, in a diagram that is `width`
+    /// pixels wide.
     #[must_use]
     pub fn fraction(x: f32, width: f32, membership: &Membership) -> f64 {
         let left = gutter(membership, width);
         f64::from((x - left) / (width - left).max(1.0))
     }
 
-    /// The time at a fraction of its width, in microseconds.
+    /// Returns the time at a fraction of the window's width, in microseconds.
     #[must_use]
     pub fn time_at(self, fraction: f64, scale: &TimeScale) -> f64 {
         scale.time((self.from + fraction * self.span).max(0.0))
     }
 
-    /// A window that stands still over an interval, with a little room after it.
+    /// Creates a window that stands still over an interval, with a little room after it.
     pub fn over(from: Time, to: Time, scale: &TimeScale) -> Self {
         let first = scale.position(from.0 as f64);
         Self {
@@ -165,7 +174,7 @@ impl Window {
         }
     }
 
-    /// The window on `scale` that shows what this one shows at true scale.
+    /// Returns the window on `scale` that shows the same times as this window does at true scale.
     pub fn on(self, scale: &TimeScale) -> Self {
         let from = scale.position(self.from);
         let span = scale.position(self.from + self.span) - from;
@@ -180,7 +189,7 @@ pub struct Sources<'a> {
     pub present: &'a Present,
     /// The event log, with the simulated future.
     pub event_log: &'a EventLog,
-    /// The comparison run.
+    /// The event log of the comparison run, if there is one.
     pub ghost: Option<&'a EventLog>,
     /// The time of the playhead.
     pub now: Time,
@@ -198,12 +207,13 @@ pub struct Sources<'a> {
     pub visibility: Visibility,
     /// The messages, events and intervals that a lesson highlights in this run.
     pub exhibits: &'a [Exhibit<'a>],
-    /// What a figure's sentence is about. Arrows other than its messages are quiet.
+    /// The subject of a figure's current sentence. The arrows of all other messages are drawn
+    /// faintly.
     pub spotlight: Option<&'a Spotlight>,
 }
 
 impl<'a> Sources<'a> {
-    /// A run with nothing selected, hidden or added.
+    /// Creates the inputs for a run with nothing selected, hidden or added.
     pub fn plain(
         scenario: &'a Scenario,
         present: &'a Present,
@@ -227,15 +237,17 @@ impl<'a> Sources<'a> {
         }
     }
 
-    /// Whether message losses and faults are shown.
+    /// Returns whether message losses and faults are shown.
     fn shows_faults(&self) -> bool {
         self.visibility.allows(Fact::GlobalState)
     }
 }
 
-/// The width of the node name column. Custom names may take up to a quarter of the diagram.
+/// Returns the width of the column of node names. Custom names may take up to a quarter of the
+/// diagram.
 fn gutter(membership: &Membership, diagram: f32) -> f32 {
-    // The pointer finds its place by the same width, outside the canvas.
+    // Use estimated text widths, because the code that locates the pointer computes the same width
+    // outside the canvas.
     let names = membership
         .given_names()
         .map(|(_, name)| with_estimates(|| width(name, 12.0, false)) + 12.0);
@@ -249,7 +261,8 @@ fn gutter(membership: &Membership, diagram: f32) -> f32 {
 /// The mapping from time and node to coordinates.
 #[derive(Clone, Debug)]
 pub(super) struct Grid {
-    /// The lanes, and the times at both edges. Its x coordinates ignore the breaks.
+    /// The lanes, and the times at both edges. The x coordinates of this inner grid ignore the
+    /// compression of idle time.
     lanes: space_time::Grid,
     window: Window,
     scale: TimeScale,
@@ -262,7 +275,7 @@ impl Grid {
         Self::with(window, sources.marks.scale.clone(), left, size, sources)
     }
 
-    /// A grid whose lanes begin at `left`.
+    /// Creates a grid whose lanes begin at `left`.
     fn with(
         window: Window,
         scale: TimeScale,
@@ -290,7 +303,7 @@ impl Grid {
         }
     }
 
-    /// Where the lanes begin, to the right of their names.
+    /// Returns the x coordinate at which the lanes begin, to the right of their names.
     fn left(&self) -> f32 {
         self.lanes.left as f32
     }
@@ -317,13 +330,13 @@ impl Grid {
     }
 }
 
-/// Draws the window.
+/// Draws the part of the diagram that `window` shows.
 #[must_use]
 pub fn spacetime(sources: &Sources<'_>, window: Window, size: (f32, f32)) -> Scene {
     spacetime_with(sources, None, window, size)
 }
 
-/// Draws the window, with what a feature highlights.
+/// Draws the diagram like [`spacetime`], with an overlay that a feature adds.
 pub fn spacetime_with(
     sources: &Sources<'_>,
     overlay: Option<&dyn Overlay>,
@@ -367,6 +380,7 @@ pub fn spacetime_with(
     exhibits::dim_others(&mut sketch, overlay.is_some());
     sketch.draw(&mut scene);
     exhibits::draw(&mut scene, &mut labels, &sketch);
+    // The playhead is inserted here later, above the arrows and below all labels.
     let playhead_layer = scene.marks.len();
     if let Some(overlay) = overlay {
         let first = scene.marks.len();
@@ -408,11 +422,12 @@ fn highlight_selection(scene: &mut Scene, sources: &Sources<'_>, grid: &Grid) {
     }
 }
 
-/// A line for each node, dashed while it is down, with its name where there is room.
+/// Draws a line for each node, with its name where there is room. Lanes under three pixels apart
+/// are thinned out.
 fn draw_lanes(scene: &mut Scene, labels: &mut Labels, sources: &Sources<'_>, grid: &Grid) {
     let stride = (3.0 / grid.lane_height()).ceil().max(1.0) as usize;
     let mut last_label_y = f32::NEG_INFINITY;
-    // Where one column has too little room for all names, every second one stands further left.
+    // If one column has too little room for all names, every second name stands further left.
     let column = (grid.left() - 2.0) / 2.0;
     let fits = |actor| width(&sources.present.short(actor), SMALL, false) <= column;
     let is_staggered =
@@ -469,7 +484,7 @@ fn lifeline(scene: &mut Scene, sources: &Sources<'_>, grid: &Grid, actor: &Actor
     let crash = actor.status.crashed.filter(|_| known);
     let crash = crash.and_then(|id| sources.event_log.event(id));
     let down = crash.map_or(end, |event| grid.x(event.at).clamp(grid.left(), end));
-    // Fade dense lanes into the background.
+    // The denser the lanes are, the more they fade into the background.
     let alpha = (grid.lane_height() / 20.0).clamp(0.2, 0.6);
     if down > grid.left() {
         scene

@@ -1,4 +1,9 @@
-//! Draws the stage: nodes, their state, and messages in flight.
+//! Draws the stage: the nodes, their state, and the messages in flight.
+//!
+//! [`draw_stage`] calls the other modules of this crate, and has two orders to keep. Things are
+//! *placed* in order of importance: each text adds its area to the list `taken`, which later texts
+//! must avoid. Things are *painted* from back to front: links, messages, nodes, and then labels.
+//! Each layer is therefore a separate [`Scene`], and the layers are joined at the end.
 
 use super::layout::Layout;
 use super::picture::{self, Drawn};
@@ -11,7 +16,8 @@ use crate::geometry::{Rect, Stroke};
 use crate::hooks;
 use quorumscope_session::present::Present;
 
-/// Draws the stage.
+/// Draws the stage at one instant. Returns an empty scene if the layout is for another number of
+/// nodes.
 #[must_use]
 pub fn draw_stage(present: &Present, layout: &Layout, view: &StageView<'_>) -> Scene {
     let mut scene = Scene::default();
@@ -59,7 +65,8 @@ pub fn draw_stage(present: &Present, layout: &Layout, view: &StageView<'_>) -> S
     let mut losses = Scene::default();
     let mut crosses = Vec::new();
     traffic::flashes(&mut losses, present, layout, view, &mut crosses);
-    // A figure rests, so a cross would stay on a label. Elsewhere, giving way would make it flicker.
+    // In a figure, which stands still, labels must avoid the crosses of lost messages. During
+    // playback, avoiding them would make the labels flicker.
     if view.is_figure {
         taken.append(&mut crosses);
     }
@@ -115,7 +122,8 @@ fn draw_stroke(scene: &mut Scene, stroke: Stroke, layout: &Layout) {
     }
 }
 
-/// Draws the nodes as the run's picture, small nodes or cards, and the panel beside them.
+/// Draws the nodes as the run's picture, as small nodes or as cards, and the panel beside them.
+/// Returns what the picture has drawn besides the nodes.
 fn draw_nodes(
     [scene, messages, top]: [&mut Scene; 3],
     present: &Present,
@@ -125,7 +133,7 @@ fn draw_nodes(
 ) -> Drawn {
     let mut drawn = Drawn::default();
     let first = top.marks.len();
-    // A schematic shows what only the observer knows.
+    // Hide a schematic from a node's viewpoint, because it shows what only the observer knows.
     let is_hidden = view.viewpoint.is_some() && present.board.schematic.is_some();
     let picture = picture::current_picture(present).filter(|_| !is_hidden);
     let has_placed = layout.schematic.or(layout.panel).is_some();
@@ -144,7 +152,7 @@ fn draw_nodes(
     } else if layout.cards.is_empty() {
         let mut nodes = Scene::default();
         node::draw_all(&mut nodes, present, layout, view, taken);
-        // Traffic passes behind the labels too.
+        // Give the labels a background, so that messages pass behind them too.
         let texts = nodes.marks.iter().filter_map(Mark::text_bounds);
         for label in texts.filter(|text| !layout.nodes.iter().any(|node| text.contains(node.at))) {
             top.rounded_rect(label, 3.0, Some(Ink::Paper), None)

@@ -1,4 +1,5 @@
-//! View options of the stage: time, viewpoint and selection.
+//! The options that decide how the stage shows an instant, such as the exact time, the viewpoint
+//! and the selection.
 
 use super::overlay::Overlay;
 use crate::geometry::Stroke;
@@ -10,18 +11,20 @@ use quorumscope_session::knowledge::LastReceived;
 use quorumscope_session::present::Present;
 use quorumscope_session::spotlight::Spotlight;
 
-/// The view options of the stage.
+/// How to draw the stage, as opposed to the `Present`, which says what to draw.
 #[derive(Clone, Copy, Debug)]
 pub struct StageView<'a> {
     /// The displayed time. Message positions are interpolated between events.
     pub now: Time,
     /// Whether the user prefers reduced motion.
     pub reduced_motion: bool,
-    /// Whether it is a figure, which has no legend, and so leaves out the marks that add nothing.
+    /// Whether the stage is part of a figure. A figure has no legend, and so leaves out the marks
+    /// that add nothing.
     pub is_figure: bool,
-    /// Whether the picture stands still to be read. Its messages are then in mid-flight.
+    /// Whether playback has paused by itself so that the picture can be read. Messages are then
+    /// shown in mid-flight.
     pub is_resting: bool,
-    /// What the picture's sentence is about. The rest is quiet.
+    /// The nodes and messages that the current sentence is about. Everything else is drawn faintly.
     pub spotlight: Option<&'a Spotlight>,
     /// How long a recent event stays highlighted, in simulated microseconds.
     pub flash_micros: f64,
@@ -31,14 +34,15 @@ pub struct StageView<'a> {
     pub focus: Focus,
     /// The line being dragged to partition the network or to select a link.
     pub stroke: Option<Stroke>,
-    /// What a feature highlights.
+    /// The overlay of a feature that highlights a part of the run.
     pub overlay: Option<&'a dyn Overlay>,
-    /// The viewpoint node and its last message from each peer. Only its knowledge is shown.
+    /// The node from whose viewpoint the run is seen, and its last message from each peer. Only
+    /// that node's knowledge is shown.
     pub viewpoint: Option<(NodeId, &'a [Option<LastReceived>])>,
 }
 
 impl StageView<'_> {
-    /// A static global view at `now`, with nothing selected.
+    /// Returns the observer's view of a still picture at `now`, with nothing selected.
     #[must_use]
     pub fn still(now: Time) -> Self {
         Self {
@@ -56,29 +60,30 @@ impl StageView<'_> {
         }
     }
 
-    /// Whether a node's true state is shown, rather than the last message received from it.
+    /// Returns whether a node's true state is shown, rather than the last message received from it.
     pub(super) fn knows(&self, node: NodeId) -> bool {
         self.viewpoint
             .is_none_or(|(viewpoint, _)| viewpoint == node)
     }
 
-    /// Whether a message is drawn faintly, given whether it is routine.
+    /// Returns whether a message is drawn faintly. Without a spotlight, exactly the routine
+    /// messages are.
     pub(super) fn is_faint(&self, transit: &Transit, is_routine: bool) -> bool {
         self.spotlight
             .map_or(is_routine, |named| named.is_faint(transit, is_routine))
     }
 
-    /// How far the highlight of an event at time `at` has faded, from 0 to 1.
+    /// Returns how far the highlight of an event at time `at` has faded, from 0 to 1.
     pub(super) fn age(&self, at: Time) -> f32 {
         (self.now.since(at).0 as f64 / self.flash_micros.max(1.0)).min(1.0) as f32
     }
 
-    /// The node through which the run is seen.
+    /// Returns the node from whose viewpoint the run is seen, if any.
     pub(super) fn viewer(&self) -> Option<NodeId> {
         self.viewpoint.map(|viewpoint| viewpoint.0)
     }
 
-    /// The leader according to the viewpoint node.
+    /// Returns the leader according to the viewpoint node, or `None` in the observer's view.
     pub(super) fn leader(&self, present: &Present) -> Option<NodeId> {
         let (viewpoint, _) = self.viewpoint?;
         present.actors.get(viewpoint.index())?.summary.leader

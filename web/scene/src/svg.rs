@@ -1,4 +1,8 @@
-//! Exports a scene as a standalone SVG file.
+//! Exports a scene as SVG.
+//!
+//! Marks can be written in two ways. [`draw`] is compact and meant for browsers. Files use a longer
+//! form that avoids the attributes that slide programs ignore. The [`themed`] module writes images
+//! for web pages, which follow the reader's colour theme.
 
 pub mod themed;
 
@@ -23,13 +27,14 @@ pub struct Style<'a> {
     pub caption: &'a str,
 }
 
-/// The font of a file. Nothing condenses its text as the canvas does, and these fit the estimated widths.
+/// The font of an exported file. Nothing condenses a file's text as the canvas does, so this names
+/// fonts that fit the estimated widths.
 pub const FONT: &str = quorumscope_export::FONT;
-/// The CSS that scales a substitute for that font until its digits are as wide. A reader without
-/// the font may get one that is a fifth wider.
+/// The CSS that scales a substitute font until its digits are as wide as those of [`FONT`]. Without
+/// it, a reader who lacks the font may get one that is a fifth wider.
 pub(super) const FONT_FIT: &str = "font-size-adjust:ch-width .556";
 
-/// Room for the caption.
+/// The height reserved for the caption.
 pub const CAPTION_HEIGHT: f32 = 40.0;
 
 /// Renders a scene as an SVG document.
@@ -79,8 +84,9 @@ pub fn side_by_side(documents: &[String], w: f32, h: f32) -> String {
     )
 }
 
-/// Writes one mark for a file. Slide programs ignore `dominant-baseline`, `dy`, `paint-order` and
-/// weights by number, so the baseline is computed, and a halo is an element of its own.
+/// Writes one mark for a file that other programs can open. Slide programs ignore
+/// `dominant-baseline`, `dy`, `paint-order` and numeric weights, so the baseline is computed here,
+/// and a halo is a separate element.
 pub(crate) fn draw_portably(out: &mut String, mark: &Mark, colour: &dyn Fn(Ink) -> String) {
     let Mark::Text {
         at,
@@ -119,7 +125,7 @@ const fn anchor(align: Align) -> &'static str {
     }
 }
 
-/// Writes one mark for a browser, in fewer bytes.
+/// Writes one mark for a browser, in fewer bytes than the form for files.
 pub fn draw(out: &mut String, mark: &Mark, colour: &dyn Fn(Ink) -> String) {
     match mark {
         Mark::Path {
@@ -186,7 +192,8 @@ fn xy(point: Point) -> String {
     )
 }
 
-/// The SVG tag and geometry attributes of a path. Four quarter circles become a rounded `rect`.
+/// Returns the SVG tag and the geometry attributes of a path. Four quarter circles become a rounded
+/// `rect`.
 fn element(segs: &[Seg]) -> String {
     let [Seg::Arc(last, r, ..), _, Seg::Arc(first, ..), _, Seg::Close] = *segs else {
         return format!("path d=\"{}\"", path(segs));
@@ -197,7 +204,7 @@ fn element(segs: &[Seg]) -> String {
     format!("rect x=\"{x}\" y=\"{y}\" width=\"{w}\" height=\"{h}\" rx=\"{r}\"")
 }
 
-/// The `d` attribute of an SVG path with these segments.
+/// Returns the `d` attribute of an SVG path with these segments.
 pub fn path(segs: &[Seg]) -> String {
     let mut d = String::new();
     for seg in segs {
@@ -307,7 +314,7 @@ mod tests {
         assert!(
             ["paint-order", "baseline", "dy="]
                 .iter()
-                .all(|it| !out.contains(it))
+                .all(|attribute| !out.contains(attribute))
         );
     }
 }

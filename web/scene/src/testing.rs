@@ -7,7 +7,7 @@ use crate::{Mark, Scene};
 /// The overlap in pixels that counts as a rounding error.
 pub(crate) const TOLERANCE: f32 = 0.3;
 
-/// Each text of a scene, with its font size and its bounds.
+/// Returns each text of a scene, with its font size and its bounds.
 pub(crate) fn texts(scene: &Scene) -> Vec<(&str, f32, Rect)> {
     let texts = scene.marks.iter().filter_map(|mark| match mark {
         Mark::Text { text, size, .. } => Some((text.as_str(), *size, mark.text_bounds()?)),

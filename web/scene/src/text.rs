@@ -1,4 +1,4 @@
-//! Short helpers for text on screen: numbers, times, capital letters.
+//! Small helpers that format numbers for the screen, and that find the times in a text.
 
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::declarations::metric::Unit;
@@ -21,7 +21,7 @@ pub fn hundredths(value: f32) -> String {
     }
 }
 
-/// A measured value with its unit, to about three digits.
+/// Formats a measured value with its unit, to about three digits.
 pub fn quantity(unit: Unit, value: f64) -> String {
     if unit == Unit::Ms {
         return duration(Span((value * 1000.0) as u64));
@@ -30,7 +30,8 @@ pub fn quantity(unit: Unit, value: f64) -> String {
     format!("{number} {}", unit.sign()).trim_end().into()
 }
 
-/// The places of the times in a text, each a number with its unit: "40 ms".
+/// Returns the byte ranges of the times in a text. A time is a number with its unit, such as "40
+/// ms".
 #[must_use]
 pub fn times_in(text: &str) -> Vec<Range<usize>> {
     let is_of_number = |letter: char| letter.is_ascii_digit() || matches!(letter, '.' | ',');

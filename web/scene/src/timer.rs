@@ -12,7 +12,7 @@ use std::f32::consts::TAU;
 const QUIET: f32 = 0.25;
 /// The radius of the pie beside a card or a large node.
 pub(super) const RADIUS: f32 = 7.5;
-/// A smaller pie is too small to be pointed at.
+/// A pie with a smaller radius than this is too small to be pointed at, and so gets no explanation.
 const MIN_SIGN_RADIUS: f32 = 4.0;
 
 /// Draws the pie of a timeout, of which the fraction `left` has yet to pass.

@@ -1,7 +1,8 @@
-//! One message in flight: its place on the path between two nodes, and its glyph.
+//! Draws one message in flight, called a *token*: its place on the lane between two nodes, and its
+//! glyph.
 //!
 //! A message has the same form in every system. The glyph has the shape of the message's kind and
-//! the colour of its value. The module `glyphs` decides which messages are drawn in full and which
+//! the colour of its value. The module `glyphs` decides which messages are drawn in full, and which
 //! get a name.
 
 pub(super) mod glyphs;
@@ -30,21 +31,22 @@ struct Token<'a> {
     /// The fraction of the path travelled.
     fraction: f32,
     hue: u8,
-    /// The shape of its kind.
+    /// The shape of the message's kind.
     shape: u8,
     faint: bool,
-    /// Where a vote is after it has left its lane for its slot in a ring.
+    /// The position of a vote that has left its lane for its slot in a ring.
     landing: Option<Point>,
 }
 
 /// Moves each glyph along its lane to the nearest place that is clear of texts and other glyphs.
 fn spread(tokens: &mut [Token<'_>], radius: f32, taken: &[Rect]) {
     let mut taken = taken.to_vec();
-    // The place of a message that is lost or held says where that happens.
+    // Leave a lost or held message where it is, because its place shows where that happens.
     let is_moving = |flight: &InFlight| flight.lost.is_none() && flight.arrives_at != Time::NEVER;
     for token in tokens {
         let side = if token.faint { 9.0 } else { 1.8 * radius };
         let area = |fraction| Rect::from_center(token.lane.at(fraction), (side, side));
+        // Try places alternately ahead and behind, at growing distances.
         let shifts = (0..16_i8).map(|step| f32::from(if step % 2 == 0 { -step } else { step }));
         let mut places = shifts.map(|shift| token.fraction + 0.03 * shift);
         let free = places.find(|place| {
@@ -56,7 +58,7 @@ fn spread(tokens: &mut [Token<'_>], radius: f32, taken: &[Rect]) {
     }
 }
 
-/// The system's label for the message at an index, if it labels them all.
+/// Returns the system's label for the message with this index, if the system labels all messages.
 fn label_of(present: &Present, index: usize) -> Option<&MessageLabel> {
     let labels = &present.board.labels;
     labels
@@ -64,14 +66,15 @@ fn label_of(present: &Present, index: usize) -> Option<&MessageLabel> {
         .filter(|_| labels.len() == present.flights.len())
 }
 
-/// The colour of the message at an index. The values of a conflict come before its label's colour.
+/// Returns the colour of the message with this index. The colours of conflicting values take
+/// priority over the colour of its label.
 fn token_hue(present: &Present, conflict: Option<&Conflict>, index: usize) -> u8 {
     let own = label_of(present, index).and_then(|label| label.hue);
     let own = own.filter(|_| !conflict.is_some_and(Conflict::has_values));
     own.map_or_else(|| flight_hue(present, index), |hue| colour(hue.0))
 }
 
-/// The indices of the messages to draw, and how many messages each stands for.
+/// Returns the indices of the messages to draw, and how many messages each stands for.
 fn sample(present: &Present, view: &StageView<'_>) -> (Vec<usize>, usize) {
     let stride = view.viewpoint.map_or(present.drawing_stride(), |_| 1);
     let shown = present.flights.iter().enumerate().filter(|(_, flight)| {
@@ -79,7 +82,7 @@ fn sample(present: &Present, view: &StageView<'_>) -> (Vec<usize>, usize) {
         is_visible(flight, view) && (is_drawn(transit, stride) || view.focus.is_copy(transit))
     });
     // A view change repeats the votes for older requests on the same lanes. The caption names the
-    // newest, so that comes first, and is drawn on top.
+    // newest request, so its votes come first, and are drawn on top.
     let number = |flight: &InFlight| {
         let is_vote = present.kinds[usize::from(flight.transit.kind)].about == About::Number;
         (is_vote && present.spec.numbers_requests).then_some(flight.transit.label.sequence)
@@ -98,7 +101,7 @@ fn sample(present: &Present, view: &StageView<'_>) -> (Vec<usize>, usize) {
     (first, stride)
 }
 
-/// Whether a rectangle is within the stage and overlaps nothing.
+/// Returns whether a rectangle lies within the stage and overlaps nothing in `taken`.
 pub(super) fn is_free(bounds: Rect, layout: &Layout, taken: &[Rect]) -> bool {
     let stage = rect(0.0, 0.0, layout.size.0, layout.size.1);
     bounds.clamp_to(stage) == bounds && !taken.iter().any(|other| other.intersects(bounds))
@@ -125,7 +128,7 @@ impl<'a> Token<'a> {
         })
     }
 
-    /// Adds the message to the crowd, and returns its position.
+    /// Adds the message to the crowd of dots, and returns its position.
     fn join(&self, crowd: &mut Crowd, view: &StageView<'_>, look: Option<Look>) -> Point {
         let transit = &self.flight.transit;
         let style = PathStyle {

@@ -1,4 +1,11 @@
-//! Draws in-flight messages, losses and other recent events.
+//! Decides how far along its lane each message in flight is drawn, and draws the traces of messages
+//! that are not in flight.
+//!
+//! A message's position mostly follows simulated time, with exceptions that keep the picture
+//! readable. A blocked message stops at the line of a partition, held messages wait at staggered
+//! places, and a resting picture shows its messages in mid-flight. The traces are the *ghosts* (the
+//! messages of the comparison run), the path of the selected message, and the crosses where
+//! messages were lost.
 
 pub(super) mod crowd;
 #[cfg(test)]
@@ -17,14 +24,14 @@ use quorumscope_engine::world::InFlight;
 use quorumscope_session::present::{FlashKind, Present};
 use quorumscope_session::target::Target;
 
-/// With more lost messages than this, or more of the other run, their marks are small.
+/// With more lost messages or ghosts than this, their marks are small.
 const MAX_LARGE: usize = 16;
 
 fn lane(layout: &Layout, transit: &Transit) -> Option<Lane> {
     Lane::between(layout, transit.from, transit.to)
 }
 
-/// The colour of the message in flight with this index.
+/// Returns the colour of the message in flight with this index.
 pub(super) fn flight_hue(present: &Present, index: usize) -> u8 {
     let own = present.board.hues.get(index);
     own.map_or_else(
@@ -33,8 +40,8 @@ pub(super) fn flight_hue(present: &Present, index: usize) -> u8 {
     )
 }
 
-/// A message's progress along its path. Held messages, and all under reduced motion, get fixed,
-/// staggered positions.
+/// Returns the fraction of its lane at which a message is drawn. Held messages, and all messages
+/// under reduced motion, get fixed, staggered positions.
 pub(super) fn progress(
     flight: &InFlight,
     lane: &Lane,
@@ -50,6 +57,7 @@ pub(super) fn progress(
         || unblocked_progress(flight, flight.lost.map_or(1.0, drop_progress), view),
         |wall| unblocked_progress(flight, wall, view).min(wall),
     );
+    // Push a covered message ahead in mid-flight, without changing where it starts and ends.
     if is_covered(flight, present) {
         fraction + 1.4 * fraction * (1.0 - fraction) * (1.0 - fraction)
     } else {
@@ -57,15 +65,15 @@ pub(super) fn progress(
     }
 }
 
-/// Whether a traitor has sent another message on the same lane with the same times, as when it votes
-/// twice. This one then runs ahead, so that both are seen.
+/// Returns whether a traitor has sent a later message on the same lane with the same times, as when
+/// it votes twice. This message then runs ahead, so that both are visible.
 fn is_covered(flight: &InFlight, present: &Present) -> bool {
-    let course = |it: &InFlight| {
+    let course = |message: &InFlight| {
         (
-            it.transit.from,
-            it.transit.to,
-            it.transit.sent,
-            it.arrives_at,
+            message.transit.from,
+            message.transit.to,
+            message.transit.sent,
+            message.arrives_at,
         )
     };
     let sender = present.actors.get(flight.transit.from.index());
@@ -77,7 +85,8 @@ fn is_covered(flight: &InFlight, present: &Present) -> bool {
         })
 }
 
-/// The messages that arrive with this one. Traffic that is not dense is sorted by arrival.
+/// Returns the messages that arrive at the same time as `flight`. This relies on the flights being
+/// sorted by arrival, which holds unless traffic is dense.
 fn simultaneous<'a>(flight: &InFlight, present: &'a Present) -> &'a [InFlight] {
     let later = &present.flights[present
         .flights
@@ -85,16 +94,20 @@ fn simultaneous<'a>(flight: &InFlight, present: &'a Present) -> &'a [InFlight] {
     &later[..later.partition_point(|other| other.arrives_at == flight.arrives_at)]
 }
 
-/// The fraction of a lane at which a message stands before the line of a partition, if it meets one.
+/// Returns the fraction of a lane at which a message stops before the line of a partition, if the
+/// lane meets that line.
 fn wall(lane: &Lane, present: &Present, layout: &Layout, view: &StageView<'_>) -> Option<f32> {
     let painter = conflict::painter().filter(|_| view.viewpoint.is_none())?;
     painter.wall(lane, present, layout)
 }
 
+/// Returns the fraction of its lane that a message has covered, ignoring the line of a partition. A
+/// moving message goes no further than `max_progress`.
 fn unblocked_progress(flight: &InFlight, max_progress: f32, view: &StageView<'_>) -> f32 {
     let stagger = (flight.transit.message.0 % 5) as f32;
     if flight.arrives_at == Time::NEVER {
-        // What waits for a paused node has arrived. A partition holds a message on its way.
+        // A message that waits for a paused node has arrived, and stands at the end. A message that
+        // a partition holds stands part of the way.
         return if flight.waits {
             max_progress.min(1.0) - 0.04 * stagger
         } else {
@@ -110,7 +123,7 @@ fn unblocked_progress(flight: &InFlight, max_progress: f32, view: &StageView<'_>
     let duration = flight.arrives_at.since(flight.transit.sent).0.max(1) as f32;
     let elapsed = view.now.since(flight.transit.sent).0 as f32;
     let time = if view.is_resting {
-        // Clear of both ends, and still in their order.
+        // In a resting picture, keep the messages clear of both ends, but still in their order.
         0.5 + 0.35 * elapsed / duration
     } else {
         elapsed / duration
@@ -118,19 +131,22 @@ fn unblocked_progress(flight: &InFlight, max_progress: f32, view: &StageView<'_>
     travelled(time).min(max_progress)
 }
 
-/// The fraction of its path that a message covers in this fraction of its time. Playback waits at
-/// half time, and lanes cross in their middles, so a message starts slowly.
+/// Returns the fraction of its path that a message covers in this fraction of its time.
+///
+/// A message starts slowly. Playback waits at half time, and messages would then all be in the
+/// middles of their lanes, where the lanes cross.
 fn travelled(time: f32) -> f32 {
     time * (0.36 + 0.64 * time)
 }
 
-/// The fraction of its path at which a message is dropped: near the sender, on the link, or near
-/// the recipient.
+/// Returns the fraction of its path at which a message is dropped: near the sender, on the link, or
+/// near the recipient.
 fn drop_progress(reason: DropReason) -> f32 {
     0.05 + 0.88 * reason.place()
 }
 
-/// In a node's local view, only its own outgoing messages are visible.
+/// Returns whether a message may be shown. From one node's viewpoint, only that node's outgoing
+/// messages are visible.
 pub(super) fn is_visible(flight: &InFlight, view: &StageView<'_>) -> bool {
     view.knows(flight.transit.from)
 }
@@ -187,8 +203,8 @@ pub(super) fn selected_path(
     scene.polygon(centre, 8.5, &outline, Some(Ink::Paper), Some((ink, 2.0)));
 }
 
-/// The position of a message not in flight: at its sender before sending, at its recipient after
-/// delivery.
+/// Returns the position of a message that is not in flight: at its sender before it is sent, and at
+/// its recipient after delivery.
 fn resting_progress(view: &StageView<'_>, transit: &Transit) -> f32 {
     match view.focus.arrival {
         _ if transit.sent > view.now => 0.08,
@@ -197,7 +213,7 @@ fn resting_progress(view: &StageView<'_>, transit: &Transit) -> f32 {
     }
 }
 
-/// Draws a fading cross where a message was lost, and adds it to `taken`.
+/// Draws a fading cross wherever a message was recently lost, and adds the crosses to `taken`.
 pub(super) fn flashes(
     scene: &mut Scene,
     present: &Present,
@@ -250,7 +266,8 @@ pub(super) fn flashes(
     }
 }
 
-/// The progress of a message when the user dropped it, taken from the comparison run.
+/// Returns how far a message had come when the user dropped it. Its planned arrival is taken from
+/// the comparison run.
 fn manual_drop_progress(present: &Present, at: Time, transit: &Transit) -> Option<f32> {
     let same = |ghost: &&InFlight| {
         (ghost.transit.message, ghost.transit.to) == (transit.message, transit.to)

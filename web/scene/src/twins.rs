@@ -1,4 +1,7 @@
-//! Two runs in one picture, each with its title and its verdict.
+//! Combines two runs, called *twins*, into one picture, so that a figure can compare them.
+//!
+//! Each half has a title, a picture and optionally a verdict. [`Halves::of`] divides the room, the
+//! caller draws each run at [`Halves::picture_size`], and [`Halves::draw`] joins the results.
 
 use super::look::Look;
 use super::measure::abridged;
@@ -6,12 +9,14 @@ use super::{Align, Ink, Mark, Scene, Seg};
 use crate::geometry::{Point, Rect, at, rect};
 use quorumscope_explain::outcome::Grade;
 
-/// From this width, two stages stand beside each other, and a title shares a line with its verdict.
+/// From this width on, two stages stand side by side, and a plot's title shares a line with its
+/// verdict.
 const WIDE: f32 = 480.0;
-/// The room at both ends of a line.
+/// The margin at both ends of a line of text.
 const MARGIN: f32 = 10.0;
 
-/// The height of a table with its words. In more room, they would drift apart.
+/// The maximum height of a table with its title and verdict. In more room, the three would drift
+/// apart.
 const TABLE_HEIGHT: f32 = 280.0;
 
 /// What each half shows.
@@ -21,19 +26,20 @@ pub enum TwinContent {
     Stage,
     /// The table of who voted for what.
     Table,
-    /// A diagram or a chart. Two of them stand above each other at any width, to share an axis.
+    /// A diagram or a chart. Two plots stand above each other at any width, so that they share an
+    /// axis.
     Plot,
 }
 
-/// The words of one run.
+/// The title and the verdict of one run.
 pub struct Heading<'a> {
     /// The name of the run.
     pub title: &'a str,
-    /// Whether the run passes its test, and in what words.
+    /// Whether the run passes its test, and the text that says so.
     pub verdict: Option<(bool, &'a str)>,
 }
 
-/// Where the parts of one run are.
+/// The places of one run's title, picture and verdict.
 struct Half {
     title: (Rect, Align),
     picture: Rect,
@@ -48,7 +54,8 @@ pub struct Halves {
 }
 
 impl Halves {
-    /// The room for verdicts is kept at every step, so that nothing moves when they appear.
+    /// Divides a picture between two runs. With `has_verdicts`, the room for the verdicts is kept
+    /// from the start, so that nothing moves when they appear.
     pub fn of((width, height): (f32, f32), content: TwinContent, has_verdicts: bool) -> Self {
         let stacks = content == TwinContent::Plot;
         let used = match content {
@@ -110,13 +117,13 @@ impl Halves {
         }
     }
 
-    /// The size of each run's picture.
+    /// Returns the size of each run's picture.
     pub fn picture_size(&self) -> (f32, f32) {
         let picture = self.halves[0].picture;
         (picture.w.max(1.0), picture.h.max(1.0))
     }
 
-    /// Puts two pictures of that size in their places, with their words.
+    /// Puts two pictures of [`Self::picture_size`] in their places, with their titles and verdicts.
     pub fn draw(&self, pictures: [Scene; 2], headings: &[Heading<'_>; 2]) -> Scene {
         let mut scene = Scene::default();
         scene
@@ -138,6 +145,7 @@ impl Halves {
         scene
     }
 
+    /// Writes a bold line of text, in a smaller font and then abridged if it is too long.
     fn write(&self, scene: &mut Scene, text: &str, line: Rect, align: Align, ink: Ink) {
         const SMALLEST: f32 = 12.0;
         let is_whole = |size| abridged(text, size, true, line.w).as_deref() == Some(text);
@@ -163,7 +171,7 @@ impl Halves {
     }
 }
 
-/// What stands in place of a picture that a run cannot have.
+/// Returns a placeholder that gives the reason why a run cannot have its picture.
 pub fn absent(reason: &str, (width, height): (f32, f32)) -> Scene {
     let mut scene = Scene::default();
     scene.plain_text(
@@ -176,6 +184,7 @@ pub fn absent(reason: &str, (width, height): (f32, f32)) -> Scene {
     scene
 }
 
+/// Returns a mark translated by an offset.
 fn moved(mut mark: Mark, by: Point) -> Mark {
     let shift = |point: &mut Point| *point = point.offset(by.x, by.y);
     match &mut mark {

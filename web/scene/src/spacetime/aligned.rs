@@ -1,4 +1,8 @@
-//! The diagrams of several runs, one above the other, at one scale of time.
+//! Draws the diagrams of several runs one above the other, on a common scale of time, so that their
+//! lengths can be compared.
+//!
+//! Each run is a *strip*: a small diagram with a title and a few statistics. A [`Sheet`] divides
+//! the picture evenly among the strips, above one shared time axis.
 
 use super::labels::LINE;
 use super::sketch::Sketch;
@@ -12,21 +16,21 @@ use quorumscope_engine::primitives::membership::Membership;
 use quorumscope_engine::t;
 use quorumscope_session::time_scale::TimeScale;
 
-/// From this width on, a run's title and figures stand beside its diagram, and not above it.
+/// From this width on, a run's title and statistics stand beside its diagram instead of above it.
 const WIDE: f32 = 560.0;
 /// The widths of the column of titles, and of the column of the nodes' names.
 const TITLES: f32 = 172.0;
 const NAMES: f32 = 30.0;
 const MARGIN: f32 = 12.0;
 
-/// What is shown of one run.
+/// The description of one run's strip.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Strip {
     /// The name of the run.
     pub title: String,
-    /// Its figures, the most important first.
+    /// The run's statistics as text, the most important first.
     pub figures: Vec<String>,
-    /// The interval in which its messages are sent.
+    /// The interval to show. Only the messages sent within it are drawn.
     pub interval: (Time, Time),
 }
 
@@ -37,7 +41,7 @@ pub struct Sheet {
     pub size: (f32, f32),
     /// The number of strips.
     pub strips: usize,
-    /// The time across the picture.
+    /// The length of time across the picture.
     pub span: Span,
 }
 
@@ -50,6 +54,7 @@ impl Sheet {
         (self.size.1 - FOOTER) / self.strips as f32
     }
 
+    /// Returns the grid of the strip with this index, whose left edge is at the time `from`.
     fn grid(self, index: usize, from: Time, membership: Membership) -> Grid {
         let (left, above) = if self.is_wide() {
             (TITLES + NAMES, 4.0)
@@ -84,7 +89,7 @@ impl Sheet {
         time_axis::draw(scene, &self.grid(0, from, membership));
     }
 
-    /// Draws the strip at an index.
+    /// Draws the strip with this index: its title, lanes, arrows, main markers and playhead.
     pub fn draw(self, scene: &mut Scene, index: usize, strip: &Strip, sources: &Sources<'_>) {
         let top = self.strip_height() * index as f32;
         scene.line(at(0.0, top), at(self.size.0, top), Ink::Line, 1.0);
@@ -141,7 +146,7 @@ impl Sheet {
         }
     }
 
-    /// Writes the title, and as many of the figures as fit.
+    /// Writes the title, and as many of the statistics as fit.
     fn draw_title(self, scene: &mut Scene, top: f32, strip: &Strip) {
         const TITLE_SIZE: f32 = 12.0;
         let right = if self.is_wide() { TITLES } else { self.size.0 };
@@ -164,7 +169,7 @@ impl Sheet {
     }
 }
 
-/// A line for each node, with its name where there is room.
+/// Draws a line for each node, with its name where there is room.
 fn draw_lanes(scene: &mut Scene, sources: &Sources<'_>, grid: &Grid) {
     let present = sources.present;
     let mut free = f32::MIN;

@@ -1,4 +1,9 @@
-//! Messages as slanted arrows.
+//! Draws the messages of the space-time diagram as slanted arrows, from the sender's lane to the
+//! recipient's.
+//!
+//! A message in flight ends at the playhead, and a lost one ends in a cross. When there are many
+//! arrows, they become thin translucent lines without heads. From one node's viewpoint, only that
+//! node's end of each arrow is drawn.
 
 use super::super::{Ink, Scene, Seg};
 use super::Sources;
@@ -13,7 +18,7 @@ use quorumscope_session::visibility::Fact;
 
 /// With more arrows than this, arrowheads are omitted.
 const MAX_ARROWHEADS: usize = 260;
-/// In narrower lanes, sampled arrows have no arrowheads.
+/// In lanes lower than this, sampled arrows have no arrowheads.
 const MIN_LANE_HEIGHT: f32 = 7.0;
 /// With more arrows than this, their opacity is reduced.
 const MAX_OPAQUE: f32 = 500.0;
@@ -22,13 +27,15 @@ const HIT_RADIUS: f32 = 5.0;
 /// shown.
 const STUB: f32 = 0.4;
 
+/// Draws all arrows of the sketch.
 pub(super) fn draw(scene: &mut Scene, sketch: &Sketch<'_>) {
     let dense = sketch.arrows.len() > MAX_ARROWHEADS
         || sketch.stride > 1 && sketch.grid.lane_height() < MIN_LANE_HEIGHT;
     // Translucent lines show density where many overlap.
     let max_alpha = if sketch.stride > 1 { 0.6 } else { 1.0 };
     let opacity = (MAX_OPAQUE / sketch.arrows.len() as f32).clamp(0.3, max_alpha);
-    // Consecutive lines of one style are cheap to paint.
+    // Draw dense arrows one colour at a time, because consecutive lines of one style are cheap to
+    // paint.
     let passes = if dense { COLOURS as u8 } else { 1 };
     let hues: Vec<u8> = sketch
         .arrows
@@ -49,7 +56,7 @@ pub(super) fn draw(scene: &mut Scene, sketch: &Sketch<'_>) {
     }
 }
 
-/// The colour that a message has on the stage.
+/// Returns the colour that a message has on the stage.
 fn hue(sketch: &Sketch<'_>, arrow: &Arrow) -> u8 {
     let sources = sketch.sources;
     let conflict = sources
@@ -77,6 +84,8 @@ pub(super) fn highlight(scene: &mut Scene, sketch: &Sketch<'_>, arrow: &Arrow) {
     draw_arrow(scene, sketch, arrow, None);
 }
 
+/// Draws one arrow with its hit region. `opacity` is given only in a dense diagram, where the arrow
+/// is a plain thin line.
 fn draw_arrow(scene: &mut Scene, sketch: &Sketch<'_>, arrow: &Arrow, opacity: Option<f32>) {
     let Some((from, to)) = endpoints(sketch, arrow) else {
         return;
@@ -121,15 +130,15 @@ fn draw_arrow(scene: &mut Scene, sketch: &Sketch<'_>, arrow: &Arrow, opacity: Op
     }
 }
 
-/// Whether a message's arrival is visible.
+/// Returns whether a message has arrived, and the viewer may know that.
 fn arrives(sources: &Sources<'_>, arrow: &Arrow) -> bool {
     let hidden = sources.visibility.viewpoint() == Some(arrow.transit.from)
         || arrow.lost.is_some() && !sources.visibility.allows(Fact::Faults);
     arrow.arrival <= sources.now && !hidden
 }
 
-/// The visible endpoints of an arrow. A lost message ends at its cross, and one in flight at the
-/// playhead.
+/// Returns the visible ends of an arrow, or `None` if it lies outside the window. A lost message
+/// ends at its cross, and a message in flight at the playhead.
 pub(super) fn endpoints(sketch: &Sketch<'_>, arrow: &Arrow) -> Option<(Point, Point)> {
     let grid = &sketch.grid;
     let now = sketch.sources.now;
@@ -160,7 +169,8 @@ pub(super) fn endpoints(sketch: &Sketch<'_>, arrow: &Arrow) -> Option<(Point, Po
     Some((clip(from, to, grid.left()), to))
 }
 
-/// Where a message was lost: beside its sender's line, half way between the two, or beside its recipient's.
+/// Returns the point at which a message was lost: beside its sender's line, halfway between the two
+/// lines, or beside its recipient's.
 fn drop_point(
     sketch: &Sketch<'_>,
     arrow: &Arrow,
@@ -188,6 +198,7 @@ pub(super) fn clip(from: Point, to: Point, left: f32) -> Point {
     from.lerp(to, (left - from.x) / (to.x - from.x))
 }
 
+/// Draws a solid arrowhead with its tip at `to`, pointing away from `from`.
 pub(super) fn arrowhead(scene: &mut Scene, from: Point, to: Point, ink: Ink, alpha: f32) {
     let length = from.distance(to).max(1.0);
     let (dx, dy) = (

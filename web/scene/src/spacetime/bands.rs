@@ -1,4 +1,7 @@
-//! Background bands: the phases, or without any, each kind of message from first send to last delivery.
+//! Draws the tinted bands behind the space-time diagram, which show the phases of the protocol.
+//!
+//! Each band has a coloured bar and a label in the header. If the system declares no phases, a band
+//! covers one kind of message, from its first send to its last delivery.
 
 use super::super::{Align, Ink, Mark, Scene, Seg};
 use super::sketch::Sketch;
@@ -11,10 +14,10 @@ use quorumscope_engine::base::time::Time;
 use quorumscope_engine::registry;
 use quorumscope_engine::t;
 
-/// With more visible phases than this, none is drawn: they would be indistinguishable.
+/// With more visible phases than this, none is drawn, because they could not be told apart.
 const MAX_BANDS: usize = 90;
 
-/// The room for the swatch before a label, which has the colour of its bar.
+/// The room for the swatch before a label. The swatch has the colour of the label's bar.
 const SWATCH: f32 = 9.0;
 const BAR_HEIGHT: f32 = 3.0;
 
@@ -28,9 +31,10 @@ pub(super) struct PhaseLabel {
 
 /// Identifies a phase: message kind, sequence number and view.
 type PhaseKey = (u8, u64, u32);
-/// A band with its start, its end and its title.
+/// A band: its key, its start, its end and its title.
 type PhaseBand = (PhaseKey, Time, Time, &'static str);
 
+/// Draws the bands and their bars. Returns the labels, which the caller draws last.
 pub(super) fn draw(scene: &mut Scene, sketch: &Sketch<'_>) -> Vec<PhaseLabel> {
     let mut names: Vec<PhaseLabel> = Vec::new();
     let mut label_end = sketch.grid.left();
@@ -52,10 +56,11 @@ pub(super) fn draw(scene: &mut Scene, sketch: &Sketch<'_>) -> Vec<PhaseLabel> {
         let ink = Ink::Kind(hue);
         let top = HEADER;
         let bottom = sketch.grid.size.1 - FOOTER;
-        // Phases overlap: each has a bar of its own.
+        // Phases may overlap, so their bars are stacked in up to three rows.
         let free = lanes.iter().position(|end| *end <= left);
         let lane = free.unwrap_or(0);
-        // The tints of many concurrent requests would add up, and hide the arrows.
+        // A band without a free row gets no tint. The tints of many concurrent requests would add
+        // up, and hide the arrows.
         if free.is_some() {
             rect(scene, left, top, right, bottom, ink, 0.07);
             lanes[lane] = right;
@@ -63,7 +68,8 @@ pub(super) fn draw(scene: &mut Scene, sketch: &Sketch<'_>) -> Vec<PhaseLabel> {
         let bar = top - BAR_HEIGHT * (lane + 1) as f32;
         rect(scene, left, bar, right, bar + BAR_HEIGHT, ink, 0.95);
         let text = t(title);
-        // Each kind is named once. Its label may give way to the previous one, but stays on its bar.
+        // Each title is written once. Its label may move right to clear the previous one, but must
+        // stay on its bar.
         let free = left.max(label_end);
         let end = free + SWATCH + width(text, 11.0, false);
         let is_on_bar = free == left || free + 2.0 * SWATCH <= right;
@@ -80,7 +86,7 @@ pub(super) fn draw(scene: &mut Scene, sketch: &Sketch<'_>) -> Vec<PhaseLabel> {
     names
 }
 
-/// Draws the phase labels, except where `taken` has the room.
+/// Draws the phase labels, except those that would overlap an area in `taken`.
 pub(super) fn draw_labels(scene: &mut Scene, names: &[PhaseLabel], taken: &[Rect]) {
     for &PhaseLabel {
         text,
@@ -91,7 +97,10 @@ pub(super) fn draw_labels(scene: &mut Scene, names: &[PhaseLabel], taken: &[Rect
     {
         let anchor = at(left + SWATCH, HEADER - 16.0);
         let area = bounds(anchor, text, 11.0, false, Align::Start);
-        if !taken.iter().any(|it| it.intersects(area.inflate(1.0))) {
+        if !taken
+            .iter()
+            .any(|other| other.intersects(area.inflate(1.0)))
+        {
             scene.polygon(
                 at(left + 3.0, anchor.y),
                 3.75,
@@ -104,6 +113,8 @@ pub(super) fn draw_labels(scene: &mut Scene, names: &[PhaseLabel], taken: &[Rect
     }
 }
 
+/// Returns the bands in the window, in the order of their starts. They come from the system's
+/// phases if it has any and the viewer may see them, and otherwise from the arrows.
 pub(super) fn bands(sketch: &Sketch<'_>) -> Vec<PhaseBand> {
     let sources = &sketch.sources;
     let mut bands = Vec::<PhaseBand>::new();
@@ -117,15 +128,15 @@ pub(super) fn bands(sketch: &Sketch<'_>) -> Vec<PhaseBand> {
         let visible = begun[first..]
             .iter()
             .take_while(|begun| sketch.grid.x(begun.from) < sketch.grid.size.0);
-        for it in visible {
-            let title = phases[it.phase].title;
-            let to = it.to.min(sources.now);
+        for stretch in visible {
+            let title = phases[stretch.phase].title;
+            let to = stretch.to.min(sources.now);
             match bands
                 .last_mut()
-                .filter(|last| (last.2, last.3) == (it.from, title))
+                .filter(|last| (last.2, last.3) == (stretch.from, title))
             {
                 Some(last) => last.2 = to,
-                None => bands.push(((it.kind, 0, 0), it.from, to, title)),
+                None => bands.push(((stretch.kind, 0, 0), stretch.from, to, title)),
             }
         }
         return bands;
@@ -155,7 +166,7 @@ pub(super) fn bands(sketch: &Sketch<'_>) -> Vec<PhaseBand> {
     bands
 }
 
-/// A tinted rectangle from its top left to its bottom right.
+/// Fills a rectangle, given by its four edges, with a tint.
 pub(super) fn rect(
     scene: &mut Scene,
     left: f32,

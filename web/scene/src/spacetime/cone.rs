@@ -1,4 +1,5 @@
-//! The causal past and future of the selected event.
+//! Highlights the *causal cone* of the selected event: the part of each lane that happened before
+//! the event, and the part that happens after it.
 
 use super::{Grid, Sources};
 use crate::geometry::at;
@@ -10,7 +11,8 @@ use quorumscope_engine::text;
 /// The footnote that explains the line styles of the causal past and future.
 pub(super) const LEGEND: &str = text!("thick: happened before · dashed: after · thin: concurrent");
 
-/// The past and the future of the selected event, if one is selected.
+/// Returns the causal past and future of the selected event. Returns `None` if no event is
+/// selected, or if the viewer may not see the global state.
 pub(super) fn of_selection(sources: &Sources<'_>) -> Option<Cone> {
     let focus = &sources.focus;
     let applies = focus.transit.is_none() && sources.shows_faults();

@@ -11,8 +11,8 @@ use quorumscope_engine::trace::event_index;
 /// The number of events searched on each side of the window. Larger windows show no cuts.
 const SEARCH_RANGE: usize = 4_000;
 
-/// The cuts in and near the window, up to the current time; none in a node's local view or while
-/// faults are hidden.
+/// Returns the cuts in and near the window, up to the current time. There are none from one node's
+/// viewpoint, or while faults are hidden.
 pub(super) fn visible(sketch: &Sketch<'_>) -> Cuts {
     let sources = sketch.sources;
     let events = &sources.event_log.events;
@@ -26,7 +26,7 @@ pub(super) fn visible(sketch: &Sketch<'_>) -> Cuts {
     }
 }
 
-/// Whether the window has a cut, or will have one when the playhead gets there.
+/// Returns whether the window has a cut, or will have one when the playhead gets there.
 pub(super) fn has_cut(sketch: &Sketch<'_>) -> bool {
     let sources = sketch.sources;
     let window = sketch.window(sources.event_log);
@@ -34,7 +34,7 @@ pub(super) fn has_cut(sketch: &Sketch<'_>) -> bool {
     window.len() <= SEARCH_RANGE && !Cuts::of(events, sources.scenario).all.is_empty()
 }
 
-/// The footnotes that explain the line styles.
+/// Returns the footnotes that explain the line styles in use.
 pub(super) fn legend(cuts: &Cuts) -> impl Iterator<Item = String> {
     let all = [
         (!cuts.all.is_empty(), t!("dashed: the cut")),
@@ -47,10 +47,12 @@ pub(super) fn legend(cuts: &Cuts) -> impl Iterator<Item = String> {
             t!("red: sent after the cut, received before it"),
         ),
     ];
-    all.into_iter().filter(|it| it.0).map(|it| it.1.into())
+    all.into_iter()
+        .filter(|note| note.0)
+        .map(|note| note.1.into())
 }
 
-/// Draws the cuts and crossing highlights, beneath the arrows.
+/// Draws the cuts and highlights the messages that cross them, beneath the arrows.
 pub(super) fn draw(scene: &mut Scene, sketch: &Sketch<'_>, cuts: &Cuts) {
     let grid = &sketch.grid;
     for arrow in sketch
@@ -71,7 +73,8 @@ pub(super) fn draw(scene: &mut Scene, sketch: &Sketch<'_>, cuts: &Cuts) {
                 .faded(0.35);
         }
     }
-    // Steps between the lanes: a slanted line would lie on the message that caused the next point.
+    // Draw each cut in steps between the lanes. A slanted line would lie on the message that caused
+    // the cut's next point.
     let half_height = grid.lane_height() / 2.0;
     for cut in &cuts.all {
         let corners = cut.corners().map(|(node, when)| grid.point(when, node));

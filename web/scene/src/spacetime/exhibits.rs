@@ -1,4 +1,8 @@
-//! A lesson's evidence in the diagram: highlighted messages, circled events and measured intervals.
+//! Marks a lesson's evidence in the space-time diagram, and frames the window around it.
+//!
+//! An *exhibit* is a piece of evidence for a lesson's answer. Its messages are highlighted while
+//! all others are dimmed, its other events are circled, and an interval gets a measuring line with
+//! its value.
 
 use super::labels::Labels;
 use super::sketch::{Arrow, Sketch};
@@ -30,16 +34,19 @@ pub struct Exhibit<'a> {
     pub label: String,
 }
 
-/// The messages to highlight for an `Exhibit` (evidence for a lesson's answer); none if it measures
-/// a time interval.
+/// Returns the messages to highlight for an exhibit. There are none if the exhibit measures a time
+/// interval.
 fn messages(exhibit: &Exhibit<'_>) -> impl Iterator<Item = space_time::MessageArrow> {
     let counted = exhibit.events.iter().filter(|_| exhibit.interval.is_none());
     counted.filter_map(space_time::MessageArrow::of)
 }
 
 impl Window {
-    /// The window that shows all of a lesson's `exhibits`. It applies only while `now` is between
-    /// the start of the exhibits and either their end or the lesson step's `stop` time.
+    /// Returns a window that shows all of a lesson's `exhibits`.
+    ///
+    /// Returns `None` if the user has panned or zoomed. It also returns `None` unless `now` lies
+    /// between the start of the exhibits and the later of their end and the lesson step's `stop`
+    /// time.
     #[must_use]
     pub fn around(self, exhibits: &[Exhibit<'_>], now: Time, stop: Time) -> Option<Self> {
         let default_span = self.default_span.filter(|_| self.follow)?;
@@ -59,7 +66,7 @@ impl Window {
         if !(first..=last.max(stop)).contains(&now) {
             return None;
         }
-        let [first, last, stop] = [first, last, stop].map(|it| it.0 as f64);
+        let [first, last, stop] = [first, last, stop].map(|time| time.0 as f64);
         // Widen short exhibits backwards for context. Include time 0 and `stop` if they are near.
         let length = (last - first).max(default_span * 0.4).max(SPAN_LIMITS.0);
         let start = if last < length * 1.5 {
@@ -81,18 +88,19 @@ impl Window {
         })
     }
 
-    /// The window that shows an interval, unless the user has panned or zoomed it.
+    /// Returns a window that shows an interval, or `None` if the user has panned or zoomed.
     pub fn framing(self, interval: (Time, Time), scale: &TimeScale) -> Option<Self> {
         let (from, to) = interval;
         self.default_span.filter(|_| self.follow)?;
-        let [first, last] = [from, to].map(|it| scale.position(it.0 as f64));
+        let [first, last] = [from, to].map(|time| scale.position(time.0 as f64));
         let margin = (last - first) * MARGIN;
         let from = (first - margin).max(0.0);
         let span = (last + margin - from).max(SPAN_LIMITS.0);
         Some(Self { from, span, ..self })
     }
 
-    /// Widens the window to these `positions` on its axis, unless the user has panned or zoomed it.
+    /// Widens the window to include these `positions` on its axis, unless the user has panned or
+    /// zoomed.
     #[must_use]
     pub fn including(self, positions: impl Iterator<Item = f64>) -> Self {
         let own = (self.from, self.from + self.span);
@@ -129,6 +137,7 @@ pub(super) fn dim_others(sketch: &mut Sketch<'_>, has_overlay: bool) {
     }
 }
 
+/// Highlights the messages of the exhibits, and circles their other events.
 pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, sketch: &Sketch<'_>) {
     let grid = &sketch.grid;
     for exhibit in sketch.sources.exhibits {
@@ -159,7 +168,8 @@ pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, sketch: &Sketch<'_>) 
     }
 }
 
-/// Draws a dimension line for each interval, and returns the areas that they take.
+/// Draws a measuring line with a label for each interval, and returns the areas that they take.
+/// Intervals that overlap are stacked.
 pub(super) fn intervals(
     scene: &mut Scene,
     labels: &mut Labels,
@@ -183,7 +193,7 @@ pub(super) fn intervals(
             at(middle, HEADER / 2.0 - 2.0),
             (label_width.max(right - left - 2.0), ROW - 1.0),
         );
-        while taken.iter().any(|it| it.intersects(row)) {
+        while taken.iter().any(|other| other.intersects(row)) {
             row.y += ROW;
         }
         taken.push(row);

@@ -1,8 +1,10 @@
-//! Fits the window of the diagram to the events of one run, or of two that share a time axis.
+//! Fits the window of the diagram to the events of one run, or of two runs that share a time axis.
 //!
 //! The window widens with the run until it holds [`MESSAGES`] messages, and then scrolls. It ends
-//! where the run does. While paused it extends back to the latest messages, so that it is never
-//! blank.
+//! where the run does. While playback is paused, the window extends back to the latest messages, so
+//! that it is never blank.
+//!
+//! An [`Extent`] summarises the few times of a run that this needs.
 
 use super::{SPAN_LIMITS, Window};
 use quorumscope_engine::base::time::Time;
@@ -24,19 +26,20 @@ const MARGIN: f64 = 0.06;
 /// The time range of a run's visible events, in microseconds.
 #[derive(Clone, Copy, Debug)]
 pub struct Extent {
-    /// How long the first [`MESSAGES`] messages take; infinite while there are fewer.
+    /// How long the first [`MESSAGES`] messages take, or infinity while there are fewer.
     fill_time: f64,
-    /// When the first message arrives; 0 without one.
+    /// When the first message arrives, or 0 if there is none.
     first: f64,
     /// When the earliest and the latest of the recent messages were sent.
     recent: Option<(f64, f64)>,
-    /// The time of the last event; infinite if it is unknown or hidden.
+    /// The time of the last event, or infinity if that is unknown or hidden.
     end: f64,
-    /// The end of the run that the window is fitted to, which may have had another latency.
+    /// The end of the run that the window's size is based on. That may be another run, with another
+    /// latency.
     usual_end: f64,
 }
 
-/// When a message was sent and when it arrived or was lost.
+/// Returns when a message was sent and when it arrived or was lost, or `None` for any other event.
 fn flight(event: &Event) -> Option<(f64, f64)> {
     match event.kind {
         EventKind::Delivered(transit) | EventKind::Dropped(transit, _) => {
@@ -47,7 +50,7 @@ fn flight(event: &Event) -> Option<(f64, f64)> {
 }
 
 impl Extent {
-    /// The extent of a run at `present`. With `hide_future`, later events are ignored.
+    /// Measures the extent of a run at `present`. With `hide_future`, later events are ignored.
     #[must_use]
     pub fn of(session: &Session, present: &Present, hide_future: bool) -> Self {
         let is_complete = session.horizon().1;
@@ -60,7 +63,7 @@ impl Extent {
                     .iter()
                     .take(MAX_SCAN)
                     .filter_map(flight)
-                    .map(|it| it.1)
+                    .map(|times| times.1)
             };
             // Where every event has a timestamp, fewer messages fill the window.
             let messages = if present.spec.uses.events {
@@ -75,26 +78,29 @@ impl Extent {
             Self {
                 fill_time: fill_time.unwrap_or(f64::INFINITY) - visible.first().map_or(0.0, time),
                 first: arrivals().next().unwrap_or(0.0),
-                recent: sent.reduce(|all, it| (all.0.min(it.0), all.1.max(it.1))),
+                recent: sent.reduce(|all, times| (all.0.min(times.0), all.1.max(times.1))),
                 end: last.map_or(f64::INFINITY, time),
                 usual_end: last.map_or(f64::INFINITY, time),
             }
         })
     }
 
-    /// The same extent in positions on `scale`.
+    /// Converts the extent to positions on `scale`.
     pub fn on(self, scale: &TimeScale) -> Self {
         let position = |micros| scale.position(micros);
         Self {
             fill_time: position(self.fill_time),
             first: position(self.first),
-            recent: self.recent.map(|it| (position(it.0), position(it.1))),
+            recent: self
+                .recent
+                .map(|times| (position(times.0), position(times.1))),
             end: position(self.end),
             usual_end: position(self.usual_end),
         }
     }
 
-    /// The same extent, for a window `factor` times as wide as that of `other`.
+    /// Returns this extent, changed so that its window is `factor` times as wide as that of
+    /// `other`.
     pub fn sized_like(self, other: Self, factor: f64) -> Self {
         Self {
             fill_time: other.fill_time * factor,
@@ -105,7 +111,7 @@ impl Extent {
 }
 
 impl Window {
-    /// Fits the window to these runs at `now`, unless the user has panned or zoomed it.
+    /// Fits the window to these runs at `now`, unless the user has panned or zoomed.
     #[must_use]
     pub fn fitted(self, runs: &[Extent], now: Time, paused: bool) -> Self {
         let Some(base) = self.default_span.filter(|_| self.follow) else {
@@ -122,6 +128,7 @@ impl Window {
         let with_margin = |time: f64| time + time.min(width) * MARGIN;
         // The playhead stays in view for a while after the last event.
         let limit = with_margin(end.max(now.min(end * 1.5)).max(usual_end.min(width)));
+        // A short run fills the window from the start. A longer one begins with the default width.
         let is_short = usual_end <= (base * 1.5).min(width);
         let least = if is_short {
             with_margin(usual_end)
@@ -134,6 +141,8 @@ impl Window {
             base
         };
         let mut from = (right - width * (1.0 + MARGIN)).max(0.0);
+        // While paused, reach back to the recent messages, or forward to the first, so that the
+        // window is not blank.
         for run in runs.iter().filter(|_| paused) {
             match run.recent {
                 Some((earliest, latest)) if latest < from || fill_time > now => {
@@ -173,9 +182,10 @@ mod tests {
         Extent::of(session, &session.present(Span::ZERO), hide_future)
     }
 
-    /// How many messages lie wholly in the window, and how many the run has.
+    /// Returns how many messages lie wholly in the window, and how many the run has.
     fn shown(session: &Session, window: Window) -> (usize, usize) {
-        let inside = |it: &(f64, f64)| it.0 >= window.from && it.1 <= window.from + window.span;
+        let inside =
+            |times: &(f64, f64)| times.0 >= window.from && times.1 <= window.from + window.span;
         session.reader().event_log(|log| {
             let all = log.events.iter().filter_map(flight);
             (all.clone().filter(inside).count(), all.count())

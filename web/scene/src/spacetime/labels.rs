@@ -28,7 +28,8 @@ impl Labels {
         self.taken.push(area);
     }
 
-    /// Reserves an area if it is free and lies between the phase labels and the time axis.
+    /// Reserves an area if it is free and lies between the phase labels and the time axis. Returns
+    /// whether it did.
     pub(super) fn try_reserve(&mut self, area: Rect) -> bool {
         let inside = area.x >= 0.0 && area.right() <= self.right;
         let inside = inside && area.y >= HEADER && area.bottom() <= self.bottom;

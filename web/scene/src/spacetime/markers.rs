@@ -1,4 +1,8 @@
-//! Event markers on the lanes.
+//! Draws the markers of events on the lanes of the space-time diagram, and their labels.
+//!
+//! The kind of an event decides the shape and the colour of its marker. An event without a node,
+//! such as a fault of the whole network, gets a dashed line across all lanes. Labels are added
+//! afterwards, wherever room remains.
 
 use super::super::{Align, Ink, Scene};
 use super::labels::Labels;
@@ -11,8 +15,8 @@ use quorumscope_engine::analysis::space_time::{self, Marker, MarkerKind};
 use quorumscope_engine::trace::Event;
 use quorumscope_session::target::Target;
 
-/// The radius of event dots in systems whose events are scripted one by one, such as logical
-/// clocks; otherwise 0.
+/// Returns the radius of the event dots in a system whose events are scripted one by one, such as
+/// logical clocks. Returns 0 for any other system.
 pub(super) fn event_radius(sketch: &Sketch<'_>) -> f32 {
     if sketch.sources.scenario.spec.uses.events {
         (sketch.grid.lane_height() / 6.0).min(5.5)
@@ -21,16 +25,17 @@ pub(super) fn event_radius(sketch: &Sketch<'_>) -> f32 {
     }
 }
 
-/// A marker's position, if it is in the window.
+/// Returns a marker's position, if it is in the window.
 fn position(sketch: &Sketch<'_>, marker: &Marker) -> Option<Point> {
     let grid = &sketch.grid;
     let x = grid.x(marker.at);
     let y = marker.node.map_or(HEADER + 5.0, |node| grid.y(node));
-    // A marker at the start of its lane would cover the lane's name.
+    // Nudge a marker at the start of its lane to the right, because it would cover the lane's name.
     let leftmost = grid.left() + marker_radius(marker.kind);
     (x >= grid.left() && x <= grid.size.0).then_some(at(x.max(leftmost), y))
 }
 
+/// Draws one marker with its hit region.
 pub(super) fn draw(scene: &mut Scene, sketch: &Sketch<'_>, item: &LaneMarker) {
     let marker = &item.marker;
     let grid = &sketch.grid;
@@ -79,7 +84,7 @@ pub(super) fn draw(scene: &mut Scene, sketch: &Sketch<'_>, item: &LaneMarker) {
     scene.hit_disc(point, 9.0, Target::Event(marker.event));
 }
 
-/// The shape, radius and colour of a marker.
+/// Returns the corners, the radius and the colour of a kind of marker.
 pub(crate) fn marker_style(kind: MarkerKind) -> (Vec<(f32, f32)>, f32, Ink) {
     let (corners, ink) = match kind {
         MarkerKind::Reached(_) | MarkerKind::Final(_) | MarkerKind::Noted => {
@@ -117,7 +122,7 @@ pub(super) fn reserve(labels: &mut Labels, sketch: &Sketch<'_>) {
 /// Labels the protocol milestones reached so far (such as "prepared"), above or below their
 /// markers.
 pub(super) fn label_stages(scene: &mut Scene, labels: &mut Labels, sketch: &Sketch<'_>) {
-    /// With less width per marker, labels would hide the arrows.
+    /// The minimum width per marker. With less, labels would hide the arrows.
     const MIN_SPACING: f32 = 7.0;
     const CROWD_WIDTH: f32 = 100.0;
     const LOW_LANE: f32 = 28.0;
@@ -135,12 +140,13 @@ pub(super) fn label_stages(scene: &mut Scene, labels: &mut Labels, sketch: &Sket
     for (index, (event, text)) in all.iter().enumerate() {
         let point = grid.point(event.at, event.node);
         let width = width(text, 11.0, false);
-        // Between low lanes, a crowd of equal labels would hide the arrows, so the first stands for all.
-        let is_twin = |it: &&(&Event, String)| {
-            it.1 == *text && (grid.x(it.0.at) - point.x).abs() < CROWD_WIDTH
+        // Between low lanes, a crowd of equal labels would hide the arrows, so only the first is
+        // written.
+        let is_twin = |other: &&(&Event, String)| {
+            other.1 == *text && (grid.x(other.0.at) - point.x).abs() < CROWD_WIDTH
         };
         if grid.lane_height() < LOW_LANE
-            && all[..index].iter().any(|it| is_twin(&it))
+            && all[..index].iter().any(|earlier| is_twin(&earlier))
             && all.iter().filter(is_twin).count() > 3
         {
             continue;
@@ -151,7 +157,7 @@ pub(super) fn label_stages(scene: &mut Scene, labels: &mut Labels, sketch: &Sket
             (offset, 9.0),
             (-offset, -9.0),
             (-offset, 9.0),
-            // Clear of a ring around the marker.
+            // Further out, to clear a ring around the marker.
             (offset + 8.0, -9.0),
             (offset + 8.0, 9.0),
             (-offset - 8.0, -9.0),
@@ -159,27 +165,29 @@ pub(super) fn label_stages(scene: &mut Scene, labels: &mut Labels, sketch: &Sket
         ];
         let candidates = candidates.map(|(dx, dy)| point.offset(dx, dy));
         // Prefer a place that covers no other marker.
-        let is_clear = |it: &Point| {
+        let is_clear = |candidate: &Point| {
             let mut markers = sketch
                 .markers
                 .iter()
                 .filter_map(|marker| position(sketch, &marker.marker));
-            markers.all(|at| (at.x - it.x).abs() > offset - 1.0 || (at.y - it.y).abs() > 11.0)
+            markers.all(|at| {
+                (at.x - candidate.x).abs() > offset - 1.0 || (at.y - candidate.y).abs() > 11.0
+            })
         };
         let mut visible = candidates
             .into_iter()
             .filter(is_clear)
             .chain(candidates)
             .filter(|candidate| point.x >= grid.left() && candidate.x - width / 2.0 >= grid.left());
-        if let Some(middle) =
-            visible.find(|it| labels.try_reserve(Rect::from_center(*it, (width + 2.0, 11.0))))
-        {
+        if let Some(middle) = visible.find(|candidate| {
+            labels.try_reserve(Rect::from_center(*candidate, (width + 2.0, 11.0)))
+        }) {
             scene.text(middle, text, 11.0, Ink::Ink, Align::Middle);
         }
     }
 }
 
-/// Labels the markers of faults, then those of rounds, where there is room.
+/// Labels the markers of faults, and then those of new rounds, where there is room.
 pub(super) fn label_events(scene: &mut Scene, labels: &mut Labels, sketch: &Sketch<'_>) {
     let sources = sketch.sources;
     for faults in [true, false] {

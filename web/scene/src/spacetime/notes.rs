@@ -1,4 +1,5 @@
-//! Footnotes below the time axis.
+//! Writes the footnotes below the time axis, which explain the line styles that the diagram is
+//! using.
 
 use super::labels::LINE;
 use crate::geometry::at;
@@ -8,7 +9,7 @@ use crate::{Align, Ink, Scene};
 const SIZE: f32 = 11.0;
 const MARGIN: f32 = 6.0;
 const SEPARATOR: &str = " · ";
-/// One footnote line is allowed per this many pixels of diagram height.
+/// The diagram may have one line of footnotes for every so many pixels of its height.
 const HEIGHT_PER_LINE: f32 = 70.0;
 
 /// Wraps notes at clause boundaries, dropping the last lines if the diagram is too short.
@@ -29,7 +30,7 @@ pub(super) fn wrap(notes: &[String], size: (f32, f32)) -> Vec<String> {
     lines
 }
 
-/// The height that these lines take.
+/// Returns the height that these lines take.
 pub(super) fn height(lines: &[String]) -> f32 {
     lines.len() as f32 * (LINE + 1.0)
 }

@@ -1,7 +1,11 @@
-//! The diagram of a figure, which must read untouched: it has no legend, no zoom and no tooltip.
+//! Draws a simplified space-time diagram for figures.
 //!
-//! So its window stands still, its lanes have the stage's names, and whatever it marks is named
-//! beside the mark. It leaves out the timers and the steps of a protocol.
+//! A figure must be readable without any interaction, since it has no legend, no zoom and no
+//! tooltip. So the window stands still, the lanes have the same names as on the stage, and every
+//! mark is named beside it. The timers and the internal steps of a protocol are left out.
+//!
+//! A run that is too busy for this treatment is refused, and the caller falls back to the full
+//! diagram.
 
 mod events;
 mod messages;
@@ -25,25 +29,28 @@ use quorumscope_session::time_scale::TimeScale;
 use router::Router;
 use std::ops::Range;
 
-/// The size of its text.
+/// The font size of the diagram's text.
 const SIZE: f32 = 13.0;
 /// The room beside the names of the lanes, and after their ends.
 const MARGIN: f32 = 10.0;
-/// So many messages are few enough to show them all.
+/// A run with up to this many messages is shown from its start.
 const FEW_MESSAGES: usize = 40;
 /// How far from an arrow or a name a press still selects it. The diagram has no zoom, so this must
-/// do for a finger.
+/// be enough for a finger.
 const REACH: f32 = 12.0;
 
-/// Draws a run that rests at the end of its `replay`; `None` if it needs the full diagram, for its many nodes or
-/// messages, or because it is about timestamps or critical sections.
+/// Draws a run whose playback stops at the end of `replay`.
+///
+/// Returns `None` if the run needs the full diagram, because it has many nodes or messages, or
+/// because it is about timestamps, cuts or critical sections.
 pub fn draw(sources: &Sources<'_>, replay: Range<Time>, size: (f32, f32)) -> Option<Scene> {
     let axis = time_axis(sources, &replay);
     let left = names_width(sources, size);
     draw_on(sources, &replay, replay.end, axis, left, size)
 }
 
-/// Draws two runs with one linear time axis.
+/// Draws two runs that a figure compares, with one shared linear time axis. Returns `None` if
+/// either needs the full diagram.
 pub fn draw_twins(
     both: &[Sources<'_>; 2],
     replay: &Range<Time>,
@@ -56,7 +63,8 @@ pub fn draw_twins(
         scale: TimeScale::default(),
     };
     let left = names_width(&both[0], size).max(names_width(&both[1], size));
-    // A timeout that only one run lets expire would set them apart before their nodes can.
+    // Draw no timeout before it expires. One that expires in only one run would set the runs apart
+    // before their nodes can tell them apart.
     let draw =
         |sources: &Sources<'_>| draw_on(sources, replay, sources.now, shared.clone(), left, size);
     Some([draw(&both[0])?, draw(&both[1])?])
@@ -73,7 +81,7 @@ fn draw_on(
     size: (f32, f32),
 ) -> Option<Scene> {
     let spec = sources.scenario.spec;
-    // A figure compares in its sentence, and not by a second run.
+    // A figure makes comparisons in its sentence, so it never draws a comparison run.
     let sources = &Sources {
         ghost: None,
         ..*sources
@@ -84,7 +92,8 @@ fn draw_on(
     if is_crowded || has_own_marks {
         return None;
     }
-    // The next request would begin another story at the edge of this one.
+    // Drop later messages, because the next request would begin another story at the edge of this
+    // one.
     sketch
         .arrows
         .retain(|arrow| arrow.transit.sent < replay.end);
@@ -125,12 +134,13 @@ struct TimeAxis {
     scale: TimeScale,
 }
 
-/// Chooses the time axis for a run that rests at the end of `replay`.
+/// Chooses the time axis for a run whose playback stops at the end of `replay`.
 fn time_axis(sources: &Sources<'_>, replay: &Range<Time>) -> TimeAxis {
     let arrows = sources.event_log.events.iter().filter_map(MessageArrow::of);
     let crowded_from = arrows.map(|arrow| arrow.ended).nth(FEW_MESSAGES);
     let until = sources.scenario.until;
-    // A short run keeps its axis while a setting moves, so that the change can be seen.
+    // A short run shows its whole duration, so that the axis stays the same while a setting moves
+    // and the change can be seen.
     if crowded_from.is_none() && until.0 <= replay.end.0.saturating_mul(5) {
         return TimeAxis {
             from: Time::ZERO,
@@ -154,7 +164,7 @@ fn grid(sources: &Sources<'_>, axis: TimeAxis, left: f32, size: (f32, f32)) -> G
     Grid::with(window, axis.scale, left, size, sources)
 }
 
-/// The room for the names of the lanes.
+/// Returns the width of the column for the lanes' names.
 fn names_width(sources: &Sources<'_>, size: (f32, f32)) -> f32 {
     let names = sources.present.names();
     let lanes = sources.present.membership.lanes();
@@ -162,14 +172,15 @@ fn names_width(sources: &Sources<'_>, size: (f32, f32)) -> f32 {
     widths.fold(0.0, f32::max).min(size.0 / 4.0) + 2.0 * MARGIN
 }
 
-/// A node's name and its line, which is dashed while it is down.
+/// Draws a node's name and its line, which is dashed while the node is down.
 fn draw_lane(scene: &mut Scene, sketch: &Sketch<'_>, node: NodeId) {
     let grid = &sketch.grid;
     let sources = sketch.sources;
     let y = grid.y(node);
     let title = sources.present.names().title(&[node]);
     let name = abridged(&title.full, SIZE, false, grid.left() - 2.0 * MARGIN + 1.0);
-    // The end of a name tells it from its neighbours.
+    // Prefer the short name to an abridged one, because the end of a name tells it from its
+    // neighbours.
     let name = name.filter(|name| *name == title.full || title.short == title.full);
     let end = at(grid.left() - MARGIN, y);
     scene.text(end, name.unwrap_or(title.short), SIZE, Ink::Ink, Align::End);

@@ -1,4 +1,5 @@
-//! The playhead: a line at the present instant, which strikes through no text.
+//! Draws the playhead: a vertical line at the present instant, which is interrupted wherever it
+//! would strike through a text.
 
 use super::{FOOTER, Grid, HEADER};
 use crate::geometry::{at, rect};
@@ -6,7 +7,8 @@ use crate::{Ink, Mark, Scene};
 use quorumscope_engine::base::sorted::insertion_sort_by_key;
 use quorumscope_engine::base::time::Time;
 
-/// The middle of its head, which lies on the bars of the phases, below their names.
+/// The y coordinate of the playhead's triangular head, which lies on the bars of the phases, below
+/// their names.
 const TOP: f32 = HEADER - 5.0;
 const HEAD: [(f32, f32); 3] = [(-5.0, -4.0), (5.0, -4.0), (0.0, 4.0)];
 

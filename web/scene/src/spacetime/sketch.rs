@@ -1,4 +1,9 @@
-//! Collects the events of the window as arrows and markers.
+//! Collects the events in the diagram's window as arrows and markers, before anything is drawn.
+//!
+//! The resulting [`Sketch`] holds only what the viewer may see, each item with its opacity: the
+//! future and the comparison run (the *ghost*) are faint. A window can hold far more events than
+//! could be drawn, so dense windows are sampled. The sample is topped up with rare kinds of
+//! message, so that small phases stay visible.
 
 use super::super::Scene;
 use super::{Grid, Sources, arrows, bands, markers};
@@ -17,9 +22,9 @@ use std::ops::Range;
 const MAX_EVENTS: usize = 1_400;
 /// The number of events sampled from a larger window.
 const SAMPLE_SIZE: usize = 500;
-/// So many messages in flight are all drawn, however dense the rest of the window is.
+/// Up to this many messages in flight are all drawn, however dense the rest of the window is.
 const FEW_FLIGHTS: usize = 40;
-/// The maximum events read from the comparison run.
+/// The maximum number of events read from the comparison run.
 const MAX_GHOST_EVENTS: usize = 500;
 /// The maximum number of markers of each kind.
 const MAX_MARKERS: usize = 400;
@@ -28,24 +33,24 @@ const MIN_VIOLATION_GAP: f32 = 6.0;
 /// The opacity of future events and of the comparison run.
 const FUTURE_ALPHA: f32 = 0.36;
 const GHOST_ALPHA: f32 = 0.5;
-/// What is left of the opacity of a message that a sentence does not name.
+/// The opacity factor of a message that the current sentence does not name.
 const QUIET_ALPHA: f32 = 0.35;
 
 /// A message, from its send to its delivery or loss.
 pub(super) struct Arrow {
     pub(super) transit: Transit,
     pub(super) arrival: Time,
-    /// Why it was lost, if it was.
+    /// Why the message was lost, if it was.
     pub(super) lost: Option<DropReason>,
-    /// Whether its arrival is known.
+    /// Whether the message's arrival or loss is known, as opposed to its being in flight.
     pub(super) ended: bool,
-    /// Whether it belongs to the comparison run.
+    /// Whether the message belongs to the comparison run.
     pub(super) is_ghost: bool,
     pub(super) alpha: f32,
 }
 
 impl Arrow {
-    /// What a press on it selects.
+    /// Returns the target that a press on the arrow selects.
     pub(super) const fn target(&self) -> Target {
         Target::Message(self.transit.message, self.transit.to)
     }
@@ -54,18 +59,20 @@ impl Arrow {
 /// An event marker on a node's lane.
 pub(super) struct LaneMarker {
     pub(super) marker: Marker,
-    /// Whether it belongs to the comparison run.
+    /// Whether the marker belongs to the comparison run.
     pub(super) is_ghost: bool,
     pub(super) alpha: f32,
 }
 
 impl LaneMarker {
-    /// Whether it stands for the event that it selects. A violation may only borrow the last one.
+    /// Returns whether the marker stands for the event that it selects. A violation may have no
+    /// event, and then borrows the last one before it.
     pub(super) fn is_own_event(&self) -> bool {
         !self.is_ghost && self.marker.kind != MarkerKind::Violated
     }
 
-    /// The z-order: more important markers are on top.
+    /// Returns the marker's z-order. More important markers have higher ranks, and are drawn on
+    /// top.
     const fn rank(&self) -> u8 {
         match self.marker.kind {
             _ if self.is_ghost => 0,
@@ -82,13 +89,13 @@ impl LaneMarker {
 /// The number of z-order ranks.
 const RANKS: u8 = 7;
 
-/// The contents of the diagram.
+/// The arrows and markers that the diagram will draw.
 pub(super) struct Sketch<'a> {
     pub(super) grid: Grid,
     pub(super) sources: &'a Sources<'a>,
     pub(super) arrows: Vec<Arrow>,
     pub(super) markers: Vec<LaneMarker>,
-    /// The sampling stride of messages.
+    /// The sampling stride: one arrow is drawn for every so many events.
     pub(super) stride: usize,
 }
 
@@ -114,7 +121,7 @@ impl<'a> Sketch<'a> {
         sketch
     }
 
-    /// Quiets the other messages if some are named.
+    /// Fades the other messages if the current sentence names some.
     fn quiet_unnamed(&mut self) {
         let sources = self.sources;
         if let Some(named) = sources.spotlight.filter(|named| !named.messages.is_empty()) {
@@ -126,7 +133,8 @@ impl<'a> Sketch<'a> {
         }
     }
 
-    /// The visible events, and later arrivals of messages that were sent in the window.
+    /// Returns the indices of the events in the window. The range extends 40% further to the right,
+    /// to include later arrivals of messages that were sent in the window.
     pub(super) fn window(&self, event_log: &EventLog) -> Range<usize> {
         let events = &event_log.events;
         let lanes = &self.grid.lanes;
@@ -144,7 +152,7 @@ impl<'a> Sketch<'a> {
         let after = ghost.events.partition_point(|event| event.at < diverged_at);
         window.start = window.start.max(after).min(window.end);
         for event in sample(&ghost.events, window, MAX_GHOST_EVENTS) {
-            // That run may have used a service that has no lane in this one.
+            // The comparison run may have used a service that has no lane in this run.
             if let EventKind::Delivered(transit) = event.kind
                 && transit.from.max(transit.to).index() < self.sources.present.actors.len()
             {
@@ -170,7 +178,7 @@ impl<'a> Sketch<'a> {
         }
     }
 
-    /// An event's opacity; `None` if it is hidden.
+    /// Returns an event's opacity, or `None` if the event is hidden.
     fn alpha(&self, event: &Event) -> Option<f32> {
         if event.id < self.sources.present.events {
             return Some(1.0);
@@ -183,8 +191,8 @@ impl<'a> Sketch<'a> {
         self.sources.visibility.shows_event(event, happened)
     }
 
-    /// Whether only the messages that changed their recipient are drawn. In a large population, the
-    /// others would hide them.
+    /// Returns whether to draw only the *news*: the messages that changed their recipient. In a
+    /// large population, the other messages would hide them.
     pub(super) fn shows_only_news(&self) -> bool {
         const MAX_NODES: usize = 20;
         let Sources {
@@ -296,12 +304,12 @@ impl<'a> Sketch<'a> {
             .markers
             .iter()
             .filter(|marker| marker.marker.kind == MarkerKind::Violated);
-        let logged = Vec::from_iter(logged.map(|it| it.marker.at));
+        let logged = Vec::from_iter(logged.map(|logged| logged.marker.at));
         let mut last_x = f32::NEG_INFINITY;
         for (at, node) in all.filter(|(at, _)| sources.shows_faults() && !logged.contains(at)) {
             let x = self.grid.x(at);
             let is_past = at <= sources.now;
-            // A click on the marker selects the last event by then.
+            // A click on the marker selects the last event up to that time.
             let event = events[..events.partition_point(|event| event.at <= at)].last();
             let is_shown = (x - last_x).abs() >= MIN_VIOLATION_GAP
                 && (is_past || sources.visibility.allows(Fact::Future));
@@ -322,8 +330,8 @@ impl<'a> Sketch<'a> {
         }
     }
 
-    /// Whether this timer or action only triggers an event that has its own marker. Applies to
-    /// systems of individual events, such as logical clocks.
+    /// Returns whether this timer or action only triggers an event that has its own marker. This
+    /// applies to systems of individual events, such as logical clocks.
     fn is_trigger(&self, event: &Event) -> bool {
         let scenario = self.sources.scenario;
         scenario.spec.uses.events
@@ -337,7 +345,7 @@ impl<'a> Sketch<'a> {
             }
     }
 
-    /// The arrow of an arrival or loss, if it may be shown.
+    /// Returns the arrow of an arrival or a loss, if it may be shown.
     fn visible_arrow(&self, event: &Event) -> Option<space_time::MessageArrow> {
         let arrow = space_time::MessageArrow::of(event)?;
         // An exercise hides messages that were withheld.
@@ -345,7 +353,8 @@ impl<'a> Sketch<'a> {
         (self.sources.visibility.allows(Fact::Faults) || !withheld).then_some(arrow)
     }
 
-    /// Adds in-flight messages, sampled if there are many; or else the news.
+    /// Adds the messages in flight, sampled if there are many. A diagram that shows only the news
+    /// gets those instead.
     fn add_in_flight(&mut self) {
         if self.shows_only_news() {
             return self.add_news();
@@ -371,7 +380,8 @@ impl<'a> Sketch<'a> {
         }
     }
 
-    /// Adds a message. A node's local view has only those that it sent or received.
+    /// Adds a message. From one node's viewpoint, only the messages that the node sent or received
+    /// are added.
     fn add_arrow(
         &mut self,
         transit: Transit,
@@ -394,7 +404,7 @@ impl<'a> Sketch<'a> {
         }
     }
 
-    /// Whether actions are few enough to label.
+    /// Returns whether the actions are few enough, and the lanes high enough, to label them.
     pub(super) fn labels_actions(&self) -> bool {
         const MAX_NAMED: usize = 12;
         let is_action = |item: &&LaneMarker| item.marker.kind == MarkerKind::Action;
@@ -417,13 +427,15 @@ impl<'a> Sketch<'a> {
     }
 }
 
-/// The deliveries since `from` that led to those of a `sample`, and are of a kind that is rare in it.
+/// Returns the deliveries since `from` that led to those in `sample`, and whose kind is rare in the
+/// sample.
 ///
-/// An even sample has hardly any message of a small phase, such as one request beside a thousand votes.
+/// An even sample has hardly any message of a small phase, such as one request beside a thousand
+/// votes.
 fn rare_causes<'a>(event_log: &'a EventLog, sample: &[&Event], from: Time) -> Vec<&'a Event> {
-    /// A kind is rare if it has less than one in so many of the sample's deliveries.
+    /// A kind is rare if it makes up less than one in this many of the sample's deliveries.
     const RARITY: usize = 8;
-    /// So many events of each causal chain are read.
+    /// The number of events read from each causal chain.
     const DEPTH: usize = 6;
     let kind_of = |event: &Event| match event.kind {
         EventKind::Delivered(transit) => Some(usize::from(transit.kind)),

@@ -1,4 +1,5 @@
-//! Draws stays, such as those in a critical section, as bars on the nodes' lines.
+//! Draws *stays* as bars on the nodes' lines. A stay is a period that a node spends in a special
+//! state, such as a critical section. Stays that overlap in time are red.
 
 use super::sketch::Sketch;
 use crate::geometry::rect;
@@ -10,8 +11,8 @@ use quorumscope_engine::trace::event_index;
 /// The number of events searched before the window. Larger windows show no stays.
 const SEARCH_RANGE: usize = 20_000;
 
-/// The stays in the window, up to the current time. Exercises show none, because a bar's end would
-/// reveal a crash.
+/// Returns the stays in the window, up to the current time. Exercises show none, because the end of
+/// a bar would reveal a crash.
 pub(super) fn visible(sketch: &Sketch<'_>) -> Vec<Stay> {
     let sources = sketch.sources;
     let events = &sources.event_log.events;
@@ -26,7 +27,7 @@ pub(super) fn visible(sketch: &Sketch<'_>) -> Vec<Stay> {
     stays
 }
 
-/// The footnotes that explain the bars.
+/// Returns the footnotes that explain the bars.
 pub(super) fn legend(stays: &[Stay]) -> impl Iterator<Item = String> {
     let bar = (!stays.is_empty()).then(|| t!("bar: in the critical section").into());
     let overlaps = stays.iter().any(|stay| stay.overlaps);
@@ -41,7 +42,7 @@ pub(super) fn draw(scene: &mut Scene, sketch: &Sketch<'_>, stays: &[Stay]) {
     for stay in stays {
         let [left, right] = stay
             .times
-            .map(|it| grid.x(it).max(grid.left()).min(grid.size.0));
+            .map(|time| grid.x(time).max(grid.left()).min(grid.size.0));
         let bar = rect(
             left,
             grid.y(stay.node) - height / 2.0,

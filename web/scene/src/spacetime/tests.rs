@@ -63,7 +63,7 @@ fn is_claim(event: &Event) -> bool {
     matches!(event.kind, EventKind::Claimed(_))
 }
 
-/// Every text, with its colour and bounds.
+/// Returns every text, with its colour and bounds.
 fn texts(scene: &Scene) -> Vec<(&str, Ink, Rect)> {
     let mut texts = Vec::new();
     for mark in &scene.marks {
@@ -256,7 +256,7 @@ fn a_violation_does_not_repeat_the_label_of_the_last_event() {
     assert!(!drawn.contains("deliver 0.6, deliver 0.6"));
 }
 
-/// The bounds of each path with this fill and this stroke.
+/// Returns the bounds of each path with this fill and this stroke.
 fn paths(scene: &Scene, filled: Option<Ink>, stroked: Option<(Ink, f32)>) -> Vec<Rect> {
     let mut all = Vec::new();
     for mark in &scene.marks {
@@ -288,7 +288,7 @@ fn paths(scene: &Scene, filled: Option<Ink>, stroked: Option<(Ink, f32)>) -> Vec
     all
 }
 
-/// The diagram of the first 280 ms of a scenario's run, when the playhead is at `ms`.
+/// Draws the diagram of the first 280 ms of a scenario's run, with the playhead at `ms`.
 fn opening(document: &str, ms: u64, size: (f32, f32)) -> Scene {
     systems::add(systems::FIRST);
     let scenario = Scenario::parse(document).expect("a scenario");

@@ -1,4 +1,8 @@
-//! The time axis: its ticks, and the breaks where idle time is compressed.
+//! Draws the time axis of the space-time diagram.
+//!
+//! Where idle time is compressed, the axis has a *break*: a shaded band with a zigzag, labelled
+//! with the time that it skips. Each stretch between two breaks is at true scale, and gets its own
+//! round ticks.
 
 use super::{FOOTER, Grid, HEADER, bands};
 use crate::geometry::at;
@@ -11,27 +15,28 @@ use quorumscope_session::time_scale::Break;
 
 /// The minimum distance between time labels, in pixels.
 const TICK_SPACING: f64 = 90.0;
-/// The font size of labels, and the least room between two.
+/// The font size of labels, and the minimum gap between two.
 const SIZE: f32 = 11.0;
 const ROOM: f32 = 10.0;
 /// The length of one stroke of a break's zigzag.
 const ZIGZAG: f32 = 9.0;
 
-/// The breaks that reach into the window.
+/// Returns the breaks that reach into the window.
 pub(super) fn breaks(grid: &Grid) -> impl Iterator<Item = Break> {
     let from = Time(grid.lanes.from as u64);
     let all = grid.scale.breaks();
-    all.filter(move |it| it.to > from && it.from < grid.end())
+    all.filter(move |gap| gap.to > from && gap.from < grid.end())
 }
 
-/// Draws round instants between the breaks, and each break with its length.
+/// Draws each break with its length, and ticks at round times between the breaks. A label that
+/// would touch an earlier one is left out.
 pub(super) fn draw(scene: &mut Scene, grid: &Grid) {
     let top = HEADER.min(grid.lanes.top as f32);
     let base = grid.size.1 - FOOTER;
     let mut taken: Vec<(f32, f32)> = Vec::new();
     let mut label = |scene: &mut Scene, x: f32, text: String| {
         let half = width(&text, SIZE, false) / 2.0;
-        let is_clear = |it: &(f32, f32)| (it.0 - x).abs() >= it.1 + half + ROOM;
+        let is_clear = |other: &(f32, f32)| (other.0 - x).abs() >= other.1 + half + ROOM;
         if x + half <= grid.size.0 && taken.iter().all(is_clear) {
             taken.push((x, half));
             scene.text(at(x, base + 10.0), text, SIZE, Ink::Muted, Align::Middle);
@@ -39,15 +44,15 @@ pub(super) fn draw(scene: &mut Scene, grid: &Grid) {
     };
     let mut from = grid.lanes.from;
     let mut stretches = Vec::new();
-    for it in breaks(grid) {
-        stretches.push((from, it.from.0 as f64));
-        from = it.to.0 as f64;
-        let left = grid.x(it.from).max(grid.left());
-        let right = grid.x(it.to);
+    for gap in breaks(grid) {
+        stretches.push((from, gap.from.0 as f64));
+        from = gap.to.0 as f64;
+        let left = grid.x(gap.from).max(grid.left());
+        let right = grid.x(gap.to);
         let middle = left.midpoint(right.min(grid.size.0));
         bands::rect(scene, left, HEADER, right, base, Ink::Line, 0.35);
         zigzag(scene, middle, base);
-        let span = it.span().0 as f64;
+        let span = gap.span().0 as f64;
         label(
             scene,
             middle,
@@ -73,7 +78,7 @@ pub(super) fn draw(scene: &mut Scene, grid: &Grid) {
     }
 }
 
-/// Draws the line that marks a break in an axis.
+/// Draws the zigzag that marks a break in the axis.
 fn zigzag(scene: &mut Scene, x: f32, base: f32) {
     let mut y = HEADER;
     let mut side = 2.5;

@@ -1,4 +1,9 @@
-//! Logical time in the diagram: the Lamport timestamp and the vector clock of events, in any system.
+//! Labels the events of the diagram with their logical time: the Lamport timestamp and the vector
+//! clock. This works in any system.
+//!
+//! Vectors are long, so the labels have several levels of [`Detail`]. One level applies to the
+//! whole diagram, and is the highest that fits. The selected event is labelled first, and keeps its
+//! label even when the others have no room.
 
 use super::labels::{LINE, Labels};
 use super::{Grid, Sources, bands};
@@ -16,16 +21,16 @@ use quorumscope_engine::trace::{EventKind, Recipients};
 
 /// The maximum number of timestamps drawn.
 const MAX_TIMESTAMPS: usize = 160;
-/// Among more nodes than this the vector of the selected event is too long to be written.
+/// With more nodes than this, the vector of the selected event is too long to be written.
 const MAX_NODES: usize = 10;
 /// Font sizes of the bold Lamport timestamp and of the vector clock.
 const LAMPORT_FONT_SIZE: f32 = 13.0;
 const VECTOR_FONT_SIZE: f32 = 12.0;
-/// The distance from a lane to a label; it clears every marker but a violation's.
+/// The distance from a lane to a label, which clears every marker but a violation's.
 const OFFSET: f32 = 7.5;
 /// The distance from a narrow lane to a label: enough to avoid event dots, but not larger markers.
 const TIGHT_OFFSET: f32 = 3.5;
-/// Narrower lanes have no room for timestamps.
+/// Lanes lower than this have no room for timestamps.
 const MIN_LANE_HEIGHT: f32 = 2.0 * TIGHT_OFFSET + LINE;
 /// The gap between a timestamp and its vector, and around both.
 const GAP: f32 = 4.0;
@@ -42,14 +47,14 @@ pub(super) enum Detail {
     Vectors,
     /// The Lamport timestamp.
     Lamport,
-    /// Nothing, as there is no room.
+    /// No labels, because there is no room.
     Crowded,
-    /// Nothing, as the run's first events were evicted.
+    /// No labels, because the run's first events are no longer stored.
     Unknown,
 }
 
 impl Detail {
-    /// The level of detail that fits; `None` if timestamps are hidden.
+    /// Returns the level of detail that fits, or `None` if timestamps are hidden.
     pub(super) fn of(sources: &Sources<'_>, grid: &Grid) -> Option<Self> {
         let stamps = sources.timestamps.filter(|_| sources.shows_faults())?;
         if !stamps.is_complete() {
@@ -66,7 +71,8 @@ impl Detail {
             let lane = visible_timestamps(stamps, grid, actor.id);
             count += lane.partition_point(|stamp| stamp.at <= sources.now);
             if let Some(last) = lane.last().filter(|_| vectors) {
-                // Events are not evenly spread, so only a part of a lane's room can be used.
+                // Events are not evenly spread, so assume that only 60% of a lane's room can be
+                // used.
                 let room = 0.6 * sides * (grid.size.0 - grid.left()) / lane.len() as f32;
                 let label =
                     TimestampLabel::new(last, cached_vector_text(stamps, actor.id, last), grid);
@@ -83,7 +89,7 @@ impl Detail {
         })
     }
 
-    /// The footnote that explains the timestamps, or their absence.
+    /// Returns the footnote that explains the timestamps, or their absence.
     pub(super) fn note(self, grid: &Grid) -> &'static str {
         match self {
             Self::Vectors => t!("bold: Lamport timestamp · in brackets: vector clock"),
@@ -105,7 +111,7 @@ fn visible_timestamps<'a>(
     stamps.within(node, Time(grid.lanes.from as u64), grid.end())
 }
 
-/// An event's formatted vector clock; empty if it is not cached.
+/// Returns an event's formatted vector clock, or an empty string if it is not cached.
 fn cached_vector_text(stamps: &LogicalTime, node: NodeId, stamp: &LamportTimestamp) -> String {
     let vector = stamps.kept_vector(node, stamp.event);
     vector.map_or_else(String::new, |vector| {
@@ -113,10 +119,11 @@ fn cached_vector_text(stamps: &LogicalTime, node: NodeId, stamp: &LamportTimesta
     })
 }
 
-/// The anchor of a timestamp label.
+/// The position of an event, and where its label may go.
 struct Anchor {
     event: Point,
-    /// Candidate offsets from the lane; negative is above.
+    /// The vertical offsets from the lane to try, the best first. A negative offset is above the
+    /// lane.
     offsets: &'static [f32],
     playhead: f32,
 }
@@ -138,7 +145,7 @@ impl TimestampLabel {
         }
     }
 
-    /// Prefixes the timestamp with the event's name.
+    /// Prefixes the timestamp with the event's name, if it has one.
     fn named(mut self, name: Option<&str>) -> Self {
         if let Some(name) = name {
             self.number = format!("{name}: {}", self.number);
@@ -160,7 +167,7 @@ impl TimestampLabel {
         }
     }
 
-    /// Draws the label at the first free position; returns false if there is none.
+    /// Draws the label at the first free position. Returns `false` if there is none.
     fn write(&self, scene: &mut Scene, labels: &mut Labels, anchor: &Anchor, ink: Ink) -> bool {
         let (width, height) = self.size();
         let max_shift = (width / 2.0 - 7.0).max(0.0);
@@ -186,6 +193,8 @@ impl TimestampLabel {
         false
     }
 
+    /// Draws the label around `middle`. `shift` is its horizontal distance from the event, and
+    /// `side` is -1 above the lane or 1 below.
     fn write_at(&self, scene: &mut Scene, middle: Point, shift: f32, side: f32, ink: Ink) {
         let (number, vector) = self.widths();
         let (number_at, vector_at) = match (self.stacked, self.vector.is_empty()) {
@@ -245,6 +254,7 @@ pub(super) fn draw(
             playhead: grid.x(sources.now),
         };
         let name = name_of(stamp, sources.event_log, sources.scenario);
+        // If the whole label has no room, drop the vector, and then the name.
         for (name, vector) in [(name, vector), (name, String::new()), (None, String::new())] {
             let label = TimestampLabel::new(stamp, vector, grid).named(name);
             if label.write(scene, labels, anchor, ink) {
@@ -277,7 +287,8 @@ pub(super) fn draw(
     }
 }
 
-/// Candidate label offsets, best first: away from the event's own arrow.
+/// Returns the offsets that an event's label tries, the best first. The best side is the one away
+/// from the event's own arrow.
 fn offsets(
     sources: &Sources<'_>,
     grid: &Grid,
@@ -305,7 +316,8 @@ fn offsets(
     }
 }
 
-/// The timestamp of the selected event, or of the step that caused it, if visible.
+/// Returns the node and the timestamp of the selected event, or of the step that caused it, if that
+/// is in the window.
 fn selected<'a>(
     sources: &Sources<'_>,
     grid: &Grid,

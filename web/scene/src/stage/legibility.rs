@@ -27,16 +27,17 @@ use quorumscope_systems::LISTED;
 use quorumscope_systems::presets;
 use quorumscope_testkit::sample;
 
-/// Stage sizes on a desktop (before zoom), in an iframe and on a phone.
+/// The sizes of the stage on a desktop (before zoom), in an iframe and on a phone.
 pub(crate) const STAGES: [(f32, f32); 3] = [(781.0, 352.0), (640.0, 290.0), (390.0, 400.0)];
 
-/// The stage of a frame of 358 by 400 pixels with its main settings.
+/// The size of the stage in a frame of 358 by 400 pixels that also shows its main settings.
 pub(crate) const NARROW_FRAME: (f32, f32) = (358.0, 238.0);
 
-/// Diagram sizes on a desktop, in an iframe and on a phone.
+/// The sizes of the diagram on a desktop, in an iframe and on a phone.
 const DIAGRAMS: [(f32, f32); 3] = [(940.0, 165.0), (640.0, 120.0), (390.0, 200.0)];
 
-/// Six states from the precomputed part of a run, and the problems of its diagram.
+/// Returns six states from the precomputed part of a run, and the problems of its diagram at those
+/// states.
 fn sample_states(scenario: &Scenario) -> ([Present; 6], Vec<String>) {
     let mut session = Session::open(scenario);
     let mut slices = 0;
@@ -61,7 +62,7 @@ fn sample_states(scenario: &Scenario) -> ([Present; 6], Vec<String>) {
     (states, found)
 }
 
-/// The diagram of a paused run, in the window that the page fits to it.
+/// Draws the diagram of a paused run, in the window that the page would fit to it.
 pub(crate) fn diagram(
     session: &Session,
     marks: &Marks,
@@ -87,7 +88,7 @@ pub(crate) fn render(present: &Present, size: (f32, f32)) -> (Layout, Scene) {
     (layout, scene)
 }
 
-/// Lists the texts outside cards on which a later shape lies, such as a message or its label.
+/// Lists the texts outside cards that a later shape covers, such as a message or its label.
 pub(crate) fn covered(layout: &Layout, scene: &Scene) -> Vec<String> {
     let mut earlier = Vec::<(&str, Rect)>::new();
     let mut problems = Vec::new();
@@ -117,17 +118,17 @@ pub(crate) fn covered(layout: &Layout, scene: &Scene) -> Vec<String> {
                 });
                 let (low, high) = corners.fold(
                     (at(f32::MAX, f32::MAX), at(f32::MIN, f32::MIN)),
-                    |(low, high), it| {
+                    |(low, high), corner| {
                         (
-                            at(low.x.min(it.x), low.y.min(it.y)),
-                            at(high.x.max(it.x), high.y.max(it.y)),
+                            at(low.x.min(corner.x), low.y.min(corner.y)),
+                            at(high.x.max(corner.x), high.y.max(corner.y)),
                         )
                     },
                 );
-                // A shape need not fill the corners of its bounds.
+                // Allow some overlap, because a shape need not fill the corners of its bounds.
                 let shape = rect(low.x, low.y, high.x - low.x, high.y - low.y);
-                let under = earlier.iter().filter(|it| it.1.gap(shape) < -4.0);
-                problems.extend(under.map(|it| format!("`{}` is covered", it.0)));
+                let under = earlier.iter().filter(|text| text.1.gap(shape) < -4.0);
+                problems.extend(under.map(|text| format!("`{}` is covered", text.0)));
             }
             _ => {}
         }
@@ -157,7 +158,7 @@ fn mixed_names(present: &Present, layout: &Layout, scene: &Scene) -> Vec<String>
         .iter()
         .filter(|form| !form.1 && forms.contains(&(form.0, true)));
     mixed
-        .map(|it| format!("the {} have both forms of name", it.0))
+        .map(|form| format!("the {} have both forms of name", form.0))
         .collect()
 }
 
@@ -192,7 +193,11 @@ fn no_text_overlaps_is_clipped_or_is_small_and_no_card_moves() {
     let mut found = Vec::new();
     for preset in sample::presets() {
         let (all, in_diagram) = sample_states(&preset.scenario());
-        found.extend(in_diagram.iter().map(|it| format!("{}, {it}", preset.name)));
+        found.extend(
+            in_diagram
+                .iter()
+                .map(|problem| format!("{}, {problem}", preset.name)),
+        );
         for (present, size) in all.iter().flat_map(|now| STAGES.map(|size| (now, size))) {
             let (layout, scene) = render(present, size);
             assert!(texts(&scene).len() > 4, "{}", preset.name);
@@ -264,7 +269,7 @@ fn every_size_of_cluster_is_legible_and_only_small_ones_build_cards() {
     }
 }
 
-/// The texts that the first row of a card must show, each in one of its forms.
+/// Returns the texts that the first row of a card must show, each in one of its forms.
 fn first_row(card: &Card) -> Vec<&Text> {
     match card.rows.first() {
         Some(Row::Line(text, _) | Row::Value(text, _) | Row::Arc { text, .. }) => vec![text],
@@ -285,7 +290,7 @@ fn first_row(card: &Card) -> Vec<&Text> {
     }
 }
 
-/// The texts that a card must show: what its node tells whom, or else its first row.
+/// Returns the texts that a card must show: the values that its node sent, or else its first row.
 fn required_texts<'a>(present: &'a Present, node: NodeId, card: &'a Card) -> Vec<&'a Text> {
     match present
         .board
@@ -293,7 +298,7 @@ fn required_texts<'a>(present: &'a Present, node: NodeId, card: &'a Card) -> Vec
         .as_ref()
         .map(|conflict| conflict.sent_values(node))
     {
-        Some(told @ [_, ..]) => told.iter().map(|it| &it.name).collect(),
+        Some(told @ [_, ..]) => told.iter().map(|sent| &sent.name).collect(),
         _ => first_row(card),
     }
 }
@@ -313,7 +318,10 @@ fn opening_runs_show_card_data_and_metrics() {
             let (layout, scene) = render(&present, size);
             let texts = texts(&scene);
             let board = &present.board;
-            let placement = board.illustration.as_ref().map(|it| &it.placement);
+            let placement = board
+                .illustration
+                .as_ref()
+                .map(|picture| &picture.placement);
             if let Some(Placement::Ring(_) | Placement::Angles(_)) = placement {
                 for place in &layout.nodes {
                     let is_named = texts.iter().any(|text| text.2.contains(place.at));
@@ -328,7 +336,10 @@ fn opening_runs_show_card_data_and_metrics() {
                     );
                 }
             } else {
-                let cards = layout.cards.iter().filter(|it| Some(**it) != layout.panel);
+                let cards = layout
+                    .cards
+                    .iter()
+                    .filter(|card| Some(**card) != layout.panel);
                 assert_eq!(cards.count(), board.cards.len(), "{}", listed.name);
             }
             let slots = board.arrangement.slots().zip(&board.cards);

@@ -1,4 +1,4 @@
-//! Queues, losses and lagging nodes are drawn in the right places.
+//! Tests that queues, losses and lagging nodes are drawn in the right places.
 
 mod marks;
 mod narrow;
@@ -26,7 +26,7 @@ fn render(present: &Present, layout: &Layout) -> Scene {
     draw_stage(present, layout, &view)
 }
 
-/// The first instant of a preset that meets a condition, and its picture.
+/// Returns the first instant of a preset that meets a condition, with its layout and its scene.
 fn run_until(preset: &str, predicate: impl Fn(&Present) -> bool) -> (Present, Layout, Scene) {
     quorumscope_systems::add(quorumscope_systems::FIRST);
     let preset = presets::find(preset).expect("a preset");
@@ -79,7 +79,7 @@ fn buffers_and_queues_show_their_occupancy() {
     assert!(has_text(&scene, &format!("{used}/{capacity}")));
 }
 
-/// The centres of the crosses that mark dropped messages.
+/// Returns the centres of the crosses that mark dropped messages.
 fn crosses(scene: &Scene) -> Vec<crate::geometry::Point> {
     let stroke = |mark: &Mark| match mark {
         Mark::Path {

@@ -1,7 +1,12 @@
-//! A scene as one small image for a web page, in the reader's theme and for any width.
+//! Writes a scene as one small SVG image for a web page, which suits the reader's theme and any
+//! width.
 //!
-//! An image cannot see the style sheet of its page, so it carries its own. That has both sets of
-//! colours, and chooses among several drawings by the width of the image.
+//! An image cannot see the style sheet of its page, so it carries its own. That style sheet holds
+//! both the light and the dark colours as CSS variables. An image may also hold several drawings of
+//! the same picture, and its style sheet then chooses among them by the image's width.
+//!
+//! To keep the image small, marks with the same style share a class, and coordinates are rounded to
+//! tenths of a pixel.
 
 use super::super::{Align, Ink, Mark, Scene, Seg, figure};
 use super::{BASELINE, FONT, FONT_FIT, anchor, element, path};
@@ -14,15 +19,16 @@ use std::fmt::Write;
 const DARK_KINDS: [&str; 8] = [
     "#56b4e9", "#e69f00", "#3d9be0", "#1fc297", "#de93bd", "#93a0ae", "#f07a28", "#f0e442",
 ];
-/// The open tag of an image. WebKit ignores `prefers-color-scheme` there, so `#dark` in its address
-/// also selects the dark theme.
+/// The opening tag of an image. WebKit ignores `prefers-color-scheme` in images, so `#dark` in the
+/// image's address also selects the dark theme.
 const ROOT: &str = "<svg xmlns='http://www.w3.org/2000/svg' id='dark'";
-/// The attribute that tells our files from an author's other pictures.
+/// The attribute that distinguishes our files from an author's other pictures.
 pub const FILE_MARK: &str = "class='quorumscope'";
-/// A drawing gives way to a narrower one when it would shrink to less than this part of its width.
+/// A drawing is replaced by a narrower one when it would shrink to less than this fraction of its
+/// width.
 const LEAST_SCALE: f32 = 0.84;
 
-/// The colour of an ink in a theme of the page.
+/// Returns the colour of an ink in a theme of the page.
 #[must_use]
 pub const fn colour(ink: Ink, theme: Theme) -> &'static str {
     match (ink, theme) {
@@ -51,8 +57,8 @@ pub const fn colour(ink: Ink, theme: Theme) -> &'static str {
     }
 }
 
-/// A text for HTML or SVG that no later step reads as markup: neither Markdown, nor a template
-/// engine, nor a renderer of formulas. It has one line.
+/// Escapes a text for HTML or SVG so that no later step reads it as markup: neither Markdown, nor a
+/// template engine, nor a renderer of formulas. The result has one line.
 #[must_use]
 pub fn inert(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
@@ -69,16 +75,16 @@ pub fn inert(text: &str) -> String {
 /// A picture as it is drawn for one width.
 #[derive(Clone)]
 pub struct Drawing {
-    /// That width.
+    /// The width for which the picture is drawn.
     pub width: f32,
     /// The height that the image has at that width.
     pub height: f32,
-    /// Its scenes, each with its distance from the top.
+    /// The scenes of the picture, each with its distance from the top.
     pub scenes: Vec<(Scene, f32)>,
 }
 
-/// The `data:` URL of an image, for an attribute in double quotes. The widest drawing comes first.
-/// Without a `theme`, the image follows the reader's.
+/// Returns the `data:` URL of an image, for an attribute in double quotes. The `drawings` must be
+/// ordered from the widest to the narrowest. Without a `theme`, the image follows the reader's.
 #[must_use]
 pub fn image_url(drawings: &[Drawing], theme: Option<Theme>) -> String {
     let mut sheet = StyleSheet::default();
@@ -108,9 +114,10 @@ pub fn image_url(drawings: &[Drawing], theme: Option<Theme>) -> String {
     ))
 }
 
-/// An image as a file of its drawing's size. `title` is its text, in the language of that code.
+/// Returns an image as a file of its drawing's size. `title` is the image's alternative text, and
+/// `language` is the code of that text's language.
 ///
-/// It has one line and no line ending, which version control might convert.
+/// The file has one line and no line ending, which version control might convert.
 pub fn file(drawing: &Drawing, theme: Option<Theme>, title: &str, language: &str) -> String {
     let mut sheet = StyleSheet::default();
     let mut body = sheet.background();
@@ -126,6 +133,7 @@ pub fn file(drawing: &Drawing, theme: Option<Theme>, title: &str, language: &str
     )
 }
 
+/// Returns an SVG document as a `data:` URL, encoding only the bytes that need it.
 fn percent_encoded(svg: &str) -> String {
     let mut url = String::from("data:image/svg+xml,");
     for byte in svg.bytes() {
@@ -138,7 +146,7 @@ fn percent_encoded(svg: &str) -> String {
     url
 }
 
-/// The style sheet of an image, which grows with its marks.
+/// The style sheet of an image, which grows as marks are written.
 #[derive(Default)]
 struct StyleSheet {
     /// The light and the dark value of each variable.
@@ -147,7 +155,7 @@ struct StyleSheet {
     classes: Vec<String>,
 }
 
-/// The index of an item, which is added if it is new.
+/// Returns the index of an item in a list, adding the item if it is new.
 fn intern<T: PartialEq>(all: &mut Vec<T>, item: T) -> usize {
     let known = all.iter().position(|other| *other == item);
     known.unwrap_or_else(|| {
@@ -165,7 +173,8 @@ impl StyleSheet {
         self.variable([Theme::Light, Theme::Dark].map(|theme| colour(ink, theme)))
     }
 
-    /// As on the stage, a thin orange line is darker than an orange fill.
+    /// Returns the CSS colour of a line. As on the stage, a thin orange line is darker than an
+    /// orange fill in the light theme.
     fn stroke(&mut self, ink: Ink) -> String {
         match ink {
             Ink::Kind(1) => self.variable(["#c27c00", colour(ink, Theme::Dark)]),
@@ -177,6 +186,7 @@ impl StyleSheet {
         intern(&mut self.classes, declarations)
     }
 
+    /// Returns the number of the class that gives a mark its style.
     fn class_of(&mut self, mark: &Mark) -> usize {
         let mut all = Vec::new();
         match *mark {
@@ -256,6 +266,8 @@ impl StyleSheet {
         }
     }
 
+    /// Returns the style sheet. Without a fixed `theme`, it starts light and has rules that switch
+    /// to dark.
     fn css(&self, theme: Option<Theme>) -> String {
         let variables = |theme: Theme| {
             let mut all = String::new();
@@ -299,7 +311,7 @@ fn rounded(segs: &[Seg]) -> Vec<Seg> {
     }))
 }
 
-/// The tag and the geometry of a path.
+/// Returns the tag and the geometry attributes of a path. A full circle becomes a `circle`.
 fn shape(segs: &[Seg]) -> String {
     match *segs {
         [Seg::Arc(Point { x, y }, radius, from, to)] if to - from >= TAU => {

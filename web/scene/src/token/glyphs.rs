@@ -1,9 +1,11 @@
-//! Draws the messages in flight. Each is a glyph with a tail.
+//! Draws the messages in flight, each as a glyph with a tail.
 //!
-//! The glyph has the shape of its kind and the colour of its value. A vote that its recipient is
-//! waiting for leaves its link at the last moment, and flies into the slot that it will fill. The
-//! copies of a broadcast share one name. When there are too many messages to follow, those to one
-//! server stay glyphs, and the others become dots.
+//! The glyph has the shape of the message's kind and the colour of its value. A vote that its
+//! recipient is waiting for leaves its lane at the last moment, and flies into the slot of the ring
+//! that it will fill. The copies of a broadcast share one name.
+//!
+//! When there are too many messages to follow, they form a *crowd*. The messages to one chosen
+//! server then stay glyphs, and all others become dots.
 
 use super::{Token, is_free, label_of, sample, spread, token_hue};
 use crate::geometry::{Point, Rect, at};
@@ -26,13 +28,15 @@ use quorumscope_session::target::Target;
 const MAX_GLYPHS: usize = 24;
 /// A small stage has room for fewer glyphs, each of which needs this many square pixels.
 const AREA_PER_GLYPH: f32 = 9_000.0;
-/// So many messages are never a crowd. It is more than one round of votes among four servers.
+/// Up to this many messages are never a crowd. The number is more than one round of votes among
+/// four servers.
 const MIN_CROWD: usize = 16;
 /// Even a single broadcast is a crowd if it has more copies than this.
 const MAX_BROADCAST: usize = 128;
-/// How many different names are written between nodes with rings, which show the votes themselves.
+/// The maximum number of different names between nodes with rings, which already show the votes.
 const MAX_NAMES_BESIDE_RINGS: usize = 4;
-/// The same between other nodes. There, the contents of the messages are often the subject.
+/// The maximum number of different names between other nodes, where the contents of the messages
+/// are often the subject.
 const MAX_NAMES: usize = 10;
 const MAX_RADIUS: f32 = 7.0;
 /// Routine messages, such as gossip, are named only while at most this many messages are in flight.
@@ -81,7 +85,8 @@ pub(crate) fn draw(
                 .messages
                 .disc(token.position(), size * 0.26, dot, None);
         }
-        // On its way around the node, a vote stays behind the texts there.
+        // A vote that has reached its node moves to the front layer, to land on the ring. On its
+        // way around the node, the vote stays behind the texts there.
         let recipient = layout.nodes[token.flight.transit.to.index()];
         if approach > 0.0 && token.position().distance(recipient.at) <= recipient.radius {
             layers
@@ -109,7 +114,8 @@ pub(crate) fn draw(
         let forms = label.map_or([kind, ""], |text| [&*text.full, &*text.short]);
         let is_worth_it = !token.faint || names_routine;
         if is_worth_it && named.len() < max_names && !named.contains(&forms[0]) {
-            // Another copy may have room for the whole name, so only the last takes the short one.
+            // A later copy may have room for the full name, so only the last copy falls back to the
+            // short one.
             let is_same = |other: &usize| label_of(present, *other).map(|own| &own.text) == label;
             let is_last = indices.iter().rfind(|other| is_same(other)) == Some(index);
             let mut texts = forms.into_iter().take(1 + usize::from(is_last));
@@ -130,8 +136,8 @@ fn glyph_radius(layout: &Layout) -> f32 {
     (node.radius * share).clamp(3.0, MAX_RADIUS)
 }
 
-/// Draws the messages that are only dots. Returns the others with their indices among the flights,
-/// the most important first.
+/// Draws the messages that are only dots. Returns the indices and the tokens of the others, the
+/// most important first.
 fn sort_out_crowd<'a>(
     layers: &mut Layers<'_>,
     present: &'a Present,
@@ -150,13 +156,15 @@ fn sort_out_crowd<'a>(
     let room = (layout.size.0 * layout.size.1 / AREA_PER_GLYPH) as usize;
     let max_glyphs = room.clamp(MIN_CROWD, MAX_GLYPHS);
     let max_glyphs = present.servers().clamp(max_glyphs, MAX_BROADCAST);
-    // Without rings, a server has nothing that its messages could be seen to fill.
+    // Follow a server only if it has rings, which its messages can be seen to fill.
     let follows = layout.has_rings && present.servers() <= MAX_BROADCAST;
     let followed = followed_server(present, view).filter(|_| follows);
     let conflict = conflict::shown(present, view);
     let mut crowd = Crowd::new(all, view.reduced_motion && !view.is_resting);
     let mut indices = Vec::new();
     let mut tokens = Vec::new();
+    // Notable messages are a crowd only if they alone are too many. Faint ones are a crowd as soon
+    // as all messages together are.
     for (faint, count) in [(false, notable), (true, all)] {
         for &index in shown.iter().filter(|index| is_faint(**index) == faint) {
             let hue = token_hue(present, conflict, index);
@@ -188,7 +196,8 @@ fn sort_out_crowd<'a>(
         is_followed && !is_drawn(&flight.transit, stride) && !is_faint(*index)
     });
     for (index, flight) in left_out.take(MAX_BROADCAST) {
-        // Only the sample has colours, so a message takes that of one that says the same.
+        // Only the sampled messages have colours, so borrow the colour of one with the same
+        // content.
         let Some(&twin) = shown.iter().find(|other| {
             let other = &flights[**other].transit;
             other.kind == flight.transit.kind && other.label == flight.transit.label
@@ -206,8 +215,8 @@ fn sort_out_crowd<'a>(
     (indices, tokens)
 }
 
-/// Returns whether the message in flight with this index adds to a round of its recipient. A repeated
-/// vote does not, and neither does a refusal, whose label has another colour than the ring.
+/// Returns whether the message in flight with this index adds to a round of its recipient. A
+/// repeated vote does not, and neither does a refusal, whose label differs in colour from the ring.
 fn adds_vote(index: usize, rings: &Rings, round: usize, present: &Present) -> bool {
     let sender = present.flights[index].transit.from;
     let awaited = rings.awaited_senders.get(round);
@@ -234,7 +243,8 @@ fn slot_of(index: usize, own: &Rings, round: usize, present: &Present) -> Option
         }
         ring.counts_kind(present.kinds[usize::from(other.kind)].name) && ring.awaits(other.label)
     };
-    // The flights are in the order of their arrival, unless they are too many to be sorted.
+    // Skip the slots that earlier votes will fill. The flights are in the order of their arrival,
+    // unless they are too many to be sorted.
     let earlier = present.flights[..index].iter().enumerate();
     let earlier = earlier.filter(|(position, other)| {
         other.transit.to == transit.to
@@ -292,8 +302,8 @@ impl Token<'_> {
         let goal = direction(place.at, track.slot(slot, slot_count(&rounds[round])));
         let on_link = self.lane.at(self.fraction);
         let start = direction(place.at, on_link);
-        // The vote goes around the node, by way of the direction halfway between the two. The small
-        // turn chooses a side if they are opposite.
+        // The vote goes around the node, by way of the direction halfway between its link and its
+        // slot. The small rotation chooses a side if those two are opposite.
         let sum = at(
             start.x + goal.x + start.y * 0.01,
             start.y + goal.y - start.x * 0.01,
@@ -309,7 +319,8 @@ impl Token<'_> {
         approach
     }
 
-    /// Draws the tail, which shows the direction. A message that does not move has its path instead.
+    /// Draws the tail, which shows the direction of travel. A message that does not move gets its
+    /// path instead.
     fn draw_tail(&self, scene: &mut Scene, view: &StageView<'_>, radius: f32, approach: f32) {
         if view.reduced_motion || self.flight.arrives_at == Time::NEVER {
             return self.draw_path(scene, view);
@@ -330,7 +341,7 @@ impl Token<'_> {
         tail.faded(if self.faint { 0.25 } else { 0.6 });
     }
 
-    /// Writes a name beside the glyph, off its path. Returns false if there is no room.
+    /// Writes a name beside the glyph, off its path. Returns `false` if there is no room.
     fn write_name(
         &self,
         scene: &mut Scene,
@@ -349,6 +360,7 @@ impl Token<'_> {
             (sideways, 0.0),
             (-sideways, 0.0),
         ];
+        // Beside a nearly vertical lane, try left and right first.
         if along.y.abs() > 0.8 {
             shifts.rotate_left(2);
         }
@@ -356,7 +368,8 @@ impl Token<'_> {
         for x in [size.0 / 2.0, -size.0 / 2.0] {
             shifts.extend([(x, -upwards), (x, upwards)]);
         }
-        // Between near cards, the name may have to stand closer to the middle of the path.
+        // Between cards that are close together, the name may have to move towards the middle of
+        // the path.
         let tries: u8 = if layout.has_rings { 1 } else { 5 };
         let middle = self.lane.at(0.5);
         let anchors = (0..tries).map(|step| self.position().lerp(middle, f32::from(step) / 4.0));

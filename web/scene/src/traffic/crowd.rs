@@ -1,4 +1,4 @@
-//! Draws more messages than one can follow, as dots.
+//! Draws a *crowd*: more messages than a reader can follow, each as a plain dot.
 //!
 //! All dots of one style form a single path, because a canvas paints a few long paths much faster
 //! than many short ones.
@@ -8,7 +8,7 @@ use crate::lane::Lane;
 use crate::{Ink, Scene, Seg};
 use std::f32::consts::TAU;
 
-/// What the messages of one path have in common.
+/// The style that all messages in one path share.
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) struct PathStyle {
     pub ink: Ink,
@@ -27,7 +27,8 @@ struct Group {
 /// The messages that are too many for glyphs.
 pub(crate) struct Crowd {
     radius: f32,
-    /// Whether each dot lies on a line from its sender to its recipient, since it does not move.
+    /// Whether each dot lies on a line from its sender to its recipient. This shows the route when
+    /// the dots do not move.
     shows_lanes: bool,
     groups: Vec<Group>,
 }
@@ -42,7 +43,8 @@ impl Crowd {
         }
     }
 
-    /// Adds a message that has come this far, and returns its position.
+    /// Adds a message at a fraction of its lane, and returns its position. Set `is_square` for the
+    /// first of two conflicting values.
     pub(crate) fn add(
         &mut self,
         lane: Lane,
@@ -78,7 +80,8 @@ impl Crowd {
 
     /// Draws the dots, with the first messages on top.
     pub(crate) fn draw(self, scene: &mut Scene) {
-        // A line of less than a pixel is much cheaper to paint without a GPU.
+        // Keep the lines thin, because a line of less than a pixel is much cheaper to paint without
+        // a GPU.
         let width = (self.radius * 0.4).max(0.8);
         for Group { style, lanes, dots } in self.groups.into_iter().rev() {
             let weight = if style.is_faint { 0.35 } else { 1.0 };
@@ -90,7 +93,8 @@ impl Crowd {
                 }
             }
             let edge = style.is_lie.then_some((Ink::Bad, width));
-            // Moving dots are the background of the messages that are drawn in full.
+            // Moving dots are paler, because they are only the background of the messages that are
+            // drawn in full.
             let strength = if self.shows_lanes { 1.0 } else { 0.6 };
             let dots = scene.path(dots, Some(style.ink), edge);
             dots.faded(weight * strength);

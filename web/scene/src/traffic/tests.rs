@@ -1,4 +1,5 @@
-//! Traffic recedes as it grows, stays below the nodes, and shows its pattern.
+//! Tests that messages become less prominent as their number grows, stay below the nodes, and show
+//! the pattern of the traffic.
 
 use super::*;
 use crate::stage::legibility::{STAGES, render};
@@ -14,14 +15,14 @@ use quorumscope_session::step::{StepDirection, StepUnit};
 use quorumscope_session::testing::seek;
 use quorumscope_systems as systems;
 
-/// The first instant of each system with a message in flight.
+/// Returns the first instant of each system at which a message is in flight.
 fn first_messages() -> Vec<Present> {
     let all = systems::ALL.iter().filter_map(|system| {
         let mut session = Session::open(&Scenario::of(system.spec));
         (0..500).find_map(|_| {
             session.step(StepUnit::Event, StepDirection::Forward, 1);
             session.continue_move(&mut || true);
-            Some(session.present(Span::ZERO)).filter(|it| !it.flights.is_empty())
+            Some(session.present(Span::ZERO)).filter(|present| !present.flights.is_empty())
         })
     });
     let all = Vec::from_iter(all);
@@ -91,7 +92,12 @@ fn much_traffic_takes_few_paths_and_the_selected_message_stays_a_glyph() {
             let selected = traffic(&present, &view);
             let target = Target::Message(flight.transit.message, flight.transit.to);
             assert!(selected.marks.len() > scene.marks.len(), "{name}");
-            assert!(selected.hit_regions.iter().any(|it| it.target == target));
+            assert!(
+                selected
+                    .hit_regions
+                    .iter()
+                    .any(|region| region.target == target)
+            );
         }
     }
 }
@@ -102,7 +108,7 @@ fn nodes_lie_above_messages() {
         for size in STAGES.into_iter().chain([(358.0, 200.0)]) {
             let regions = render(&present, size).1.hit_regions.into_iter();
             let mut above = regions.skip_while(|region| !matches!(region.target, Target::Node(_)));
-            let is_covered = above.any(|it| matches!(it.target, Target::Message(..)));
+            let is_covered = above.any(|region| matches!(region.target, Target::Message(..)));
             assert!(!is_covered, "{} on {size:?}", present.spec.name);
         }
     }
@@ -111,20 +117,20 @@ fn nodes_lie_above_messages() {
 #[test]
 fn a_large_idle_mesh_is_not_drawn_but_can_be_selected() {
     for present in first_messages() {
-        let it = &present.board.arrangement;
+        let arrangement = &present.board.arrangement;
         let name = present.spec.name;
         let layout = Layout::of(STAGES[0], &present);
         let mut scene = Scene::default();
         let view = StageView::still(present.now);
         links::draw(&mut scene, &present, &layout, &view, &mut Vec::new());
-        if it.links.is_none() {
+        if arrangement.links.is_none() {
             let is_small = present.actors.len() <= 5 && scene.marks.len() <= 10;
             assert!(
                 is_small || scene.marks.len() < present.actors.len(),
                 "{name}"
             );
             assert!(
-                it.flow != Flow::Ring || !scene.hit_regions.is_empty(),
+                arrangement.flow != Flow::Ring || !scene.hit_regions.is_empty(),
                 "{name}"
             );
         }
@@ -157,7 +163,7 @@ fn halfway_through_a_phase_crossing_messages_are_apart() {
         assert!(
             heads[..index]
                 .iter()
-                .all(|it| it.at.distance(one.at) > 14.0)
+                .all(|other| other.at.distance(one.at) > 14.0)
         );
     }
 }
@@ -168,7 +174,7 @@ fn a_few_messages_between_small_nodes_say_what_they_carry() {
         let present = cluster(nodes, ms);
         let scene = traffic(&present, &StageView::still(present.now));
         assert!(
-            texts(&scene).iter().any(|it| it.0.contains("m1")),
+            texts(&scene).iter().any(|text| text.0.contains("m1")),
             "{nodes}"
         );
     }
@@ -203,7 +209,7 @@ fn no_message_passes_the_line_of_a_partition() {
                 };
                 assert!(gap(end) < 12.0, "it stops at the line: {flight:?}");
                 assert!(
-                    (0..50).all(|it| gap(end * it as f32 / 50.0) > 3.0),
+                    (0..50).all(|step| gap(end * step as f32 / 50.0) > 3.0),
                     "{flight:?}"
                 );
                 count += 1;

@@ -1,4 +1,8 @@
-//! What happens at the nodes: faults, suspicions, results and violations, each with its name.
+//! Marks what happens at the nodes in a figure's diagram: faults, suspicions, results and
+//! violations.
+//!
+//! A figure has no legend, so the marks come with labels. This module only returns those labels,
+//! and the caller places them once everything else is drawn.
 
 use super::super::sketch::{LaneMarker, Sketch};
 use super::super::{HEADER, markers};
@@ -15,10 +19,11 @@ use quorumscope_engine::t;
 use quorumscope_engine::trace::EventKind;
 use quorumscope_engine::trace::annotation::{Annotation, TimedAnnotation};
 
-/// The actions that the lanes or the arrows already show.
+/// The actions that need no marker, because the lanes or the arrows already show them.
 const SHOWN: [&str; 3] = [names::CRASH, names::RESTART, names::SLOW];
 
-/// Draws the marks, and returns their labels, the most important first.
+/// Draws the marks, and returns their labels, the most important first. A timeout that expires by
+/// `horizon` is drawn while it runs.
 pub(super) fn draw(
     scene: &mut Scene,
     placing: &mut Placing,
@@ -34,7 +39,8 @@ pub(super) fn draw(
     let mut named: Vec<String> = Vec::new();
     for item in &sketch.markers {
         let marker = &item.marker;
-        // A false suspicion is its own mark.
+        // A violation at the instant of a suspicion is that false suspicion, which already has a
+        // mark.
         let is_drawn = marker.kind == MarkerKind::Violated && suspicions.contains(&marker.at);
         let Some(text) = name(sketch, item).filter(|_| !is_drawn) else {
             continue;
@@ -55,13 +61,14 @@ pub(super) fn draw(
     labels
 }
 
-/// The name of a marker, if a figure shows it.
+/// Returns the name of a marker, or `None` if a figure does not show that marker.
 fn name(sketch: &Sketch<'_>, item: &LaneMarker) -> Option<String> {
     let sources = sketch.sources;
     let event = sources.event_log.event(item.marker.event)?;
     let own = || space_time::marker_texts(event, sources.scenario, &sources.present.properties);
     match (item.marker.kind, &event.kind) {
-        // A violation that is found at the end of the run has no place in it.
+        // Show only a violation that has its own event. One that is found at the end of the run has
+        // no place in the diagram.
         (MarkerKind::Executed(_), _) | (MarkerKind::Violated, EventKind::Violated { .. }) => {
             Some(item.marker.kind.name())
         }
@@ -76,7 +83,8 @@ fn name(sketch: &Sketch<'_>, item: &LaneMarker) -> Option<String> {
     }
 }
 
-/// Draws crashes, restarts and suspicions. Returns the instants of the suspicions.
+/// Draws crashes, restarts and suspicions, and adds their labels. Returns the instants of the
+/// suspicions.
 fn draw_history(
     scene: &mut Scene,
     placing: &mut Placing,
@@ -97,7 +105,8 @@ fn draw_history(
                 suspicions.push(past.at);
                 (t!("suspects"), Ink::Bad)
             }
-            // A node also reports the first heartbeat of a peer.
+            // Mark trust only after a suspicion, because a node also reports trust at a peer's
+            // first heartbeat.
             Annotation::Suspects(peer, false) if open.contains(&(past.node, peer)) => {
                 open.retain(|pair| *pair != (past.node, peer));
                 (t!("trusts again"), Ink::Good)
@@ -120,8 +129,8 @@ fn draw_history(
     suspicions
 }
 
-/// Draws the silence before a suspicion as a bar beside the lane, if it is as long as the timeout.
-/// The bar grows with the playhead.
+/// Draws the silence before a suspicion as a bar beside the lane, if that silence is exactly as
+/// long as a timeout. The bar grows with the playhead. Returns the bar's label.
 fn draw_timeout(scene: &mut Scene, sketch: &Sketch<'_>, past: &TimedAnnotation) -> Option<Label> {
     const HEIGHT: f32 = 6.0;
     let grid = &sketch.grid;
@@ -147,7 +156,7 @@ fn draw_timeout(scene: &mut Scene, sketch: &Sketch<'_>, past: &TimedAnnotation) 
     Some(Label::of_mark(t!("timeout"), Ink::Warn, middle, grid))
 }
 
-/// The mark of a crash or a loss.
+/// Draws the cross that marks a crash or a loss.
 pub(super) fn cross(scene: &mut Scene, middle: Point, radius: f32, alpha: f32) {
     for y in [radius, -radius] {
         let from = middle.offset(-radius, -y);

@@ -1,4 +1,5 @@
-//! The messages, and the name of each kind, of a delay and of a loss, once each.
+//! Draws the messages of a figure's diagram. A figure has no legend, so the first message of each
+//! kind gets a label, and so do the first late message and the first lost one.
 
 use super::super::arrows;
 use super::super::sketch::{Arrow, Sketch};
@@ -12,7 +13,8 @@ use quorumscope_engine::fault::names;
 use quorumscope_engine::t;
 use quorumscope_engine::trace::DropReason;
 
-/// Draws the arrows, and returns their labels. The titles of phases already name the kinds.
+/// Draws the arrows, and returns their labels. If the diagram `has_phases`, the kinds get no
+/// labels, because the phases' titles already name them.
 pub(super) fn draw(
     scene: &mut Scene,
     placing: &mut Placing,
@@ -64,7 +66,8 @@ pub(super) fn draw(
     labels
 }
 
-/// The ends of an arrow. A lost message gets part of the way, so that its cross is clear of the lanes.
+/// Returns the ends of an arrow. A lost message gets part of the way to its recipient, so that its
+/// cross is clear of the lanes.
 fn ends(sketch: &Sketch<'_>, arrow: &Arrow) -> Option<(Point, Point)> {
     let (from, to) = arrows::endpoints(sketch, arrow)?;
     let Some(reason) = arrow.lost else {
@@ -77,7 +80,8 @@ fn ends(sketch: &Sketch<'_>, arrow: &Arrow) -> Option<(Point, Point)> {
     Some((from, from.lerp(goal, reason.place().clamp(0.25, 0.85))))
 }
 
-/// Whether a message takes longer than the network's latency and queues allow.
+/// Returns whether a message was slowed, and takes longer than the network's latency and queues
+/// allow.
 fn is_late(sketch: &Sketch<'_>, arrow: &Arrow) -> bool {
     let scenario = sketch.sources.scenario;
     let trip = arrow.arrival.since(arrow.transit.sent);

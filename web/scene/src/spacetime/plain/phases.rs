@@ -1,4 +1,4 @@
-//! The phases of a protocol, as tinted columns under their titles.
+//! Draws the phases of a protocol in a figure's diagram, as tinted columns under their titles.
 
 use super::super::sketch::Sketch;
 use super::super::{FOOTER, HEADER, bands};
@@ -8,10 +8,10 @@ use crate::shapes::style;
 use crate::{Ink, Scene};
 use quorumscope_engine::t;
 
-/// The least room between two titles, so that they do not read as one word.
+/// The minimum gap between two titles, so that they do not read as one word.
 const SPACE: f32 = 4.0;
 
-/// Draws the phases so far, and says whether the system has any.
+/// Draws the phases so far, and returns whether the system has any.
 pub(super) fn draw(scene: &mut Scene, sketch: &Sketch<'_>) -> bool {
     let grid = &sketch.grid;
     let sources = sketch.sources;
@@ -29,10 +29,12 @@ pub(super) fn draw(scene: &mut Scene, sketch: &Sketch<'_>) -> bool {
         let ink = Ink::Kind(style(sources.present.spec, kind).0);
         bands::rect(scene, left, HEADER, right, grid.size.1 - FOOTER, ink, 0.08);
         bands::rect(scene, left, HEADER, right, HEADER + 3.0, ink, 0.95);
-        // A title that is wider than its column moves up a row, past its neighbour's.
+        // A title that would touch its neighbour's moves up a row. A title more than twice as wide
+        // as its column is left out.
         let text = t(title);
         let extent = (width(text, size, false), size);
-        // A column that still grows has its title from the start, where there will be room for it.
+        // A column that is still growing gets its title from the start, at the place where there
+        // will be room for it.
         let growing = sources.marks.phases.current(sources.present.position());
         let growing = growing.filter(|stretch| (from..to).contains(&stretch.from));
         let right = growing.map_or(right, |stretch| {

@@ -1,4 +1,8 @@
-//! Finds a place for each label that covers no other label, mark or arrow.
+//! Places the labels of a figure's diagram so that they cover no other label or mark, and if
+//! possible no arrow.
+//!
+//! Each [`Label`] brings a list of places, in order of preference. [`Placing`] remembers what is
+//! already drawn, and writes each label at the first place that is free.
 
 use super::super::labels::Labels;
 use super::super::{Grid, HEADER};
@@ -10,7 +14,7 @@ use crate::{Align, Ink, Scene};
 /// The distance from a mark to the middle of a label above or below it.
 const RISE: f32 = 17.0;
 
-/// A text, and the places for its middle in the order of preference.
+/// A text, with the possible places for its centre in order of preference.
 pub(super) struct Label {
     text: String,
     ink: Ink,
@@ -18,7 +22,8 @@ pub(super) struct Label {
 }
 
 impl Label {
-    /// The label of a mark on a lane. It prefers the side that is further from the other lanes.
+    /// Creates the label of a mark on a lane. The label prefers the side that faces away from the
+    /// other lanes.
     pub(super) fn of_mark(text: &str, ink: Ink, mark: Point, grid: &Grid) -> Self {
         let rise = outward(mark, grid) * RISE.min(grid.lane_height() / 2.0);
         let aside = width(text, SIZE, false) / 2.0;
@@ -33,7 +38,7 @@ impl Label {
         }
     }
 
-    /// The label of an arrow: beside its middle, or else at its start.
+    /// Creates the label of an arrow, which stands beside the arrow's middle, or else at its start.
     pub(super) fn of_arrow(text: &str, ink: Ink, ends: (Point, Point), grid: &Grid) -> Self {
         let (from, to) = ends;
         let mut label = Self::of_mark(text, ink, from, grid);
@@ -46,13 +51,14 @@ impl Label {
         label
     }
 
-    /// Whether it has this text.
+    /// Returns whether the label has this text.
     pub(super) fn has_text(&self, text: &str) -> bool {
         self.text == text
     }
 }
 
-/// -1 for a point in the upper half of the lanes, and 1 for one in the lower.
+/// Returns the vertical direction away from the other lanes: -1 for a point in the upper half, and
+/// 1 for a point in the lower.
 pub(super) fn outward(point: Point, grid: &Grid) -> f32 {
     if point.y < HEADER.midpoint(grid.size.1) - SIZE {
         -1.0
@@ -61,7 +67,7 @@ pub(super) fn outward(point: Point, grid: &Grid) -> f32 {
     }
 }
 
-/// What a label must keep clear of.
+/// The labels, marks and arrows that a new label must keep clear of.
 pub(super) struct Placing {
     taken: Labels,
     arrows: Vec<(Point, Point)>,
@@ -85,14 +91,16 @@ impl Placing {
         self.taken.reserve(Rect::from_center(middle, (12.0, 12.0)));
     }
 
-    /// Writes a label at its best place. It covers an arrow only if it must, and a text never.
+    /// Writes a label at its best free place, or not at all. The label covers an arrow only if it
+    /// must, and never covers a text.
     pub(super) fn write(&mut self, scene: &mut Scene, label: &Label) {
         let size = (width(&label.text, SIZE, false) + 4.0, SIZE);
         let areas = (label.places.iter()).map(|middle| Rect::from_center(*middle, size));
         let is_clear = |area: &Rect| !self.arrows.iter().any(|arrow| crosses(*arrow, *area));
         let mut best_first = areas.clone().filter(is_clear).chain(areas);
         if let Some(area) = best_first.find(|area| self.taken.try_reserve(*area)) {
-            // A halo would let the arrow show between the letters.
+            // Over an arrow, use a solid background, because a halo would let the arrow show
+            // between the letters.
             if !is_clear(&area) {
                 scene.rounded_rect(area, 2.0, Some(Ink::Paper), None);
             }
@@ -101,7 +109,7 @@ impl Placing {
     }
 }
 
-/// Whether an arrow, which never points to the left, passes through an area.
+/// Returns whether an arrow passes through an area. The arrow must not point to the left.
 fn crosses(arrow: (Point, Point), area: Rect) -> bool {
     let (from, to) = arrow;
     let left = from.x.max(area.x);

@@ -1,4 +1,9 @@
-//! The router between two nodes, as a band in which each waiting message has its place in the queue.
+//! Draws the router between two nodes in a figure's diagram, to show how messages wait in its
+//! queue.
+//!
+//! The router is a horizontal band between the two lanes, with a row for each place of the queue. A
+//! message drops into the first free place, steps towards the exit each time that another leaves,
+//! and then travels on to the receiver. A message that finds the queue full ends in a cross.
 
 use super::super::arrows::arrowhead;
 use super::super::sketch::{Arrow, Sketch};
@@ -14,26 +19,28 @@ use quorumscope_engine::network::latency::Latency;
 use quorumscope_engine::t;
 use quorumscope_engine::trace::DropReason;
 
-/// A longer queue has no room for its places.
+/// A queue longer than this is not drawn, because its places would have no room.
 const MAX_PLACES: u64 = 8;
 /// The least and the greatest height of a place.
 const PLACE: (f32, f32) = (7.0, 15.0);
-/// The part of the way to the receiver at which the queue ends.
+/// The fraction of the way to the receiver's lane at which the queue ends.
 const EXIT: f32 = 0.76;
-/// The room for the arrows that lead to the queue.
+/// The height reserved for the arrows that lead to the queue.
 const APPROACH: f32 = 24.0;
 
-/// The router of one of two nodes.
+/// The router through which the first of two nodes sends.
 pub(super) struct Router {
     sender: NodeId,
     places: u64,
     place_height: f32,
-    /// The delay after it. It is constant, so a message's arrival tells when it left the queue.
+    /// The delay from the router to the receiver. The delay is constant, so a message's arrival
+    /// tells when it left the queue.
     delay: Span,
 }
 
 impl Router {
-    /// That of a run in which its queue is the only fault.
+    /// Returns the router of a run with two nodes and a constant latency, in which the router's
+    /// queue is the only fault. Returns `None` for any other run, or if the queue does not fit.
     pub(super) fn of(sketch: &Sketch<'_>) -> Option<Self> {
         let scenario = sketch.sources.scenario;
         let present = sketch.sources.present;
@@ -59,7 +66,8 @@ impl Router {
         })
     }
 
-    /// Draws the messages that pass it, and takes them out of the sketch.
+    /// Draws the router and the messages that pass through it, and takes those messages out of the
+    /// sketch. Returns the label of the first loss.
     pub(super) fn draw(
         &self,
         scene: &mut Scene,
@@ -107,7 +115,8 @@ impl Router {
                 ink,
                 1.6,
             );
-            // It moves up one place each time that a message leaves.
+            // The message moves one place towards the exit each time that a message leaves the
+            // queue.
             let mut from = sent;
             for (place, to) in (0..turns.len()).rev().zip(turns) {
                 let left = grid.x(from);

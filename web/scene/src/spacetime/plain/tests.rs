@@ -1,4 +1,5 @@
-//! A figure's diagram names what it marks, and nothing that its run lacks.
+//! Tests that a figure's diagram names what it marks, and shows nothing that did not happen in its
+//! run.
 
 use super::*;
 use crate::geometry::{Point, Rect};
@@ -13,7 +14,8 @@ use quorumscope_session::spotlight::Spotlight;
 use quorumscope_session::visibility::Visibility;
 use quorumscope_systems::presets;
 
-/// The texts of a preset's diagram at an instant. They are inside of it, and apart.
+/// Returns the texts of a preset's diagram at an instant, and asserts that they lie inside the
+/// diagram and do not overlap.
 fn texts(preset: &str, ms: u64, width: f32) -> Option<Vec<String>> {
     let scenario = presets::find(preset).unwrap().scenario();
     let mut session = Session::open(&scenario);
@@ -73,7 +75,8 @@ fn a_run_about_a_cut_keeps_the_full_diagram() {
     assert_eq!(texts("snapshot-in-flight", 1000, 640.0), None);
 }
 
-/// The strength of each line of a preset's diagram at an instant, before its rest at 900 ms.
+/// Returns the opacity of each line in a preset's diagram, at an instant before playback stops at
+/// 900 ms.
 fn lines(preset: &str, ms: u64, named: &dyn Fn(&Present) -> Spotlight) -> (Vec<(Point, f32)>, f32) {
     let scenario = presets::find(preset)
         .map(Preset::scenario)
@@ -123,7 +126,7 @@ fn no_arrow_and_no_cross_lies_ahead_of_the_playhead() {
         for ms in [50, 110, 320] {
             let (lines, playhead) = lines(preset, ms, &|_| Spotlight::default());
             assert!(!lines.is_empty(), "{preset} at {ms} ms");
-            // A cross has arms.
+            // Allow a few pixels for the arms of a cross.
             let is_past = |(end, _): &(Point, f32)| end.x <= playhead + 7.0;
             assert!(lines.iter().all(is_past), "{preset} at {ms} ms");
         }

@@ -1,4 +1,4 @@
-//! The stage of a narrow frame keeps what each system is about.
+//! Tests that the stage of a narrow frame still shows what each system is about.
 
 use super::*;
 use crate::lane::Lane;
@@ -8,14 +8,14 @@ use quorumscope_engine::base::time::Time;
 use quorumscope_session::testing::seek;
 use quorumscope_systems as systems;
 
-/// The default run of a system at this many milliseconds.
+/// Draws the default run of a system at `ms` milliseconds, on a narrow stage.
 fn narrow(system: &str, ms: u64) -> (Layout, Scene) {
     let scenario = Scenario::parse(&format!(r#"{{ "protocol": "{system}" }}"#)).unwrap();
     let present = seek(&mut Session::open(&scenario), Time(ms * 1_000));
     legibility::render(&present, NARROW_FRAME)
 }
 
-/// How many texts below the headline contain a word.
+/// Counts the texts below the headline that contain a word.
 fn count(system: &str, ms: u64, word: &str) -> usize {
     let (_, scene) = narrow(system, ms);
     let all = texts(&scene).into_iter();
@@ -49,11 +49,11 @@ fn no_message_of_a_single_tier_passes_behind_a_card() {
         }
         rings += usize::from(present.board.arrangement.flow != layout.flow);
         let nodes = layout.nodes.len() as u16;
-        let pairs = (0..nodes * nodes).map(|it| (NodeId(it / nodes), NodeId(it % nodes)));
+        let pairs = (0..nodes * nodes).map(|pair| (NodeId(pair / nodes), NodeId(pair % nodes)));
         for lane in pairs.filter_map(|(from, to)| Lane::between(&layout, from, to)) {
             let mut cards = layout.cards.iter();
             assert!(
-                !cards.any(|it| it.contains(lane.at(0.5))),
+                !cards.any(|card| card.contains(lane.at(0.5))),
                 "{} with {nodes}",
                 spec.name
             );
@@ -75,7 +75,7 @@ fn a_crowded_ring_writes_a_shared_caption_once() {
 
 #[test]
 fn a_crowded_ring_repeats_a_caption_that_the_colour_does_not_imply() {
-    // Those that lack the newest update have one colour, and the value 0 or 1.
+    // The nodes that lack the newest update all have one colour, but hold either the value 0 or 1.
     let document = r#"{ "protocol": "gossip",
         "script": [{ "at_ms": 399, "do": "update", "node": 8 }] }"#;
     let present = seek(
@@ -93,7 +93,7 @@ fn a_crowded_ring_repeats_a_caption_that_the_colour_does_not_imply() {
 
 #[test]
 fn the_hidden_caption_of_a_crashed_node_repeats_no_other() {
-    // Node 0 has the value 1 when it crashes. All who lack the second update show 0.
+    // Node 0 has the value 1 when it crashes. All other nodes that lack the second update show 0.
     let document = r#"{ "protocol": "gossip", "script": [
         { "at_ms": 1, "do": "crash", "node": 0 }, { "at_ms": 399, "do": "update", "node": 8 }] }"#;
     let present = seek(
@@ -102,7 +102,12 @@ fn the_hidden_caption_of_a_crashed_node_repeats_no_other() {
     );
     let (_, scene) = legibility::render(&present, NARROW_FRAME);
     let captions = texts(&scene).into_iter();
-    assert_eq!(captions.filter(|it| it.0.contains("value 0")).count(), 1);
+    assert_eq!(
+        captions
+            .filter(|caption| caption.0.contains("value 0"))
+            .count(),
+        1
+    );
 }
 
 #[test]

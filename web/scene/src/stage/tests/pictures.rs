@@ -28,7 +28,7 @@ fn count(scene: &Scene, wanted: &str) -> usize {
 #[test]
 fn a_phase_is_named_once() {
     let scene = preset_at("mutex-contention", 200).1;
-    assert_eq!(["request", "reply"].map(|it| count(&scene, it)), [1, 1]);
+    assert_eq!(["request", "reply"].map(|name| count(&scene, name)), [1, 1]);
 }
 
 #[test]

@@ -19,13 +19,13 @@ const MAX_STEPS: u64 = 3000;
 #[derive(Clone, Copy, Debug)]
 struct Written {
     value: f64,
-    /// The value of its last digit.
+    /// The place value of the number's last digit.
     precision: f64,
     unit: Unit,
 }
 
 impl Written {
-    /// The number at the start of a text.
+    /// Reads the number at the start of a text.
     fn read(text: &str) -> Option<Self> {
         let mut words = text
             .split(' ')
@@ -40,7 +40,7 @@ impl Written {
             "/s" => (1.0, Unit::PerSecond),
             _ => (1.0, Unit::Count),
         };
-        let decimals = number.split_once('.').map_or(0, |it| it.1.len());
+        let decimals = number.split_once('.').map_or(0, |parts| parts.1.len());
         Some(Self {
             value: number.parse::<f64>().ok()? * scale,
             precision: scale / 10_f64.powi(decimals as i32),
@@ -48,7 +48,8 @@ impl Written {
         })
     }
 
-    /// Equally precise numbers must be equal. Otherwise, one must be a rounding of the other.
+    /// Returns whether two numbers agree. Equally precise numbers must be equal. Otherwise, one
+    /// must be a rounding of the other.
     fn agrees(self, other: Self) -> bool {
         let is_finer = self.precision != other.precision;
         let slack = if is_finer {
@@ -60,13 +61,13 @@ impl Written {
     }
 }
 
-/// A figure's label without the words that only say what it covers.
+/// Returns the label of a headline's metric, without the words that only say what period it covers.
 fn quantity(figure: &HeadlineMetric) -> &str {
     let label = figure.label.trim_end_matches(" so far");
     label.trim_start_matches("overall ")
 }
 
-/// The value on a tile of the metric that has a figure's name and unit.
+/// Returns the value on the tile of the metric that has this name and the unit of `shown`.
 fn on_tile(world: &dyn World, name: &str, shown: Written) -> Option<Written> {
     let is_same = |metric: &&&Metric| {
         let is_named =
@@ -80,7 +81,7 @@ fn on_tile(world: &dyn World, name: &str, shown: Written) -> Option<Written> {
     Written::read(&metric.unit.shown((metric.measure)(world)?))
 }
 
-/// The number in this unit that follows a figure's name in a caption, as in `the skew is 5 ms`.
+/// Returns the number in this unit that follows a name in a caption, as in `the skew is 5 ms`.
 fn in_caption(caption: &str, name: &str, unit: Unit) -> Option<Written> {
     let name = name
         .strip_prefix("mean ")
@@ -101,13 +102,12 @@ fn a_figure_equals_its_metric_and_the_captions_that_name_it() {
         let system = world.scenario().spec.name;
         for ms in INSTANTS {
             let goes_on = world.run_until(Time(ms * 1000), MAX_STEPS) && !world.ended();
-            let captions =
-                Vec::from_iter(registry::system(system).charts().iter().filter_map(|it| {
-                    match it.plot {
-                        ChartSource::Run(plot) => Some((it.name, plot(&*world).caption)),
-                        _ => None,
-                    }
-                }));
+            let captions = Vec::from_iter(registry::system(system).charts().iter().filter_map(
+                |chart| match chart.plot {
+                    ChartSource::Run(plot) => Some((chart.name, plot(&*world).caption)),
+                    _ => None,
+                },
+            ));
             for figure in world.visuals().headline().figures {
                 let (name, Some(shown)) = (quantity(&figure), Written::read(&figure.value.full))
                 else {
@@ -118,7 +118,7 @@ fn a_figure_equals_its_metric_and_the_captions_that_name_it() {
                     .map(|caption| (caption.0, in_caption(&caption.1, name, shown.unit)));
                 for (place, other) in others.chain([("tile", on_tile(&*world, name, shown))]) {
                     compared.extend(other.map(|_| (system, format!("{name}, {place}"))));
-                    if let Some(other) = other.filter(|it| !it.agrees(shown)) {
+                    if let Some(other) = other.filter(|other| !other.agrees(shown)) {
                         let preset = preset.name;
                         let shown = shown.value;
                         let other = other.value;
@@ -134,7 +134,8 @@ fn a_figure_equals_its_metric_and_the_captions_that_name_it() {
         }
     }
     assert!(differences.is_empty(), "{differences:#?}");
-    // A reworded label must not end its comparison unnoticed.
+    // Check that these comparisons took place, so that rewording a label cannot silently disable
+    // one.
     for expected in [
         "offered, rates",
         "goodput, rates",
@@ -144,7 +145,7 @@ fn a_figure_equals_its_metric_and_the_captions_that_name_it() {
         "messages per entry, tile",
     ] {
         assert!(
-            compared.iter().any(|it| it.1 == expected),
+            compared.iter().any(|comparison| comparison.1 == expected),
             "{expected}: {compared:#?}"
         );
     }

@@ -1,4 +1,4 @@
-//! The stage of a system with rings shows its quorums, its network and its faults.
+//! Tests that the stage of a system with rings shows its quorums, its network and its faults.
 
 use super::*;
 use crate::Seg;

@@ -1,5 +1,5 @@
-//! The systems without clients show their own ideas with the round node: two facing tiers, a ring
-//! that breaks, and slots with values.
+//! Tests that the systems without clients show their own ideas with round nodes: two facing tiers,
+//! a ring that breaks, and slots with values.
 
 use super::*;
 use crate::geometry::Rect;
