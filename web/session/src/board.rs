@@ -1,4 +1,13 @@
-//! The data of the stage at one instant: cards, labels of messages, and headline figures.
+//! Gathers the data that the stage shows at one instant: cards, labels of messages and headline
+//! figures.
+//!
+//! The stage is the picture of the nodes and their messages. A [`Board`] holds its contents as
+//! plain data, which the scene crate then lays out and draws. Most of the data comes from the
+//! system's `Visuals`. This module applies the rules that all systems share, such as the limits on
+//! the number of cards and labels, the names that the user gave to nodes, and the meters of queues.
+//!
+//! The builders of optional contents, such as the tally of votes, are downloaded late and are
+//! called through `hooks`.
 
 use crate::card_sizes::Partner;
 use crate::colours;
@@ -29,11 +38,12 @@ use std::rc::Rc;
 
 /// If the stage would need more cards than this, nodes are drawn as dots instead.
 const MAX_CARDS: usize = 42;
-/// A ring shows only a few cards. Up to this many are built for screen readers.
+/// The largest number of servers for which cards are built in a ring layout. A ring shows only a
+/// few cards, but the others are built for screen readers.
 const MAX_RING_CARDS: usize = 16;
 /// Above this number of messages in flight, labels are omitted.
 const MAX_LABELS: usize = 96;
-/// The same in a field of dots, where labels decide which messages are bold.
+/// Replaces [`MAX_LABELS`] in a field of dots, where the labels decide which messages are bold.
 const MAX_FIELD_LABELS: usize = 2_048;
 /// Advancing by more events than this counts as a seek, and highlights no changes.
 const MAX_EVENTS: u64 = 400;
@@ -46,7 +56,7 @@ pub struct ActiveNodes {
     selected: [Option<NodeId>; 2],
     /// The node whose card is shown in full.
     node: Option<NodeId>,
-    /// The node through which the run is seen.
+    /// The node from whose point of view the run is shown.
     viewpoint: Option<NodeId>,
 }
 
@@ -68,7 +78,7 @@ impl ActiveNodes {
         }
     }
 
-    /// The same nodes, in the view of this one.
+    /// Returns the same active nodes with the given viewpoint.
     #[must_use]
     pub const fn seen_through(self, viewpoint: Option<NodeId>) -> Self {
         Self { viewpoint, ..self }
@@ -98,9 +108,10 @@ pub struct Board {
     pub arrangement: Arrangement,
     /// The title and the live metrics at the top of the stage.
     pub headline: Headline,
-    /// One card for each `Slot` (card position) of the arrangement; empty if there are too many.
+    /// The cards, one for each `Slot` (card position) of the arrangement. Empty if there would be
+    /// too many.
     pub cards: Vec<Card>,
-    /// The main value of each node; empty if the system has its own picture.
+    /// The main value of each node. Empty if the system has its own picture.
     pub main_values: Vec<MainValue>,
     /// The votes that each node counts, if the system draws them as rings.
     pub rings: AllRings,
@@ -117,13 +128,14 @@ pub struct Board {
     pub labels: Vec<MessageLabel>,
     /// The colour of each message in flight, unless its label has another.
     pub hues: Vec<Hue>,
-    /// The position at which the longest log of a correct server ends, in a system that replicates one.
+    /// The position at which the longest log of a correct server ends, if the system replicates a
+    /// log.
     pub log_end: Option<u64>,
     /// The recently changed cells.
     pub changes: Vec<Change>,
     /// The system's own picture, if it has one.
     pub illustration: Option<Rc<Illustration>>,
-    /// The picture of its mechanism. Only the observer has one.
+    /// The picture of the system's mechanism. A single node's view of the run has no schematic.
     pub schematic: Option<Subject>,
     /// What the selected node knows, or the servers' logs, if the system has a panel for that.
     pub node_panel: Option<Panel>,
@@ -131,18 +143,20 @@ pub struct Board {
     pub tally: Option<Rc<Tally>>,
     /// The conflicting values, and the facts of a violation.
     pub conflict: Option<Conflict>,
-    /// Whether what no node can observe must be left out of the illustration.
+    /// Whether the illustration must leave out the facts that no node can observe.
     pub is_concealed: bool,
     /// The regions of the nodes, if the latency is by region.
     pub regions: Option<Rc<Regions>>,
-    /// The cards of the run beside it, if both are to have one layout.
+    /// The cards of the run that is shown beside this run, if both runs are to share a layout.
     pub partner: Option<Rc<Partner>>,
     /// The kind of drawing that a figure has chosen.
     pub staging: Staging,
 }
 
-/// The system's headline with the figures of its topic. Its alert stays only while the work is
-/// blocked. A demo has no title, which would name settings that it is not about.
+/// Returns the system's headline, with the figures of its topic.
+///
+/// The alert is kept only while the work is blocked. A demo gets no title, because the title would
+/// name settings that the demo is not about.
 fn headline(world: &dyn World, visuals: &dyn Visuals) -> Headline {
     let mut headline = visuals.headline();
     headline.alert = situation::confirmed(world, headline.alert);
@@ -153,14 +167,16 @@ fn headline(world: &dyn World, visuals: &dyn Visuals) -> Headline {
     headline
 }
 
-/// For each node, the share of its timeout that is left.
+/// Returns, for each node, the fraction of its timeout that is left, or `None` if no timeout is
+/// pending.
 fn timeouts(world: &dyn World, present: &Present) -> Vec<Option<f32>> {
     let visuals = world.visuals();
     Vec::from_iter(present.actors.iter().map(|actor| {
         let timer = || {
             (actor.status.pending_timeout).and_then(|(set, due)| present.now.share_left(set, due))
         };
-        // An exercise shows every node as running.
+        // An exercise shows every node as running, so the world is asked for the node's true
+        // status.
         let own = visuals
             .timeout(actor.id)
             .filter(|_| world.node_status(actor.id).up && !world.is_paused(actor.id));
@@ -192,7 +208,8 @@ impl Board {
             headline: headline(world, &*visuals),
             timeouts: timeouts(world, present),
             conflict: Conflict::of(world, present, callouts),
-            illustration: illustrate.map(|it| Rc::new(it(world, active.selected[0]))),
+            illustration: illustrate
+                .map(|illustrate| Rc::new(illustrate(world, active.selected[0]))),
             node_panel: Panel::of(world, present, active.chosen()),
             regions,
             staging: present.board.staging.clone(),
@@ -201,6 +218,7 @@ impl Board {
         if illustrate.is_none() {
             board.add_node_values(world, &*visuals, present);
         }
+        // Cards are built only if there are few enough of them.
         let is_ring = arrangement.flow == Flow::Ring && illustrate.is_none();
         if arrangement.slots().count() <= MAX_CARDS
             && !(is_ring && present.servers() > MAX_RING_CARDS)
@@ -236,7 +254,8 @@ impl Board {
         board
     }
 
-    /// Adds what each node shows without a card: its value, its rings, and its lies.
+    /// Adds what each node shows when it has no card: its main value, its rings of votes and its
+    /// lies.
     fn add_node_values(&mut self, world: &dyn World, visuals: &dyn Visuals, present: &Present) {
         self.rings = AllRings::new(visuals, present, self.conflict.as_ref());
         self.main_values = Vec::from_iter(present.actors.iter().map(|actor| {
@@ -252,13 +271,15 @@ impl Board {
         }
     }
 
-    /// Whether the nodes are round, with a ring for each round of votes, and have no cards.
+    /// Returns whether the nodes are drawn as circles with a ring for each round of votes, instead
+    /// of as cards.
     #[must_use]
     pub const fn has_rings(&self) -> bool {
         !self.rings.kinds.is_empty()
     }
 
-    /// Gives nodes the stage's names in the texts beside their cards.
+    /// Replaces node names in the headline, the message labels and the facts of a conflict with the
+    /// names that the stage uses.
     fn rename(&mut self, names: Names<'_>) {
         names.rename_headline(&mut self.headline);
         for label in &mut self.labels {
@@ -281,6 +302,9 @@ impl Board {
         }
     }
 
+    /// Sets the colour of each message in flight, and the end of the longest correct log.
+    /// `is_local` says whether the run is seen from a single node, which does not know the other
+    /// logs.
     fn add_colours_and_log_end(&mut self, world: &dyn World, present: &Present, is_local: bool) {
         let conflict = self.conflict_for(is_local);
         self.hues = colours::of_flights(
@@ -293,9 +317,9 @@ impl Board {
         let cards = self.arrangement.slots().zip(&self.cards);
         let correct = cards.filter(|card| present.actors[card.0.nodes[0].index()].status.honest);
         let ends = correct
-            .flat_map(|it| &it.1.rows)
+            .flat_map(|card| &card.1.rows)
             .filter_map(|row| match row {
-                Row::Cells(it) if it.keep_last => it.cells.last()?.key,
+                Row::Cells(cell_row) if cell_row.keep_last => cell_row.cells.last()?.key,
                 _ => None,
             });
         self.log_end = ends
@@ -303,8 +327,11 @@ impl Board {
             .filter(|_| present.spec.quorums.is_some() && !is_local);
     }
 
-    /// The conflict, for the global view or a single node's. The latter gets it only if the looks
-    /// of values reveal nothing, and must use no more than those.
+    /// Returns the conflict that a view may show. `is_local` says whether the view is that of a
+    /// single node.
+    ///
+    /// A single node's view gets the conflict only if the looks of the values reveal nothing, and
+    /// the caller must then use nothing but those looks.
     #[must_use]
     pub fn conflict_for(&self, is_local: bool) -> Option<&Conflict> {
         self.conflict
@@ -312,7 +339,7 @@ impl Board {
             .filter(|conflict| conflict.is_fixed || !is_local)
     }
 
-    /// The run with which it shares the kind of its layout.
+    /// Returns the other run that must use the same kind of layout as this run, if there is one.
     pub fn layout_partner(&self) -> Option<&Rc<Partner>> {
         match &self.staging {
             Staging::Like(largest) => Some(&largest.partner),
@@ -320,12 +347,12 @@ impl Board {
         }
     }
 
-    /// Whether the table of votes takes the place of the nodes.
+    /// Returns whether the table of votes is drawn in place of the nodes.
     pub const fn is_vote_table(&self) -> bool {
         matches!(self.staging, Staging::Votes)
     }
 
-    /// Whether the nodes are a field of dots.
+    /// Returns whether the nodes are drawn as a field of dots.
     #[must_use]
     pub fn is_field(&self) -> bool {
         self.illustration
@@ -354,7 +381,7 @@ impl Board {
         (self.headline.figures).retain(|figure| !figure.value.observed);
     }
 
-    /// The card that shows this node alone, if it was built.
+    /// Returns the card that shows only `node`, if such a card was built.
     #[must_use]
     pub fn card(&self, node: NodeId) -> Option<&Card> {
         let mut cards = self.arrangement.slots().zip(&self.cards);
@@ -365,7 +392,8 @@ impl Board {
     }
 }
 
-/// The card of these nodes, after the number of rows that it shows while collapsed.
+/// Builds the card that shows `nodes`. Returns the number of rows that the card shows while
+/// collapsed, and the card.
 fn card_of(
     nodes: &[NodeId],
     visuals: &dyn Visuals,
@@ -387,7 +415,8 @@ fn card_of(
     (card.rows.len() - hidden, card)
 }
 
-/// Whether a card is shared by a selected node, or by nodes of different regions.
+/// Returns whether shared cards must be split up, because one of them holds a selected node or
+/// nodes of different regions.
 fn needs_own_cards(
     arrangement: &Arrangement,
     active: ActiveNodes,
@@ -498,14 +527,14 @@ impl Present {
         self.board.changes = changes;
     }
 
-    /// A number that rises with each event and with the time between events, in which clocks and
-    /// rates change too.
+    /// Returns a number that rises with each event, and also with the time between events, because
+    /// clocks and rates change during that time too.
     pub const fn progress(&self) -> u64 {
         self.events.wrapping_add(self.now.0)
     }
 
-    /// Whether cards need rebuilding at `now`, since their timers and clocks advance between
-    /// events.
+    /// Returns whether the cards need rebuilding at `now`. Their timers and clocks advance even
+    /// between events.
     #[must_use]
     pub fn is_outdated(&self, now: Time) -> bool {
         self.now != now
@@ -514,7 +543,8 @@ impl Present {
                 || self.board.expanded.is_some())
     }
 
-    /// Notes for the stage: faults on all links, the most lagging node, and messages per stroke.
+    /// Returns the notes for the stage as one line: the faults that affect all links, the node that
+    /// lags most, and how many messages each dot stands for.
     #[must_use]
     pub fn notes(&self) -> String {
         let mut notes: Vec<String> = Vec::new();
@@ -537,7 +567,8 @@ impl Present {
         notes.join(" · ")
     }
 
-    /// A note on the most lagging node, in large clusters only.
+    /// Returns a note that names the node that lags most, or says that no node lags. Only large
+    /// clusters get such a note.
     fn furthest_behind(&self) -> Option<String> {
         const LARGE_CLUSTER: usize = 20;
         if self.servers() <= LARGE_CLUSTER {

@@ -15,15 +15,16 @@ pub enum Ending {
     /// The broken protocol violates the property at this time, but the correct protocol violates it
     /// too.
     BothFail(Time),
-    /// One of the runs exceeds the memory budget.
+    /// The attempt or the run of the correct protocol exceeds the memory budget.
     TooLarge,
 }
 
-/// The time-sliced evaluation of an attempt.
+/// The evaluation of an attempt, which is done in short slices of time.
 pub struct Evaluation {
     property: &'static str,
     correct: Scenario,
-    /// The run in progress, and when it ends: first the attempt, then the correct protocol.
+    /// The run in progress and its end time. The attempt runs first, and the correct protocol runs
+    /// second.
     run: (Session, Time),
     /// When the attempt violates the property, once that is known.
     violation: Option<Time>,
@@ -51,6 +52,8 @@ impl Evaluation {
             Some(status.witnesses.first()?.at)
         });
         let is_over = session.due().is_none() || session.now() >= *until;
+        // A first violation comes from the attempt, and starts the run of the correct protocol. A
+        // second violation therefore comes from the correct protocol.
         match (self.violation, violation) {
             (Some(at), Some(_)) => Some(Ending::BothFail(at)),
             (None, Some(_)) => {

@@ -1,4 +1,8 @@
-//! The colours of messages, and of the requests that a text names. Each thing has one at an instant.
+//! Chooses the colours of messages, and of the requests that a text names.
+//!
+//! A request or a value has a single colour at any instant, so that the viewer can recognise it on
+//! cards, on messages and in text. While two values conflict, the colours of the conflict replace
+//! the usual colours.
 
 use crate::conflict::{Conflict, Look};
 use crate::present::{Present, is_drawn};
@@ -9,7 +13,8 @@ use quorumscope_engine::trace::Transit;
 use quorumscope_engine::trace::event_log::EventLog;
 use std::ops::Range;
 
-/// The colour of a message: that of its value where colours stand for values, or else of its kind.
+/// Returns the colour of a message. This is the colour of its value where colours stand for values,
+/// and otherwise the colour of its kind.
 pub fn of_message(
     scenario: &Scenario,
     log: &EventLog,
@@ -19,7 +24,8 @@ pub fn of_message(
     let spec = scenario.spec;
     let conflict = conflict.filter(|conflict| conflict.has_values());
     let look = conflict.zip(spec.values).and_then(|(conflict, values)| {
-        // Requests and replies state no value, but are about one.
+        // Requests and replies state no value, so they take the look of the operation that they
+        // carry.
         conflict.look_of(log, values, transit).or_else(|| {
             let names = Operations::new(scenario, Some(log));
             let name = names.compact(&names.carried(transit)?.to_string());
@@ -31,8 +37,8 @@ pub fn of_message(
     (look.map(Look::hue).or_else(own)).unwrap_or_else(|| spec.kind_hue(transit.kind))
 }
 
-/// The colour of each message in flight. Those that the stage leaves out are grey, which saves
-/// looking up their values.
+/// Returns the colour of each message in flight. Messages that the stage does not draw are grey,
+/// which saves looking up their values.
 #[must_use]
 pub(crate) fn of_flights(
     scenario: &Scenario,
@@ -56,13 +62,14 @@ pub(crate) fn of_flights(
     }))
 }
 
-/// The names such as `m3` in a text, each with the colour that it has on the stage.
+/// Finds the names of requests in `text`, such as `m3`. Returns the byte range of each name, and
+/// the colour that the request has on the stage.
 #[must_use]
 pub fn requests_in(text: &str, present: &Present, is_local: bool) -> Vec<(Range<usize>, Hue)> {
     let conflict = present
         .board
         .conflict_for(is_local)
-        .filter(|it| it.has_values());
+        .filter(|conflict| conflict.has_values());
     let mut found = Vec::new();
     let mut start = 0;
     let mut in_word = false;
@@ -79,7 +86,8 @@ pub fn requests_in(text: &str, present: &Present, is_local: bool) -> Vec<(Range<
     found
 }
 
-/// The request that a text begins with, and its colour while no values conflict.
+/// Returns the name of the request with which `text` begins, if any, and the colour that the
+/// request has while no values conflict.
 pub fn request_at<'a>(text: &'a str, present: &Present) -> Option<(&'a str, Hue)> {
     let is_end = |rest: &str| !rest.starts_with(char::is_alphanumeric);
     let given = present.membership.shown_request_names();
@@ -92,6 +100,8 @@ pub fn request_at<'a>(text: &'a str, present: &Present) -> Option<(&'a str, Hue)
     Some((word, hue))
 }
 
+/// Returns the colour of a numbered request such as `m3`. The variant `m3b` takes the colour of the
+/// next number.
 fn own_colour(name: &str) -> Option<Hue> {
     let rest = name.strip_prefix('m')?;
     let number = rest.strip_suffix('b').unwrap_or(rest);
@@ -126,7 +136,9 @@ mod tests {
 
     #[test]
     fn a_request_has_one_colour_on_cards_on_messages_and_in_text() {
-        let numbering = systems::ALL.iter().filter(|it| it.spec.numbers_requests);
+        let numbering = systems::ALL
+            .iter()
+            .filter(|system| system.spec.numbers_requests);
         for system in numbering {
             let mut session = Session::open(&Scenario::of(system.spec));
             let mut names = Vec::new();
@@ -140,11 +152,12 @@ mod tests {
                         .iter()
                         .flat_map(|card| &card.rows)
                         .flat_map(|row| match row {
-                            Row::Cells(it) => &it.cells[..],
+                            Row::Cells(cell_row) => &cell_row.cells[..],
                             _ => &[],
                         });
                 let labels = board.labels.iter().zip(&board.hues);
-                let labels = labels.map(|(it, hue)| (&it.text.short, it.hue.unwrap_or(*hue)));
+                let labels =
+                    labels.map(|(label, hue)| (&label.text.short, label.hue.unwrap_or(*hue)));
                 for (text, hue) in cells.map(|cell| (&cell.text.full, cell.hue)).chain(labels) {
                     for (range, in_text) in requests_in(text, &present, false) {
                         assert_eq!(hue, in_text, "{}: {text} at {ms} ms", system.spec.name);

@@ -1,5 +1,13 @@
-//! The conflict that the stage shows: two values, who states which to whom, and the facts of a
-//! violation. All of it is read from the events of the run and from its witnesses.
+//! Finds the conflict that the stage shows: two competing values, who states which value to whom,
+//! and the facts of a violation.
+//!
+//! A conflict arises when nodes send different values for the same view and sequence number, as a
+//! Byzantine primary may. Each of the two values then gets a colour and a shape, its [`Look`], so
+//! that the viewer can follow it through messages and nodes. If a property has been violated, the
+//! conflict also says what the nodes involved did.
+//!
+//! Everything here is read from the events of the run and from its witnesses, which are the
+//! checkers' records of violations.
 
 mod callouts;
 pub(crate) mod facts;
@@ -24,7 +32,7 @@ use quorumscope_engine::trace::event_log::EventLog;
 use quorumscope_engine::world::World;
 use statements::{Statement, Topic, topic_of};
 
-/// A Byzantine node's card has room for this many different values.
+/// The number of different values for which a Byzantine node's card has room.
 const MAX_TOLD: usize = 3;
 
 /// Finds the conflict of an instant.
@@ -35,21 +43,25 @@ pub(crate) type ConflictFinder = fn(&dyn World, &Present) -> Option<Conflict>;
 pub enum Look {
     /// The first conflicting value: blue and square.
     First,
-    /// The second: orange and round.
+    /// The second conflicting value: orange and round.
     Second,
     /// Any other value: slate.
     Other,
 }
 
 impl Look {
-    /// The look of a kind of message, in a system whose kinds are its values.
+    /// Returns the look of a kind of message, in a system whose message kinds are its values.
+    /// Returns `None` for other systems.
     #[must_use]
     pub fn of_kind(spec: &Spec, kind: u8) -> Option<Self> {
         let pair = spec.values?.fixed?;
-        Some(Self::at(pair.iter().position(|it| *it == u64::from(kind))))
+        Some(Self::at(
+            pair.iter().position(|value| *value == u64::from(kind)),
+        ))
     }
 
-    /// The look of the value at this position in a list of pairs.
+    /// Returns the look of the value at `position` in a flattened list of pairs. A value without a
+    /// position gets [`Look::Other`].
     const fn at(position: Option<usize>) -> Self {
         match position {
             Some(position) if position.is_multiple_of(2) => Self::First,
@@ -58,13 +70,14 @@ impl Look {
         }
     }
 
-    /// The kind of message that has its shape: a square, a circle or a pentagon.
+    /// Returns the number of the message kind that has this look's shape: a square, a circle or a
+    /// pentagon.
     #[must_use]
     pub const fn shape(self) -> u8 {
         [1, 0, 5][self as usize]
     }
 
-    /// Its colour.
+    /// Returns the colour of this look.
     #[must_use]
     pub const fn hue(self) -> Hue {
         match self {
@@ -89,14 +102,15 @@ pub struct SentValue {
 }
 
 impl SentValue {
-    /// The recipients, with consecutive ones as a range: `R1, R4–R6`.
+    /// Returns the names of the recipients, with consecutive nodes written as a range: `R1, R4–R6`.
     #[must_use]
     pub fn recipients(&self, membership: &Membership) -> String {
         ranges(&self.to, membership)
     }
 }
 
-/// The names of ascending nodes, with consecutive ones as a range.
+/// Returns the names of `nodes`, which must be in ascending order. Three or more consecutive nodes
+/// are written as a range.
 pub fn ranges(nodes: &[NodeId], membership: &Membership) -> String {
     let mut parts = Vec::new();
     for run in nodes.chunk_by(|a, b| a.0 + 1 == b.0) {
@@ -109,12 +123,12 @@ pub fn ranges(nodes: &[NodeId], membership: &Membership) -> String {
     parts.join(", ")
 }
 
-/// A fact of a violation.
+/// What one node did in a violation of a property.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ConflictFact {
-    /// The node that it is about.
+    /// The node that the fact is about.
     pub node: NodeId,
-    /// The colour and shape of its value.
+    /// The colour and shape of the node's value.
     pub look: Look,
     /// What the node did, such as `position 1: m1`; the short form is the value alone.
     pub text: Text,
@@ -129,7 +143,7 @@ pub struct Part {
     pub sent_values: Vec<SentValue>,
     /// The value that a correct node has voted for or decided.
     pub holds: Option<Look>,
-    /// The value that it is collecting votes for.
+    /// The value for which the node is collecting votes.
     pub counts: Option<Look>,
 }
 
@@ -145,18 +159,20 @@ pub struct Conflict {
     pub is_settled: bool,
     /// The look of each message in flight, in the same order.
     pub flights: Vec<Option<Look>>,
-    /// Whether each is beside the point: it passes between Byzantine nodes, or is about another
-    /// sequence number while the conflict's own messages are in flight.
+    /// Whether each message in flight is irrelevant to the conflict. A message is irrelevant if it
+    /// passes between Byzantine nodes, or if it is about another sequence number while the
+    /// conflict's own messages are in flight.
     pub is_aside: Vec<bool>,
     /// Each node's part, by its number.
     pub parts: Vec<Part>,
-    /// The facts of one violation, or none.
+    /// The facts of one violation. Empty if there is no violation to show.
     pub facts: Vec<ConflictFact>,
-    /// Whether they are two that conflict; otherwise each is a violation by itself.
+    /// Whether the facts are two that contradict each other. Otherwise each fact is a violation by
+    /// itself.
     pub is_pair: bool,
-    /// Whether they are two nodes' values, which replace a row of their cards.
+    /// Whether the facts are the values of two nodes, and replace a row on those nodes' cards.
     pub replaces_rows: bool,
-    /// The time of that violation.
+    /// The time of the violation.
     pub at: Time,
     /// The position in the log that all nodes show, because they have violated agreement there or
     /// the run is over. While this is `None`, each node shows what it is working on.
@@ -164,13 +180,15 @@ pub struct Conflict {
 }
 
 impl Conflict {
-    /// The conflict of `present`, if it has one. It finds none in faults that `present` hides.
+    /// Returns the conflict at `present`, if there is one and the code that finds it has loaded.
+    /// Faults that `present` hides yield no conflict.
     pub(super) fn of(world: &dyn World, present: &Present, callouts: Callouts) -> Option<Self> {
         let find = hooks::installed().find_conflict?;
         let narrowed = callouts::narrowed(callouts, present, world.scenario());
         find(world, narrowed.as_ref().unwrap_or(present))
     }
 
+    /// Finds the conflict at `present`. This is the function that the hooks install.
     pub(crate) fn find(world: &dyn World, present: &Present) -> Option<Self> {
         let values = present.spec.values;
         let mut conflict = Self::default();
@@ -186,7 +204,8 @@ impl Conflict {
         (conflict.pairs.len() + conflict.facts.len() > 0).then_some(conflict)
     }
 
-    /// Adds what two nodes did with different values, and returns those, if the system knows them.
+    /// Adds the facts of two nodes that decided different values. Returns the two values, or `None`
+    /// if the system does not know the decisions.
     fn add_decisions(
         &mut self,
         world: &dyn World,
@@ -212,7 +231,8 @@ impl Conflict {
         Some(pair)
     }
 
-    /// Names the values, and orders each pair by rank.
+    /// Replaces the conflicting pairs. Each value gets its name, and each pair is ordered by the
+    /// rank that the system gives to its values.
     fn set_pairs(&mut self, world: &dyn World, values: &Values, pairs: &[[u64; 2]]) {
         self.pairs.clear();
         for &[a, b] in pairs {
@@ -224,7 +244,8 @@ impl Conflict {
         }
     }
 
-    /// Adds how each message in flight looks; `topic` is that of the conflict.
+    /// Adds the look of each message in flight, and whether the message is irrelevant to the
+    /// conflict. `topic` is the view and sequence number of the conflict.
     fn add_flights(
         &mut self,
         log: &EventLog,
@@ -248,7 +269,8 @@ impl Conflict {
         }
     }
 
-    /// Chooses the pair of values, unless a violation has, and adds what messages and nodes state.
+    /// Chooses the pair of conflicting values, unless a violation has already determined it, and
+    /// adds what the messages and the nodes state. Returns `None` if no values conflict.
     fn add_statements(
         &mut self,
         world: &dyn World,
@@ -287,7 +309,8 @@ impl Conflict {
         }
         for statement in &all {
             let shown = topics[statement.from.index()];
-            // A later view settles the same sequence number, unless the conflict became a violation.
+            // A correct node's statement in a later view settles the same sequence number, so it is
+            // shown too, unless the conflict became a violation.
             let is_sequel = violation.is_none()
                 && present.actors[statement.from.index()].status.honest
                 && topic.is_some_and(|(view, sequence)| {
@@ -304,7 +327,8 @@ impl Conflict {
         Some(())
     }
 
-    /// A deceived node that has caught up holds what it has executed, and not what it voted for.
+    /// Updates the value that each node holds to the value that it has executed at `sequence`. A
+    /// deceived node that has caught up thus no longer shows the value that it voted for.
     fn add_executions(&mut self, log: &EventLog, present: &Present, sequence: u64) {
         for (node, entries) in log.executed.iter().enumerate() {
             let place = entries.partition_point(|entry| entry.sequence < sequence);
@@ -321,7 +345,8 @@ impl Conflict {
         }
     }
 
-    /// Adds a statement to its sender's part; `is_shown` if it is about the topic on the stage.
+    /// Adds a statement to its sender's part in the conflict. `is_shown` says whether the statement
+    /// is about the topic on the stage.
     fn add_statement(
         &mut self,
         world: &dyn World,
@@ -355,10 +380,10 @@ impl Conflict {
             return;
         };
         let sent_values = &mut part.sent_values;
-        if sent_values.len() < MAX_TOLD && sent_values.iter().all(|it| it.value != value) {
+        if sent_values.len() < MAX_TOLD && sent_values.iter().all(|sent| sent.value != value) {
             let name = (values.name)(world, value).1;
             let to = Vec::new();
-            let place = sent_values.partition_point(|it| it.look as u8 <= look as u8);
+            let place = sent_values.partition_point(|sent| sent.look as u8 <= look as u8);
             sent_values.insert(
                 place,
                 SentValue {
@@ -369,25 +394,26 @@ impl Conflict {
                 },
             );
         }
-        if let Some(told) = sent_values.iter_mut().find(|it| it.value == value)
+        if let Some(told) = sent_values.iter_mut().find(|sent| sent.value == value)
             && let Err(place) = told.to.binary_search(&to)
         {
             told.to.insert(place, to);
         }
     }
 
-    /// The look of a value.
     fn look(&self, value: u64) -> Look {
         Look::at(self.pairs.iter().position(|pair| pair.0 == value))
     }
 
-    /// Whether values are shown by their looks, and not only in the facts of a violation.
+    /// Returns whether values are shown by their looks throughout the stage, and not only in the
+    /// facts of a violation.
     #[must_use]
     pub fn has_values(&self) -> bool {
         !self.pairs.is_empty()
     }
 
-    /// The look of a message, if it states a value.
+    /// Returns the look of a message, or `None` if the message states no value or no values
+    /// conflict.
     #[must_use]
     pub(crate) fn look_of(
         &self,
@@ -399,26 +425,27 @@ impl Conflict {
         self.has_values().then(|| self.look(value))
     }
 
-    /// The look of the conflicting value with this name, in its full or its short form.
+    /// Returns the look of the conflicting value whose full or short name is `name`.
     #[must_use]
     pub fn look_named(&self, name: &str) -> Option<Look> {
         let mut all = self.pairs.iter().filter(|_| !name.is_empty());
-        let found = all.find(|(_, it)| it.full == name || it.short == name)?;
+        let found = all.find(|(_, known)| known.full == name || known.short == name)?;
         Some(self.look(found.0))
     }
 
-    /// The name of one of the two values in conflict.
+    /// Returns the name of the conflicting value that has this look, or `None` for [`Look::Other`].
     pub fn name_of(&self, look: Look) -> Option<&Text> {
         Some(&self.pairs.get(..2)?.get(look as usize)?.1)
     }
 
-    /// The fact that replaces a row of a node's card, if one does.
+    /// Returns the fact that replaces a row of the node's card, if there is one.
     #[must_use]
     pub fn fact(&self, node: NodeId) -> Option<&ConflictFact> {
         (self.facts.iter()).find(|fact| fact.node == node && self.replaces_rows)
     }
 
-    /// What a node tells whom; empty unless it is Byzantine.
+    /// Returns the values that a node has sent, with their recipients. The result is empty unless
+    /// the node is Byzantine.
     #[must_use]
     pub fn sent_values(&self, node: NodeId) -> &[SentValue] {
         self.parts
@@ -426,7 +453,7 @@ impl Conflict {
             .map_or(&[], |part| &part.sent_values)
     }
 
-    /// A node's part in words, for screen readers: `tells R2: m1; tells R3: m2`.
+    /// Describes a node's part in the conflict for screen readers: `tells R2: m1; tells R3: m2`.
     #[must_use]
     pub fn spoken(&self, node: NodeId, membership: &Membership) -> Option<String> {
         let told = self.sent_values(node).iter().map(|told| {

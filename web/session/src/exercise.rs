@@ -9,23 +9,23 @@ pub use quorumscope_export::exercise::reveals_fault;
 /// How far a run hides its faults.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Concealment {
-    /// It shows them.
+    /// The faults are shown.
     #[default]
     None,
-    /// Their marks are hidden while the audit is open, but they are no secret.
+    /// The marks of the faults are hidden while the audit is open, but the faults are no secret.
     Marks,
-    /// They are the secret of an exercise, so the script is hidden too.
+    /// The faults are the secret of an exercise, so the script is hidden too.
     Secret,
 }
 
 impl Concealment {
-    /// That of a run whose faults are a secret, or are not.
+    /// Returns [`Self::Secret`] if `is_secret` is true, and otherwise [`Self::None`].
     pub const fn secret_if(is_secret: bool) -> Self {
         if is_secret { Self::Secret } else { Self::None }
     }
 }
 
-/// The current state without fault marks and property verdicts.
+/// Returns `present` without the marks of faults and without the verdicts of properties.
 #[must_use]
 pub(crate) fn with_faults_hidden(present: Present) -> Present {
     let actors = present.actors.into_iter().map(unmarked).collect();
@@ -49,7 +49,7 @@ pub(crate) fn with_faults_hidden(present: Present) -> Present {
     }
 }
 
-/// A node without its fault marks.
+/// Returns the node without the marks of its faults.
 fn unmarked(actor: Actor) -> Actor {
     let status = NodeStatus {
         load: actor.status.load,
@@ -64,7 +64,7 @@ fn unmarked(actor: Actor) -> Actor {
     }
 }
 
-/// The status of a node without faults.
+/// Returns the status of a node without faults.
 #[must_use]
 pub(crate) fn healthy_status() -> NodeStatus {
     NodeStatus {
@@ -75,7 +75,8 @@ pub(crate) fn healthy_status() -> NodeStatus {
     }
 }
 
-/// A scenario without its script, and without the commentary that may explain it.
+/// Returns the scenario without its script, and without the commentary, which may explain the
+/// script.
 #[must_use]
 pub fn unscripted(mut scenario: Scenario) -> Scenario {
     scenario.commentary = Commentary::default();

@@ -1,4 +1,8 @@
 //! Resolves a selection into the elements that every view highlights.
+//!
+//! The visitor selects a single target, such as a message or an event. A [`Focus`] adds the things
+//! that belong to the target, such as the message's recipient and the event that delivers it, so
+//! that all views can highlight the same things.
 
 use crate::target::Target;
 use quorumscope_engine::base::time::Time;
@@ -18,9 +22,9 @@ pub struct Focus {
     pub arrival: Option<(EventId, Time)>,
     /// The sequence number of the selection.
     pub sequence: Option<u64>,
-    /// The event, and its time.
+    /// The selected event, and its time.
     pub event: Option<(EventId, Time)>,
-    /// The link, from one end to the other.
+    /// The two ends of the selected link.
     pub link: Option<(NodeId, NodeId)>,
 }
 
@@ -50,6 +54,8 @@ impl Focus {
         }
     }
 
+    /// Returns the focus on the copy of `message` that is addressed to `to`, whether the copy is in
+    /// flight or has arrived.
     fn of_copy(message: MessageId, to: NodeId, event_log: &EventLog, flights: &[InFlight]) -> Self {
         let in_flight = flights.iter().map(|flight| flight.transit);
         let transit = in_flight
@@ -73,6 +79,8 @@ impl Focus {
         }
     }
 
+    /// Returns the focus on an event. The sending of a message also selects the first copy that is
+    /// delivered or dropped.
     fn of_event(event: &Event, event_log: &EventLog) -> Self {
         let moment = Some((event.id, event.at));
         let at_node = |sequence| Self {
@@ -107,7 +115,7 @@ impl Focus {
         }
     }
 
-    /// Whether `transit` has the same message id and recipient as the selection.
+    /// Returns whether `transit` has the same message id and recipient as the selection.
     #[must_use]
     pub fn is_copy(&self, transit: &Transit) -> bool {
         let same =
@@ -115,8 +123,8 @@ impl Focus {
         self.transit.is_some_and(same)
     }
 
-    /// Whether `transit` is the selected message (to any recipient), uses the selected link, or
-    /// concerns the selected node and sequence number.
+    /// Returns whether `transit` is the selected message (to any recipient), uses the selected
+    /// link, or concerns the selected node and sequence number.
     #[must_use]
     pub fn is_related(&self, transit: &Transit) -> bool {
         if let Some(selected) = self.transit {
@@ -132,7 +140,7 @@ impl Focus {
         transit.label.sequence == sequence && (transit.from == node || transit.to == node)
     }
 
-    /// Whether a node is an endpoint of the selected message or link.
+    /// Returns whether a node is an endpoint of the selected message or link.
     #[must_use]
     pub fn has_endpoint(&self, node: NodeId) -> bool {
         let ends = self.transit.map(|transit| (transit.from, transit.to));
@@ -141,7 +149,8 @@ impl Focus {
     }
 }
 
-/// The event that delivers or drops a message for the recipient `to`, at or after `from`.
+/// Finds the event that delivers or drops a message for the recipient `to`, at or after the time
+/// `from`.
 fn arrival_event(
     event_log: &EventLog,
     message: MessageId,
@@ -160,7 +169,8 @@ fn arrival_event(
     })
 }
 
-/// The sequence number in a message header; `None` for 0, which means that it has none.
+/// Returns the sequence number in a message header. The number 0 means that the message has none,
+/// and yields `None`.
 fn sequence_of(label: Label) -> Option<u64> {
     (label.sequence > 0).then_some(label.sequence)
 }

@@ -1,15 +1,16 @@
-//! The code that fills a board, but that arrives after the first download.
+//! Holds pointers to the code that fills a board but arrives after the first download.
 //!
-//! Code is linked into the part whose entry point reaches it. The board is built in the first part,
-//! so it calls its optional builders through pointers, and only the part that brings one names it, by
-//! calling an `install_` function. A build that is not split starts with all of them. The hooks of
-//! the scene crate install each builder together with the painter of its data.
+//! The page's wasm is split into parts, and code is linked into the part whose entry point reaches
+//! it. The board is built in the first part, so it calls its optional builders through pointers.
+//! Only the part that brings a builder names that builder, by calling an `install_` function. A
+//! build that is not split starts with all builders installed. The hooks of the scene crate install
+//! each builder together with the painter of its data.
 //!
-//! This is a registry and not an argument, because it records which code the process has loaded. A
-//! system installs its hooks as it registers, which may be before any state exists, and they hold
-//! for every session: the stage, comparisons, previews and exports. A copy in each would have to be
-//! renewed after every download. A hook is never removed or changed, so once its parts have arrived
-//! a board depends only on its run.
+//! The hooks are a global registry and not an argument, because they record which code the process
+//! has loaded. A system installs its hooks as it registers, which may be before any state exists.
+//! The hooks then apply to every session: the stage, comparisons, previews and exports. A copy in
+//! each session would have to be renewed after every download. A hook is never removed or changed,
+//! so once its parts have arrived, a board depends only on its run.
 
 use crate::conflict::{Conflict, ConflictFinder, false_messages};
 use crate::{node_panel, schematic, tally};
@@ -41,7 +42,8 @@ impl Hooks {
         schematics: [None; schematic::KINDS],
     };
 
-    /// The hooks before any download. As a constant, the branch that is not taken links nothing.
+    /// The hooks before any download. This is a constant, so that the branch that is not taken
+    /// links no code.
     const AT_START: Self = if IS_SPLIT {
         Self::NONE
     } else {
@@ -84,7 +86,7 @@ thread_local! {
     static HOOKS: Cell<Hooks> = const { Cell::new(Hooks::AT_START) };
 }
 
-/// The hooks of the parts that have loaded.
+/// Returns the hooks of the parts that have loaded.
 pub(crate) fn installed() -> Hooks {
     HOOKS.get()
 }
@@ -121,7 +123,8 @@ pub fn install_schematic(kind: usize, build: schematic::Builder) {
     HOOKS.set(hooks);
 }
 
-/// The builder of the kind of schematic with this index, once it has loaded.
+/// Returns the builder of the kind of schematic with this index, or `None` if it has not loaded
+/// yet.
 pub(crate) fn schematic_builder(kind: usize) -> Option<schematic::Builder> {
     if const { IS_SPLIT } {
         installed().schematics[kind]

@@ -1,17 +1,23 @@
-//! Finds the long intervals in which nothing happens, which the diagram compresses.
+//! Finds the long intervals in which nothing happens, so that the space-time diagram can compress
+//! them.
+//!
+//! The index grows with the run. It records each long gap between two events, and removes the gap
+//! again if a message turns out to have been in flight during it.
 
 use super::time_scale::{Break, TimeScale};
 use quorumscope_engine::base::sorted::few_ascending;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::trace::{Event, EventId, EventKind, event_index};
 
-/// An interval is idle from this many message delays on.
+/// The minimum length of an idle interval, in mean message delays.
 const MIN_DELAYS: u64 = 12;
-/// More idle intervals than this are the run's rhythm, as between heartbeats or blocks. Then only
-/// those of [`UNUSUAL`] times the median length are compressed.
+/// The most idle intervals that still count as exceptions. More than these are the run's normal
+/// rhythm, as between heartbeats or blocks. In that case only intervals of at least [`UNUSUAL`]
+/// times the median length are compressed.
 const MAX_EXCEPTIONS: usize = 12;
 const UNUSUAL: u64 = 8;
-/// Bounds the index, because a run may be endless. Later time is at true scale.
+/// The maximum size of the index, which is needed because a run may be endless. Later time is drawn
+/// at true scale.
 const MAX_BREAKS: usize = 2_000;
 
 /// An incremental index of the intervals without an event, a message in flight or work.
@@ -38,6 +44,7 @@ impl IdleTime {
                 self.gaps.push(gap);
             }
             match event.kind {
+                // The message was in flight during any gap that ends after it was sent.
                 EventKind::Delivered(transit) | EventKind::Dropped(transit, _) => {
                     while self.gaps.pop_if(|gap| gap.to > transit.sent).is_some() {}
                 }
@@ -47,7 +54,7 @@ impl IdleTime {
         }
     }
 
-    /// The scale that compresses the idle intervals that have ended by `until`.
+    /// Returns a time scale that compresses the idle intervals that have ended by `until`.
     pub(crate) fn scale(&self, until: Time, delay: Span) -> TimeScale {
         let ended = self.gaps.iter().take_while(|gap| gap.to <= until);
         let spans = few_ascending(ended.clone().map(|gap| gap.span().0));

@@ -1,8 +1,9 @@
-//! All that a single picture shows of a run, computed straight from its scenario.
+//! Computes everything that a single picture shows of a run, straight from its scenario.
 //!
 //! The page keeps a session open and updates what it shows in each frame. An exported picture needs
-//! one instant only, so [`Instant::of`] opens a session, moves it there and reads it once. Both use the
-//! same functions for the highlights, the phases and the verdict, so the picture matches the page.
+//! one instant only, so [`Instant::of`] opens a session, moves it there and reads it once. Both use
+//! the same functions for the highlights, the phases and the verdict, so the picture matches the
+//! page.
 
 use crate::board::ActiveNodes;
 use crate::focus::Focus;
@@ -103,8 +104,8 @@ impl Instant {
     }
 }
 
-/// A session at a moment. It has also simulated the rest of the run, since the phases and the verdict
-/// depend on where the run ends.
+/// Opens a session and moves it to `moment`. The session also simulates the rest of the run, since
+/// the phases and the verdict depend on where the run ends.
 async fn open_at(scenario: &Scenario, moment: Moment, visibility: Visibility) -> Session {
     let mut session = Session::with_budget(memory::budget().on_device(None), scenario);
     session.conceal(visibility.concealment());
@@ -131,7 +132,8 @@ async fn open_at(scenario: &Scenario, moment: Moment, visibility: Visibility) ->
     session
 }
 
-/// How long an event counts as recent on a page that plays at the chosen speed, or else at its own.
+/// Returns how long an event counts as recent on a page that plays at `chosen_speed`, or at the
+/// scenario's default speed if none was chosen.
 fn recent_span(scenario: &Scenario, chosen_speed: Option<f64>) -> Span {
     let mut playback = Playback::default();
     playback.apply(PlaybackCommand::FitSpeed(default_speed(scenario)));
@@ -141,8 +143,8 @@ fn recent_span(scenario: &Scenario, chosen_speed: Option<f64>) -> Span {
     playback.flash_span()
 }
 
-/// The outcome that the page works out without being asked: that of a run that is over, and that of a
-/// violation in a system that has reasons of its own.
+/// Returns the outcome that the page would work out without being asked. The page does so for a run
+/// that is over, and for a violation in a system that explains its own outcomes.
 async fn unasked_outcome(run: SeenRun<'_>, is_over: bool) -> Option<Outcome> {
     let present = run.present;
     let is_wanted = is_over || registry::system(present.spec.name).explains_outcomes();

@@ -1,11 +1,16 @@
-//! Pending choices of manually controlled Byzantine nodes, and the actions that resolve them.
+//! Handles the messages of Byzantine nodes that the user controls by hand.
+//!
+//! The engine intercepts such a message and holds it until the script says what each recipient
+//! gets. This module finds the messages that still await a choice, and turns the user's choices
+//! into script actions.
 
 use quorumscope_engine::fault::FaultInjection;
 pub use quorumscope_engine::world::Awaited;
 use quorumscope_engine::world::World;
 use serde_json::{Value, json};
 
-/// The intercepted messages that await the user's choice, because no script action dictates them.
+/// Returns the intercepted messages that await the user's choice, because no script action dictates
+/// them.
 #[must_use]
 pub(crate) fn pending(world: &dyn World) -> Vec<Awaited> {
     let mut awaited = world.awaited();
@@ -34,7 +39,7 @@ pub(crate) fn pending(world: &dyn World) -> Vec<Awaited> {
     awaited
 }
 
-/// The entries of `awaited` for the first intercepted message, one per recipient.
+/// Returns the entries of `awaited` for the first intercepted message, one per recipient.
 #[must_use]
 pub fn first(awaited: &[Awaited]) -> &[Awaited] {
     let same = |held: &Awaited| {
@@ -47,8 +52,8 @@ pub fn first(awaited: &[Awaited]) -> &[Awaited] {
     &awaited[..count]
 }
 
-/// The script actions that dictate what each recipient of an intercepted message gets, given one
-/// choice per recipient.
+/// Returns the script actions that dictate what each recipient of an intercepted message gets,
+/// given one choice per recipient.
 #[must_use]
 pub fn actions(copies: &[Awaited], choices: &[&str]) -> Vec<Value> {
     let action = |(held, choice): (&Awaited, &&str)| {

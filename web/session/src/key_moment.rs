@@ -1,4 +1,8 @@
-//! The most informative instant of a run, for a thumbnail.
+//! Finds the most informative instant of a run, for a thumbnail.
+//!
+//! A violation is the most informative moment. In a run without one, the thumbnail shows the
+//! busiest moment after the script's last action, when the effects of that action are visible as
+//! messages in flight.
 
 use crate::present::Present;
 use crate::session::Session;
@@ -12,7 +16,8 @@ const MAX_SLICES: usize = 60;
 /// Messages sent within this time of the last script action count as its effects.
 const EFFECT_WINDOW: Span = Span(3_000_000);
 
-/// The state of a scenario's run at its key instant.
+/// Simulates a scenario for a bounded number of slices, and returns the state of the run at its key
+/// instant.
 #[must_use]
 pub fn present(scenario: &Scenario) -> Present {
     let mut session = Session::open(scenario);
@@ -27,7 +32,8 @@ pub fn present(scenario: &Scenario) -> Present {
     session.present(Span::ZERO)
 }
 
-/// The first violation, or else the time after the last script action with most messages in flight.
+/// Returns the time of the first violation. Without a violation, returns the time after the last
+/// script action at which the most messages are in flight.
 fn key_instant(run: &EventLog) -> Time {
     let mut events = run.events.iter();
     let violated = |kind: &EventKind| matches!(kind, EventKind::Violated { .. });
@@ -47,7 +53,8 @@ fn key_instant(run: &EventLog) -> Time {
     busiest(flights.filter(after)).unwrap_or(from)
 }
 
-/// The middle of the interval with most messages in flight.
+/// Returns the middle of the interval in which the most messages are in flight. Each item of
+/// `flights` is a message and its arrival time.
 fn busiest(flights: impl Iterator<Item = (Transit, Time)>) -> Option<Time> {
     let mut deltas: Vec<(Time, i32)> = flights
         .flat_map(|(transit, arrival)| [(transit.sent, 1), (arrival, -1)])

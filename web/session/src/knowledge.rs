@@ -1,4 +1,7 @@
-//! A node's local knowledge: the messages that it has received.
+//! Reads a node's local knowledge from the event log, that is, the messages that the node has sent
+//! and received.
+//!
+//! The page uses this to show a run from the viewpoint of a single node.
 
 use crate::present::Present;
 use quorumscope_engine::base::time::Time;
@@ -15,15 +18,16 @@ const SCAN_LIMIT: usize = 40_000;
 pub struct LastReceived {
     /// The delivery time.
     pub at: Time,
-    /// Its kind.
+    /// The message's kind.
     pub kind: u8,
-    /// Its label.
+    /// The message's label, which holds its view and sequence number.
     pub label: Label,
-    /// The name of the value that it proposes or votes for, unless its kind says that.
+    /// The name of the value that the message proposes or votes for, unless the message's kind
+    /// already says that.
     pub value: Option<String>,
 }
 
-/// The last message that `receiver` has received from each other node.
+/// Returns the last message that `receiver` has received from each other node, indexed by sender.
 #[must_use]
 pub fn last_received(
     world: &dyn World,
@@ -46,9 +50,9 @@ pub fn last_received(
                 at: event.at,
                 kind: transit.kind,
                 label: transit.label,
-                value: values.and_then(|it| {
-                    let value = (it.stated)(event_log, transit.kind, transit.label)?;
-                    Some((it.name)(world, value).1.full)
+                value: values.and_then(|values| {
+                    let value = (values.stated)(event_log, transit.kind, transit.label)?;
+                    Some((values.name)(world, value).1.full)
                 }),
             });
             missing -= 1;
@@ -60,7 +64,7 @@ pub fn last_received(
     received
 }
 
-/// A bitmask of the message kinds that a node has sent or received so far.
+/// Returns a bitmask of the message kinds that a node has sent or received so far.
 #[must_use]
 pub fn kinds_seen(event_log: &EventLog, present: &Present, node: NodeId) -> u64 {
     let end = event_index(&event_log.events, present.events);
@@ -75,7 +79,7 @@ pub fn kinds_seen(event_log: &EventLog, present: &Present, node: NodeId) -> u64 
     kinds.fold(0, |all, kind| all | kind)
 }
 
-/// Whether a node can observe an event.
+/// Returns whether a node can observe an event.
 ///
 /// Only an outside observer sees losses, script actions and violations.
 #[must_use]

@@ -1,15 +1,19 @@
-//! The link faults that the page shows.
+//! Converts the network's active faults into the link faults that the page shows.
 
 use quorumscope_engine::model::protocol::{About, Kind, NodeId};
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::network::Impairment;
 use quorumscope_engine::world::World;
 
-/// With more servers, the stage draws no fault of all links of a node.
+/// The largest number of servers for which the stage draws a fault that affects all links of a
+/// node.
 pub const MAX_DRAWN_SERVERS: usize = 16;
 
-/// The active link faults. One that affects only what servers tell each other is limited to the
-/// links between them.
+/// Returns the active link faults.
+///
+/// A fault on all links of a server may affect only kinds of messages that servers send to each
+/// other. Such a fault is replaced by one fault for each link between servers, so that the links to
+/// clients look healthy.
 pub(super) fn active_faults(world: &dyn World) -> Vec<Impairment> {
     let spec = world.scenario().spec;
     let servers = world.scenario().servers();
@@ -35,7 +39,8 @@ pub(super) fn active_faults(world: &dyn World) -> Vec<Impairment> {
     shown
 }
 
-/// Where servers vote on requests, a client sends and gets only messages about its request.
+/// Returns whether only servers exchange this kind of message. Where servers vote on requests, a
+/// client sends and receives only messages about its request.
 fn is_between_servers(spec: &Spec, kind: &Kind) -> bool {
     let is_about_request = |kind: &Kind| kind.about == About::Request;
     spec.has_votings && spec.kinds.iter().any(is_about_request) && !is_about_request(kind)

@@ -1,4 +1,9 @@
-//! An incremental index of the events that the timeline and the diagram mark.
+//! Indexes the events that the timeline and the space-time diagram mark.
+//!
+//! A run can have far more events than the page can scan or draw in a frame. [`Marks`] therefore
+//! looks at each event once, as the run grows, and keeps what the views need: markers (called
+//! ticks), violations, phases and idle intervals. Where there are too many markers, only an evenly
+//! spaced sample is kept.
 
 mod spacing;
 
@@ -44,14 +49,14 @@ pub enum TickKind {
     Violation,
     /// Any violation after the first.
     LaterViolation,
-    /// The author has a note.
+    /// The scenario's author has written a note for this moment.
     Note,
     /// The axis is compressed.
     Skip,
 }
 
 impl TickKind {
-    /// Its classes in the style sheet.
+    /// Returns the marker's classes in the style sheet.
     #[must_use]
     pub const fn class(self) -> &'static str {
         match self {
@@ -68,10 +73,10 @@ impl TickKind {
     }
 }
 
-/// When a property was violated, and at which node, if at one.
+/// The time at which a property was violated, and the node at which that happened, if there is one.
 pub type ViolationMark = (Time, Option<NodeId>);
 
-/// The least message delay by which idle time is measured.
+/// A lower bound on the mean message delay, which is the unit in which idle time is measured.
 const MIN_DELAY: Span = Span::from_ms(1);
 /// Above this count the stored ticks are downsampled, to bound memory.
 const MAX_KEPT: usize = 16 * MAX_TICKS;
@@ -124,7 +129,8 @@ pub struct Marks {
     pub witnessed: Vec<ViolationMark>,
     /// The first event that the indices of the whole run have not seen.
     after: EventId,
-    /// The timeline's markers of responses and rounds, and those of script actions.
+    /// The timeline's markers of responses and rounds. The markers of script actions are in
+    /// `actions`.
     ticks: Ticks,
     actions: Ticks,
     /// Script actions, new rounds and violations, which are marked at any zoom level.
@@ -143,12 +149,14 @@ struct Ticks {
 }
 
 impl Ticks {
-    /// At most `MAX_TICKS` of the markers.
+    /// Returns at most `MAX_TICKS` of the markers, evenly spaced.
     fn sampled(&self) -> impl Iterator<Item = Tick> {
         let every = self.kept.len().div_ceil(MAX_TICKS).max(1);
         self.kept.iter().step_by(every).copied()
     }
 
+    /// Records a marker. When too many are stored, every second one is dropped and the sampling
+    /// rate halves.
     fn add(&mut self, tick: Tick) {
         if self.count.is_multiple_of(1 << self.shift) {
             self.kept.push(tick);
@@ -181,7 +189,8 @@ impl Marks {
         reader.with_world(|world| self.phases.update(world, self.repeats.repeated()));
     }
 
-    /// Computes the logical timestamps of new events, or drops all if they are off.
+    /// Computes the logical timestamps of new events if `on` is true, and otherwise drops all
+    /// timestamps.
     pub fn update_timestamps(&mut self, nodes: usize, on: bool) {
         let Some(run) = self.run.as_ref().filter(|_| on) else {
             self.timestamps = None;
@@ -199,19 +208,21 @@ impl Marks {
         self.scale = self.idle.scale(until, self.delay);
     }
 
-    /// The timeline's axis up to `end`. Violations and the instants `marked` are not compressed.
+    /// Returns the timeline's axis up to `end`. Violations and the instants in `marked` are never
+    /// compressed.
     pub fn timeline(&self, end: Time, mut marked: Vec<Time>) -> Timeline {
         marked.extend(self.witnessed.iter().map(|(at, _)| at));
         self.lulls.timeline(end, self.delay, &marked)
     }
 
-    /// Whether a violation that a checker reports has no event, as with liveness properties.
+    /// Returns whether a violation that a checker reports has no event in the log, as happens with
+    /// liveness properties.
     pub(crate) fn lacks_event(&self, violation: &ViolationMark) -> bool {
         let (at, _) = violation;
         self.logged.iter().all(|(logged, _)| logged != at)
     }
 
-    /// All violations in a time range. One may be listed twice.
+    /// Returns all violations in a time range. A violation may be listed twice.
     pub fn violations<'a>(
         &'a self,
         event_log: &'a EventLog,
@@ -225,6 +236,8 @@ impl Marks {
         first.chain(later.map(|&(at, node)| (at, Some(node))))
     }
 
+    /// Brings the index in line with the log: forgets the events that the log has dropped, and adds
+    /// the new events.
     fn index(&mut self, events: &[Event]) {
         let first = events.first().map_or(0, |event| event.id);
         let after = first + events.len() as u64;
@@ -239,6 +252,8 @@ impl Marks {
             }
         }
         for event in &events[event_index(events, self.indexed.end)..] {
+            // After a rewind the same events come again, and the indices of the whole run must not
+            // count them twice.
             if event.id >= self.after {
                 self.repeats.observe(event);
                 self.lulls.observe(event);
@@ -263,8 +278,10 @@ impl Marks {
         self.after = self.after.max(after);
     }
 
-    /// The markers of a timeline. Responses and rounds are sampled down to at most `MAX_TICKS`;
-    /// actions are sampled apart from them, and violations share a marker only where they touch.
+    /// Returns the markers of a timeline.
+    ///
+    /// Responses and rounds are sampled down to at most `MAX_TICKS`, and script actions are sampled
+    /// separately. Violations share a marker only where their markers would touch.
     #[must_use]
     pub fn ticks(&self, timeline: &Timeline) -> Vec<Tick> {
         let mut ticks = Vec::from_iter(self.ticks.sampled().chain(self.actions.sampled()));
@@ -277,7 +294,8 @@ impl Marks {
                 }
             });
         }
-        // One cross marks where the run went wrong; a row of them would hide the other markers.
+        // Only the first violation gets a cross, because a row of crosses would hide the other
+        // markers.
         let mut kind = TickKind::Violation;
         for at in slots.into_iter().filter(|slot| *slot != Time::NEVER) {
             ticks.push((at, kind));
@@ -286,7 +304,8 @@ impl Marks {
         ticks
     }
 
-    /// The marked events in `first..after`: at most `max` rare and `max` common ones.
+    /// Returns the marked events in `first..after`: at most `max` rare events and `max` common
+    /// events.
     pub fn within(
         &self,
         first: EventId,
@@ -306,22 +325,22 @@ impl Marks {
     }
 }
 
-/// The violations that checkers report.
+/// Returns a mark for each violation that the checkers report.
 pub fn reported_violations(properties: &[PropertyStatus]) -> Vec<ViolationMark> {
     let witnesses = properties.iter().flat_map(|property| &property.witnesses);
     Vec::from_iter(witnesses.map(|witness| (witness.at, witness.nodes.last().copied())))
 }
 
-/// At most `max` evenly spaced entries of `list[range]`. Indices are aligned to the stride, so that
-/// the sample is stable under panning.
+/// Returns at most `max` evenly spaced entries of `list[range]`. Indices are aligned to the stride,
+/// so that the sample is stable under panning.
 pub fn sample<T>(list: &[T], range: Range<usize>, max: usize) -> impl Iterator<Item = &T> {
     let every = stride(range.len(), max);
     let first = range.start.next_multiple_of(every);
     (first..range.end).step_by(every).map(|index| &list[index])
 }
 
-/// The sampling step that leaves at most `max` of `count`. It is a power of two, so that the sample
-/// is stable under zooming.
+/// Returns the sampling step that leaves at most `max` of `count` items. The step is a power of
+/// two, so that the sample is stable under zooming.
 #[must_use]
 pub fn stride(count: usize, max: usize) -> usize {
     count.div_ceil(max.max(1)).max(1).next_power_of_two()
@@ -332,6 +351,7 @@ enum Frequency {
     Common,
 }
 
+/// Returns how often events of this kind occur, or `None` if they get no mark.
 fn frequency(kind: &EventKind) -> Option<Frequency> {
     match kind {
         EventKind::ActionStarted(_) | EventKind::ActionEnded(_) | EventKind::Violated { .. } => {
@@ -345,7 +365,7 @@ fn frequency(kind: &EventKind) -> Option<Frequency> {
     }
 }
 
-/// The marker for a response, a new round, or the start or end of a script action.
+/// Returns the timeline marker for a response, a new round, or the start or end of a script action.
 fn tick(event: &Event) -> Option<Tick> {
     let kind = match &event.kind {
         EventKind::Claimed(Claim::Answered { .. }) => TickKind::Response,

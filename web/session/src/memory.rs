@@ -11,10 +11,10 @@ use talc::wasm::{WasmDynamicTalc, new_wasm_dynamic_allocator};
 #[global_allocator]
 static MEMORY: Cap<WasmDynamicTalc> = Cap::new(new_wasm_dynamic_allocator(), usize::MAX);
 
-/// The memory budget of a run.
+/// Returns the memory budget of a run.
 ///
-/// Natively it counts nothing: a program chooses its own allocator, and tests share one heap, so
-/// that one test would stop the run of another.
+/// In native code the budget counts nothing. A native program chooses its own allocator, and tests
+/// share one heap, so one test's memory would stop the run of another.
 #[must_use]
 pub const fn budget() -> Budget {
     #[cfg(target_family = "wasm")]

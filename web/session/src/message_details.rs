@@ -1,4 +1,5 @@
-//! The details of one message: its contents, causes and effects.
+//! Collects the details of one message from the event log: its contents, its causes and its
+//! effects.
 
 mod digests;
 
@@ -17,19 +18,19 @@ const SCAN_LIMIT: usize = 60_000;
 /// The details of a message as sent to one recipient.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MessageDetails {
-    /// Its sender, recipient, kind and send time.
+    /// The message's sender, recipient, kind and send time.
     pub transit: Transit,
-    /// Its send event, if recorded.
+    /// The event that sent the message, if it was recorded.
     pub sent: Option<EventId>,
-    /// The event of its arrival or loss, if that has happened.
+    /// The event of the message's arrival or loss, if that has happened.
     pub arrival: Option<EventId>,
-    /// Why it was lost, if it was.
+    /// Why the message was lost, if it was.
     pub lost: Option<DropReason>,
-    /// Its immediate effects at the recipient: the rules that fired and their results.
+    /// The message's immediate effects at the recipient: the rules that fired and their results.
     pub effects: Vec<EventId>,
     /// The message's contents; `None` if they are unavailable.
     pub contents: Option<Value>,
-    /// The same for a reader, with requests in place of digests.
+    /// The contents in a form for readers, with requests in place of digests.
     pub readable: Option<Value>,
 }
 
@@ -58,8 +59,10 @@ impl MessageDetails {
         })
     }
 
+    /// Stores the message's contents, and derives their readable form.
     pub(super) fn set_contents(&mut self, contents: Option<Value>, world: &dyn World) {
-        // The fields of a user's program mean what its author wants.
+        // The fields of a user's program mean whatever its author wants, so they are left as they
+        // are.
         let is_given = world.scenario().spec.is_programmable();
         self.readable = contents.as_ref().map(|contents| {
             if is_given {
@@ -72,7 +75,7 @@ impl MessageDetails {
     }
 }
 
-/// The send event of a message.
+/// Finds the event that sent a message.
 fn send_event(event_log: &EventLog, transit: &Transit) -> Option<EventId> {
     let events = &event_log.events;
     let first = events.partition_point(|event| event.at < transit.sent);
@@ -83,7 +86,8 @@ fn send_event(event_log: &EventLog, transit: &Transit) -> Option<EventId> {
     simultaneous.into_iter().find(is_send).map(|event| event.id)
 }
 
-/// The transitive effects of an event at the same instant.
+/// Returns the events that `event` causes at the same instant, directly or indirectly. At most
+/// `MAX_EFFECTS` are returned.
 fn effects(event_log: &EventLog, event: &Event) -> Vec<EventId> {
     let after = &event_log.events[event_index(&event_log.events, event.id + 1)..];
     let mut caused = vec![event.id];
@@ -96,8 +100,8 @@ fn effects(event_log: &EventLog, event: &Event) -> Vec<EventId> {
     caused
 }
 
-/// The votes that led to `event`: the delivery that caused it, and earlier deliveries to the same
-/// node with the same message kind and label.
+/// Returns the votes that led to `event`: the delivery that caused it, and earlier deliveries to
+/// the same node with the same message kind and label.
 #[must_use]
 pub fn votes(event_log: &EventLog, event: EventId) -> Vec<EventId> {
     let last = event_log

@@ -1,16 +1,17 @@
-//! What the stage calls its nodes, on their boxes and in the texts around it.
+//! Decides what the stage calls its nodes, on their boxes and in the texts around the stage.
 //!
 //! The core numbers every node, as scripts and reports need, and the event log and the inspector
-//! show those names. The stage has a number only where it tells two drawn nodes apart:
+//! show those names. The stage uses a number only where the number tells two drawn nodes apart:
 //!
-//! | Node | Box | Sentence |
-//! |---|---|---|
-//! | named by the scenario or the system | Alice | Alice |
-//! | the only one of its role | Load balancer | the load balancer |
-//! | a cache or its reader, alone in a region | Tokyo cache, Tokyo | the Tokyo cache, the client in Tokyo |
-//! | a client in a box of several | Clients | a client |
-//! | one of several clients of pBFT and its relatives | Client (node 4) | client 4 |
-//! | any other | Replica 2 | replica 2 |
+//! - A node that the scenario or the system has named keeps its name, such as "Alice".
+//! - The only node of its role is "Load balancer" on its box, and "the load balancer" in a
+//!   sentence.
+//! - A cache or its reader that is alone in a region is "Tokyo cache" or "Tokyo" on its box, and
+//!   "the Tokyo cache" or "the client in Tokyo" in a sentence.
+//! - A client that shares a box with others is "Clients" on the box, and "a client" in a sentence.
+//! - One of several clients of pBFT and its relatives is "Client (node 4)" on its box, and "client
+//!   4" in a sentence.
+//! - Any other node is "Replica 2" on its box, and "replica 2" in a sentence.
 
 mod mentions;
 
@@ -35,19 +36,23 @@ pub struct Names<'a> {
     regions: Option<&'a Regions>,
 }
 
-/// What tells a node from the others on the stage.
+/// What distinguishes a node from the others on the stage.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Identity {
+    /// A name from the scenario or the system.
     Given(&'static str),
+    /// The node's role, which no other node has.
     Role,
+    /// The node's region, in which it is the only node of its role.
     Region(String),
-    /// Nothing: it shares its box, which may have a region.
+    /// Nothing does, because the node shares its box with others. The box may have a region.
     Shared(Option<String>),
+    /// Only the node's number.
     Number,
 }
 
 impl Present {
-    /// What the stage calls its nodes.
+    /// Returns the names that the stage gives to its nodes.
     #[must_use]
     pub fn names(&self) -> Names<'_> {
         Names {
@@ -60,7 +65,7 @@ impl Present {
 }
 
 impl<'a> Names<'a> {
-    /// The names on the stage of a scenario.
+    /// Returns the names on the stage of a scenario.
     #[must_use]
     pub fn of(scenario: &'a Scenario, arrangement: &'a Arrangement) -> Self {
         Self {
@@ -74,12 +79,12 @@ impl<'a> Names<'a> {
         }
     }
 
-    /// The nodes that it names.
+    /// Returns the nodes that are being named.
     pub const fn membership(&self) -> &'a Membership {
         self.membership
     }
 
-    /// The title of the box that holds these nodes.
+    /// Returns the title of the box that holds `nodes`.
     #[must_use]
     pub fn title(&self, nodes: &[NodeId]) -> Text {
         let node = nodes.first().copied().unwrap_or_default();
@@ -103,7 +108,7 @@ impl<'a> Names<'a> {
         }
     }
 
-    /// A node's name in the least room: `R2`, or `LB` for the only load balancer.
+    /// Returns a node's shortest name: `R2`, or `LB` for the only load balancer.
     #[must_use]
     pub fn short(&self, node: NodeId) -> String {
         if self.is_sole(node) {
@@ -113,7 +118,7 @@ impl<'a> Names<'a> {
         }
     }
 
-    /// A node's name at the head of a note about it: `R2`, `Client` or `Tokyo`.
+    /// Returns the name that introduces a note about a node: `R2`, `Client` or `Tokyo`.
     #[must_use]
     pub fn tag(&self, node: NodeId) -> String {
         match self.identity(node) {
@@ -173,6 +178,7 @@ impl<'a> Names<'a> {
         given.unwrap_or_else(|| self.identity_without_name(node))
     }
 
+    /// Returns what distinguishes a node if its given name is ignored.
     fn identity_without_name(&self, node: NodeId) -> Identity {
         let membership = self.membership;
         let mut slots = self.arrangement.slots();
@@ -180,7 +186,8 @@ impl<'a> Names<'a> {
             .find(|slot| slot.nodes.contains(&node))
             .map_or(1, |slot| slot.nodes.len());
         let peers = membership.nodes_of(membership.role_index(node)).map(NodeId);
-        // Only the picture of caches is about distance, and it never has a second origin.
+        // Nodes are named after regions only in the picture of caches, which alone is about
+        // distance. That picture never has a second origin, so the origin needs no region.
         let is_placed = matches!(self.spec.schematic, Some(Schematic::Caches(_)))
             && membership.role(node).bounds.1 > 1;
         let regions = self.regions.filter(|_| is_placed);
@@ -197,13 +204,14 @@ impl<'a> Names<'a> {
         }
     }
 
-    /// Whether a node has no name, and is the only one of its role.
+    /// Returns whether a node has no given name, and is the only node of its role.
     fn is_sole(&self, node: NodeId) -> bool {
         let membership = self.membership;
         membership.count(membership.role_index(node)) == 1 && membership.given_name(node).is_none()
     }
 
-    /// The word for a node's role, which its system may shorten: `origin` for `origin server`.
+    /// Returns the word for a node's role, which its system may shorten: `origin` for
+    /// `origin server`.
     fn noun(&self, node: NodeId) -> &'static str {
         t(self.spec.word(self.membership.role(node).noun()))
     }

@@ -1,6 +1,8 @@
-//! The panel beside the nodes: what one node knows, or the logs of all servers.
+//! Builds the panel beside the nodes, which shows what one node knows, or the logs of all servers.
 //!
-//! A system's part installs the builder of its kind of panel, which so stays out of the first
+//! There are three kinds of panel: a table of votes, a chain of certificates and a grid of logs.
+//! The system supplies the contents, and this module chooses the nodes to show. A system installs
+//! the builder of its kind of panel when it loads, which keeps the builders out of the first
 //! download.
 
 use crate::hooks;
@@ -16,11 +18,12 @@ use std::rc::Rc;
 /// The panel of one instant.
 #[derive(Clone, Debug)]
 pub struct Panel {
-    /// The node whose knowledge it shows, or `None` if it shows what only the observer knows.
+    /// The node whose knowledge the panel shows, or `None` if the panel shows what only the
+    /// observer knows.
     pub node: Option<NodeId>,
     /// The server whose links are the only ones drawn.
     pub hub: Option<NodeId>,
-    /// What it shows, in sentences.
+    /// The panel's contents, described in sentences.
     pub description: Vec<String>,
     /// The vote table, the chain or the grid of logs. Only the code that draws it knows its type.
     pub data: Rc<dyn Any>,
@@ -29,7 +32,7 @@ pub struct Panel {
 /// The nodes that the user has chosen.
 #[derive(Clone, Copy)]
 pub(crate) struct Chosen {
-    /// The node through which the run is seen.
+    /// The node from whose point of view the run is shown.
     pub(super) viewpoint: Option<NodeId>,
     pub(super) selected: Option<NodeId>,
 }
@@ -46,7 +49,7 @@ impl Chosen {
 pub(crate) type PanelBuilder = fn(&dyn World, &Present, Chosen) -> Option<Panel>;
 
 impl Panel {
-    /// The panel of `present`, if its system has one.
+    /// Builds the panel for `present`, if the system has a panel and its builder has loaded.
     pub(super) fn of(world: &dyn World, present: &Present, chosen: Chosen) -> Option<Self> {
         let builder = match present.spec.node_panel? {
             NodePanel::Votes(_) => hooks::installed().build_votes,
@@ -64,7 +67,8 @@ impl PartialEq for Panel {
 }
 
 impl Present {
-    /// The panel beside the nodes, unless it shows what the viewpoint node cannot know.
+    /// Returns the panel beside the nodes, unless the panel shows something that the `viewpoint`
+    /// node cannot know.
     #[must_use]
     pub fn node_panel(&self, viewpoint: Option<NodeId>) -> Option<&Panel> {
         let panel = self.board.node_panel.as_ref();
@@ -72,6 +76,7 @@ impl Present {
     }
 }
 
+/// Builds a panel with one server's table of votes.
 pub(crate) fn votes(world: &dyn World, present: &Present, chosen: Chosen) -> Option<Panel> {
     let NodePanel::Votes(build) = present.spec.node_panel? else {
         return None;
@@ -85,12 +90,14 @@ pub(crate) fn votes(world: &dyn World, present: &Present, chosen: Chosen) -> Opt
     })
 }
 
+/// Builds a panel with one server's chain of certificates.
 pub(crate) fn chain(world: &dyn World, present: &Present, chosen: Chosen) -> Option<Panel> {
     let NodePanel::Chain(build) = present.spec.node_panel? else {
         return None;
     };
     let mut chain = build(world, &candidates(present, chosen))?;
-    // A narrow stage has room for the chain or for the cards, and only these show who is told what.
+    // A narrow stage has room for either the chain or the cards. With twins (two copies of one
+    // node), the cards are needed, since only they show who is told what.
     chain.is_pipelined &= present.actors.iter().all(|actor| actor.status.twins < 2);
     Some(Panel {
         node: Some(chain.node),
@@ -100,6 +107,7 @@ pub(crate) fn chain(world: &dyn World, present: &Present, chosen: Chosen) -> Opt
     })
 }
 
+/// Builds a panel with the grid of the servers' logs.
 pub(crate) fn logs(world: &dyn World, present: &Present, chosen: Chosen) -> Option<Panel> {
     let NodePanel::Logs(build) = present.spec.node_panel? else {
         return None;
@@ -134,10 +142,11 @@ fn servers_with_logs(present: &Present, chosen: Chosen) -> Vec<NodeId> {
     shown
 }
 
-/// The servers whose panel may be shown: the chosen one, or else those that are correct and up.
+/// Returns the servers whose panel may be shown: the chosen server, or else the servers that are
+/// correct and up.
 ///
-/// The last comes first, since faults and leadership usually begin with the first. An exercise has
-/// removed the faults from `present`, so the choice reveals none.
+/// The last server comes first, since faults and leadership usually begin with the first server. In
+/// an exercise the faults have been removed from `present`, so the choice reveals none of them.
 fn candidates(present: &Present, chosen: Chosen) -> Vec<NodeId> {
     let servers = &present.actors[..present.servers()];
     if let Some(node) = chosen.server(present) {
@@ -149,5 +158,5 @@ fn candidates(present: &Present, chosen: Chosen) -> Vec<NodeId> {
         .iter()
         .rev()
         .filter(|server| has_none || is_sound(server));
-    sound.map(|it| it.id).collect()
+    sound.map(|server| server.id).collect()
 }

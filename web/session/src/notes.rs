@@ -1,15 +1,20 @@
-//! The author's timed notes during playback: which one is shown, for how long, and where it pauses.
+//! Shows the timed notes of a scenario's author during playback.
+//!
+//! A note belongs to one instant of the run. [`NoteCursor`] follows playback, and decides which
+//! note is shown, for how long, and whether it pauses the run. When a visitor edits the scenario,
+//! the notes after the change may no longer be true, and [`fitting`] says how many still apply.
 
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::scenario::{Note, Scenario};
 use std::rc::Rc;
 
-/// The milliseconds of wall time to notice a note, and to read each of its characters.
+/// The wall time that a reader needs to notice a note, in milliseconds. Each character adds
+/// `CHARACTER_MS`.
 const NOTICE_MS: f64 = 1_500.0;
 const CHARACTER_MS: f64 = 55.0;
 
-/// How many of its notes a run has before it departs from the one that they were written for,
-/// which is `annotated`.
+/// Returns how many of the notes of `run` come before the run departs from `annotated`, the
+/// scenario for which the notes were written.
 pub fn fitting(run: &Scenario, annotated: &Scenario) -> usize {
     let notes = &run.commentary.notes;
     if notes.is_empty() || *notes != annotated.commentary.notes {
@@ -20,6 +25,7 @@ pub fn fitting(run: &Scenario, annotated: &Scenario) -> usize {
         until: run.until,
         ..scenario.unannotated()
     };
+    // A change outside the script can affect the run from its start.
     if setup(run) != setup(annotated) {
         return 0;
     }
@@ -32,7 +38,7 @@ pub fn fitting(run: &Scenario, annotated: &Scenario) -> usize {
     notes.partition_point(|note| departure.is_none_or(|at| note.at < at))
 }
 
-/// A run as others get it: with only its first notes, which still fit it.
+/// Prepares a run for sharing, by removing the notes that no longer fit it.
 pub fn for_others(mut run: Rc<Scenario>, annotated: &Scenario) -> Rc<Scenario> {
     let fitting = fitting(&run, annotated);
     if fitting < run.commentary.notes.len() {
@@ -41,7 +47,8 @@ pub fn for_others(mut run: Rc<Scenario>, annotated: &Scenario) -> Rc<Scenario> {
     run
 }
 
-/// A run as an export gets it. The scenario's own file is its author's, and loses no note.
+/// Prepares a run for an export in `format`. A scenario file belongs to its author and keeps all
+/// notes. Other formats keep only the notes that still fit.
 pub fn for_export(run: Rc<Scenario>, annotated: &Scenario, format: &str) -> Rc<Scenario> {
     match format {
         "scenario" => run,
@@ -49,18 +56,18 @@ pub fn for_export(run: Rc<Scenario>, annotated: &Scenario, format: &str) -> Rc<S
     }
 }
 
-/// Whether some notes tell a run in place of its account. A single note that does not pause is only
-/// a remark on one moment.
+/// Returns whether the notes narrate the run, and so replace its generated account. A single note
+/// that does not pause is only a remark on one moment.
 pub fn narrate(notes: &[Note]) -> bool {
     notes.len() > 1 || notes.iter().any(|note| note.pause)
 }
 
-/// The notes of one moment, which are shown together.
+/// Returns the notes of one moment, which are shown together.
 pub fn at(notes: &[Note], moment: Time) -> impl Iterator<Item = &Note> {
     notes.iter().filter(move |note| note.at == moment)
 }
 
-/// The moment of the first note after `now`.
+/// Returns the time of the first note after `now`.
 #[must_use]
 pub fn next(notes: &[Note], now: Time) -> Option<Time> {
     notes.iter().map(|note| note.at).find(|at| *at > now)
@@ -69,7 +76,7 @@ pub fn next(notes: &[Note], now: Time) -> Option<Time> {
 /// How the user moved through time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Move {
-    /// To a chosen instant.
+    /// By jumping to a chosen instant.
     Seek,
     /// By stepping from event to event. A note whose time is stepped over is still shown.
     Step,
@@ -87,13 +94,13 @@ pub struct NoteCursor {
 }
 
 impl NoteCursor {
-    /// The moment of the note that is shown.
+    /// Returns the time of the note that is shown, if any.
     #[must_use]
     pub const fn shown(&self) -> Option<Time> {
         self.shown
     }
 
-    /// The milliseconds of wall time that must pass before the shown note may be replaced.
+    /// Returns the milliseconds of wall time that must pass before the shown note may be replaced.
     #[must_use]
     pub const fn reading_ms(&self) -> f64 {
         self.reading_ms
@@ -109,9 +116,10 @@ impl NoteCursor {
         (self.shown, self.reading_ms, self.moved) = (None, 0.0, Some(how));
     }
 
-    /// Advances the cursor to `now`; returns whether playback should pause.
+    /// Advances the cursor to `now`, and returns whether playback should pause.
     ///
-    /// A note stays for `linger` of simulated time, and until there was time to read it.
+    /// A note stays for `linger` of simulated time, and at least until there has been time to read
+    /// it.
     pub fn update(&mut self, notes: &[Note], now: Time, linger: Span, playing: bool) -> bool {
         let previous = std::mem::replace(&mut self.previous, now);
         let moved = self.moved.take();

@@ -1,4 +1,9 @@
-//! The state of a run at one instant, and a read-only handle to the run.
+//! Describes the state of a run at one instant, and provides a read-only handle to the run.
+//!
+//! A [`Present`] is a plain copy of everything that pictures need: the nodes, the messages in
+//! flight, the faults and the properties. The session builds it, and the drawing code reads it
+//! without touching the simulation. Code that needs more, such as the event log, uses a
+//! [`RunReader`], which cannot move the run.
 
 use crate::board::Board;
 use crate::marks::stride;
@@ -28,15 +33,16 @@ const LARGE_CLUSTER: usize = 24;
 /// Above this count, in-flight messages are sampled.
 const MAX_FLIGHTS: usize = 12_000;
 
-/// The stage draws about this many of them at most.
+/// The approximate maximum number of messages in flight that the stage draws.
 pub const MAX_DRAWN: usize = 400;
 
-/// Whether a message is in a sample of one in `stride`, a power of two. It stays so during its flight.
+/// Returns whether a message belongs to a sample of one message in `stride`, which must be a power
+/// of two. The choice is a hash of the message's identity, so it does not change during the flight.
 pub fn is_drawn(transit: &Transit, stride: usize) -> bool {
     mix(transit.message.0 << 16 | u64::from(transit.to.0)) & (stride as u64 - 1) == 0
 }
 
-/// The base-2 logarithm of the sampling stride for `count` messages.
+/// Returns the base-2 logarithm of the sampling stride for `count` messages.
 #[must_use]
 pub(crate) fn sampling_shift(count: usize) -> u32 {
     stride(count, MAX_FLIGHTS).trailing_zeros()
@@ -45,28 +51,29 @@ pub(crate) fn sampling_shift(count: usize) -> u32 {
 /// The current state of a node.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Actor {
-    /// Its id.
+    /// The node's id.
     pub id: NodeId,
-    /// The letter of its role.
+    /// The letter of the node's role.
     pub letter: char,
-    /// Whether it is a client.
+    /// Whether the node is a client.
     pub client: bool,
-    /// A summary of its protocol state.
+    /// A summary of the node's protocol state.
     pub summary: NodeSummary,
-    /// Its fault status.
+    /// The faults that affect the node.
     pub status: NodeStatus,
-    /// Whether it is up, but takes no step.
+    /// Whether the node is up, but takes no steps.
     pub is_paused: bool,
-    /// How many requests it has issued.
+    /// How many requests the node has issued.
     pub requests: usize,
-    /// The messages at its processor and at its uplink, where those have a cost.
+    /// The number of messages queued at the node's processor and at its uplink. A device that has
+    /// no cost is `None`.
     pub queues: [Option<u32>; 2],
-    /// Whether it lost state in a restart, and has executed all of that again.
+    /// Whether the node lost state in a restart, and has since executed all of it again.
     pub has_caught_up: bool,
 }
 
 impl Actor {
-    /// Whether it lost state in a restart, and is not known to have got it back.
+    /// Returns whether the node lost state in a restart, and is not known to have recovered it.
     #[must_use]
     pub const fn is_stale(&self) -> bool {
         self.status.stale && !self.has_caught_up
@@ -74,8 +81,8 @@ impl Actor {
 }
 
 impl Actor {
-    /// The name, the length and the capacity of its receive buffer and its router's queue, where they
-    /// are bounded.
+    /// Returns the name, the length and the capacity of the node's receive buffer and of its
+    /// router's queue, where these are bounded.
     pub fn buffers(&self) -> impl Iterator<Item = (&'static str, (u64, u64))> + use<> {
         let buffer = self.status.arriving.map(|queue| (t!("buffer"), queue));
         buffer
@@ -83,13 +90,15 @@ impl Actor {
             .chain(self.status.leaving.map(|queue| (t!("router"), queue)))
     }
 
-    /// How full an unbounded queue of this length is drawn; it never quite fills.
+    /// Returns how full the meter of an unbounded queue of this length is drawn, from 0 to just
+    /// below 1.
     pub(crate) fn queue_level(length: u32) -> f32 {
         const HALF: f32 = 8.0;
         length as f32 / (length as f32 + HALF)
     }
 
-    /// The node's role letter followed by its id, such as `R2`; pictures use [`Present::short`].
+    /// Returns the node's role letter followed by its id, such as `R2`. Pictures use
+    /// [`Present::short`] instead.
     #[must_use]
     pub fn short(&self) -> String {
         format!("{}{}", self.letter, self.id)
@@ -99,9 +108,9 @@ impl Actor {
 /// A recent event that is briefly highlighted.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Flash {
-    /// Its time.
+    /// The time of the event.
     pub at: Time,
-    /// Its kind.
+    /// What happened.
     pub kind: FlashKind,
 }
 
@@ -163,7 +172,7 @@ pub struct Present {
 }
 
 impl Present {
-    /// How far the run has come.
+    /// Returns how far the run has come.
     #[must_use]
     pub const fn position(&self) -> Position {
         Position {
@@ -174,8 +183,10 @@ impl Present {
         }
     }
 
-    /// Whether a node leads. Where quorums choose the leader, a traitor's own word is not enough: a
-    /// correct server must follow it, if any is running.
+    /// Returns whether a node is drawn as the leader.
+    ///
+    /// Where quorums choose the leader, a Byzantine node's own claim is not enough. A correct
+    /// server must follow the node, if any correct server is running.
     #[must_use]
     pub fn is_crowned(&self, actor: &Actor) -> bool {
         if !actor.summary.leads || actor.status.honest || self.spec.quorums.is_none() {
@@ -187,7 +198,7 @@ impl Present {
         correct.peek().is_none() || correct.any(|other| other.summary.leader == Some(actor.id))
     }
 
-    /// A node's display name in pictures, such as `R2` or `LB`.
+    /// Returns a node's display name in pictures, such as `R2` or `LB`.
     #[must_use]
     pub fn short(&self, actor: &Actor) -> String {
         // The legend draws nodes in roles that they do not have in the run.
@@ -198,13 +209,13 @@ impl Present {
         }
     }
 
-    /// How many of [`Self::flights`] each message on the observer's stage stands for.
+    /// Returns how many of [`Self::flights`] each message on the observer's stage stands for.
     #[must_use]
     pub fn drawing_stride(&self) -> usize {
         stride(self.flights.len(), MAX_DRAWN)
     }
 
-    /// Whether too many messages are in flight to follow what happens to each.
+    /// Returns whether too many messages are in flight to follow what happens to each.
     #[must_use]
     pub fn is_dense(&self) -> bool {
         let nodes = self.actors.len();
@@ -212,7 +223,8 @@ impl Present {
         flights > DENSE_THRESHOLD || nodes > LARGE_CLUSTER && flights > 2 * nodes
     }
 
-    /// The message kind and count of the votes that a node is collecting; `None` if it awaits none.
+    /// Returns the message kind and the count of the votes that a node is collecting, or `None` if
+    /// it awaits no votes.
     #[must_use]
     pub fn votes(&self, summary: &NodeSummary) -> Option<(u8, Votes)> {
         let votes = summary.votes.filter(|votes| votes.needed > 0)?;
@@ -220,7 +232,7 @@ impl Present {
         (summary.phase != "idle").then_some((kind as u8, votes))
     }
 
-    /// The vote count as text: `PREPARE 1 of 2`.
+    /// Returns a node's vote count as text, such as `PREPARE 1 of 2`.
     #[must_use]
     pub fn votes_text(&self, summary: &NodeSummary) -> Option<String> {
         let (kind, Votes { held, needed, .. }) = self.votes(summary)?;
@@ -228,13 +240,14 @@ impl Present {
         Some(t!("{title} {held} of {needed}", title, held, needed))
     }
 
-    /// The number of servers; they precede the clients.
+    /// Returns the number of servers. In `actors`, the servers come before the clients.
     #[must_use]
     pub fn servers(&self) -> usize {
         self.membership.servers().into()
     }
 
-    /// Each server's lag in slots behind the most advanced one; empty without a replicated log.
+    /// Returns how many log slots each server lags behind the most advanced server. The result is
+    /// empty if the system has no replicated log.
     #[must_use]
     pub fn lags(&self) -> Vec<u64> {
         let servers = &self.actors[..self.servers()];
@@ -243,10 +256,10 @@ impl Present {
         max.map_or_else(Vec::new, |max| done().map(|done| max - done).collect())
     }
 
-    /// The servers that lag by at least two log slots, with their lags. A lag of one slot counts
-    /// too if at most a tenth of the servers lag.
+    /// Returns the servers that lag by at least two log slots, with their lags.
     ///
-    /// If many nodes lag by one slot, they are merely about to execute it.
+    /// A lag of one slot counts too if at most a tenth of the servers lag. If many servers lag by
+    /// one slot, they are merely about to execute it.
     #[must_use]
     pub fn stragglers(&self) -> Vec<(NodeId, u64)> {
         let lags = self.lags();
@@ -256,20 +269,20 @@ impl Present {
         all.filter(|(_, lag)| *lag >= min_lag).collect()
     }
 
-    /// Whether a partition is in effect.
+    /// Returns whether a partition is in effect.
     #[must_use]
     pub fn is_partitioned(&self) -> bool {
         self.actors.iter().any(|actor| actor.status.side.is_some())
     }
 
-    /// The number of currently Byzantine nodes.
+    /// Returns the number of nodes that are currently Byzantine.
     #[must_use]
     pub fn byzantine_count(&self) -> usize {
         let all = self.actors.iter();
         all.filter(|actor| !actor.status.honest).count()
     }
 
-    /// The number of requests issued and of responses accepted.
+    /// Returns the number of requests issued and the number of responses accepted.
     #[must_use]
     pub fn request_and_response_counts(&self) -> (u64, u64) {
         let clients = self.actors.iter().filter(|actor| actor.client);
@@ -292,7 +305,7 @@ impl RunReader {
         Self(Rc::clone(world))
     }
 
-    /// Whether both handles refer to the same run.
+    /// Returns whether both handles refer to the same run.
     #[must_use]
     pub fn ptr_eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.0, &other.0)
@@ -308,7 +321,7 @@ impl RunReader {
         with_world(self.0.borrow().as_ref())
     }
 
-    /// The detailed current state of a node.
+    /// Returns the detailed current state of a node.
     #[must_use]
     pub fn node_details(&self, node: NodeId) -> NodeDetails {
         self.0.borrow().details(node)

@@ -1,4 +1,4 @@
-//! The names of regions, and where on Earth the built-in ones are.
+//! Provides the display names of regions, and the coordinates of the built-in regions.
 
 use quorumscope_engine::declarations::chart::Spot;
 use quorumscope_engine::model::protocol::NodeId;
@@ -18,20 +18,22 @@ const KNOWN: [(&str, &str); 8] = [
     ("sydney", text!("Sydney")),
 ];
 
-/// The title of the region with this identifier.
+/// Returns the title of the region with this identifier. A region that is not built in gets its
+/// identifier with a capital letter.
 #[must_use]
 pub fn title(name: &str) -> String {
-    let known = KNOWN.iter().find(|it| it.0 == name);
-    known.map_or_else(|| capital(name), |it| t(it.1).into())
+    let known = KNOWN.iter().find(|region| region.0 == name);
+    known.map_or_else(|| capital(name), |region| t(region.1).into())
 }
 
-/// The title of a node's region.
+/// Returns the title of a node's region.
 #[must_use]
 pub fn title_of(regions: &Regions, node: NodeId) -> Option<String> {
     Some(title(regions.names.get(regions.region_of(node))?))
 }
 
-/// The longitude and the latitude of each region, if all are built in.
+/// Returns the longitude and the latitude of each region, or `None` unless all regions are built
+/// in.
 pub fn coordinates<'a>(names: impl IntoIterator<Item = &'a String>) -> Option<Vec<(f32, f32)>> {
     names
         .into_iter()
@@ -46,6 +48,6 @@ mod tests {
 
     #[test]
     fn every_region_with_built_in_latencies_has_a_title() {
-        assert_eq!(KNOWN.map(|it| it.0), KNOWN_REGIONS);
+        assert_eq!(KNOWN.map(|region| region.0), KNOWN_REGIONS);
     }
 }

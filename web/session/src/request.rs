@@ -5,7 +5,10 @@ use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::Op;
 use quorumscope_engine::trace::event_log::{EventLog, RequestRecord};
 
-/// The selected or latest request at `now`; `None` before the first.
+/// Returns the request in focus at `now`, or `None` before the first request.
+///
+/// This is the request decided at the selected sequence number, or else the selected client's
+/// latest request, or else the latest request of any client.
 #[must_use]
 pub fn focused_request(event_log: &EventLog, focus: &Focus, now: Time) -> Option<RequestRecord> {
     let record = event_log.requests.iter().flatten();
@@ -27,12 +30,12 @@ pub fn focused_request(event_log: &EventLog, focus: &Focus, now: Time) -> Option
         .copied()
 }
 
-/// An operation's client and request number.
+/// Returns an operation's client and request number.
 const fn request_id(op: Op) -> (u16, u32) {
     (op.client.0, op.number)
 }
 
-/// The first operation of the value decided at the selected sequence number.
+/// Returns the first operation of the value decided at the selected sequence number.
 fn decided(event_log: &EventLog, focus: &Focus) -> Option<Op> {
     let decided = event_log.decided.get(&focus.sequence?)?;
     decided.ops.first().copied()

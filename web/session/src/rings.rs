@@ -1,10 +1,12 @@
-//! The rings of votes around all nodes of the stage, at one instant.
+//! Collects the rings of votes around all nodes of the stage, at one instant.
 //!
-//! A node can work on several requests at once, but it has room for the rings of only one. That is
-//! normally its oldest unfinished request. If the stage shows a violation, every node shows the
-//! position in the log at which it happened. A step of a figure may be about yet another request,
-//! but steps are chosen after the instant is built, so the rings of the requests whose messages are
-//! in flight are kept ready too.
+//! A ring around a node fills as the node counts the votes of one phase. A node can work on several
+//! requests at once, but it has room for the rings of only one request, which is normally its
+//! oldest unfinished one. If the stage shows a violation, every node shows the position in the log
+//! at which the violation happened.
+//!
+//! A step of a figure may be about yet another request. Steps are chosen after the instant is
+//! built, so the rings of the requests whose messages are in flight are prepared too.
 
 use crate::conflict::Conflict;
 use crate::present::Present;
@@ -23,7 +25,7 @@ const MAX_REQUESTS: usize = 4;
 pub struct AllRings {
     /// The names of the kinds of message that fill a ring.
     pub kinds: &'static [&'static str],
-    /// The rings of each node, unless a sentence is about another request.
+    /// The rings that each node shows, unless a caption is about another request.
     pub nodes: Vec<Rings>,
     /// The rings of each node for some positions in the log.
     by_slot: Vec<(u64, Vec<Rings>)>,
@@ -51,6 +53,8 @@ impl AllRings {
         self.nodes.iter().map(count).max().unwrap_or(0)
     }
 
+    /// Asks the system for the rings of every node, and prepares the rings of later requests whose
+    /// messages are in flight.
     pub(super) fn new(
         visuals: &dyn Visuals,
         present: &Present,
@@ -89,7 +93,8 @@ impl AllRings {
         }
     }
 
-    /// Returns the rings of each node for the request that a sentence is about.
+    /// Returns the rings of each node for the request that a caption's sentence is about. Falls
+    /// back to the usual rings if none were prepared for that request.
     pub fn about(&self, sentence: Option<&Spotlight>, present: &Present) -> &[Rings] {
         let named = sentence.map_or(&[][..], |sentence| &sentence.messages);
         let transits = present.flights.iter().map(|flight| &flight.transit);
@@ -124,8 +129,8 @@ impl AllRings {
     }
 }
 
-/// Describes a node's rings for a screen reader: the quorums that it has reached, a ring that a vote
-/// against has broken, and the values in the slots.
+/// Describes a node's rings for a screen reader: the quorums that the node has reached, any ring
+/// that an opposing vote has broken, and the values in the slots.
 #[must_use]
 pub fn describe(rings: &Rings) -> Vec<String> {
     let mut parts = Vec::new();
@@ -147,6 +152,7 @@ pub fn describe(rings: &Rings) -> Vec<String> {
     parts
 }
 
+/// Describes the value in one slot of a ring, or returns `None` if the slot is still empty.
 fn describe_input(input: &RingInput) -> Option<String> {
     let mut value = input.letter.to_string();
     if input.count > 1 {

@@ -1,7 +1,7 @@
-//! The data of a system's schematic at one instant.
+//! Builds the data of a system's schematic, the picture of its mechanism, at one instant.
 //!
-//! The type of the data is erased, and each kind is built through a hook, so that the code of a kind
-//! is downloaded only with the systems that have it.
+//! The type of the data is erased, and each kind of schematic is built through a hook, so that the
+//! code of a kind is downloaded only with the systems that use it.
 
 use crate::hooks;
 use crate::present::Present;
@@ -11,7 +11,7 @@ use quorumscope_engine::world::World;
 use std::any::Any;
 use std::rc::Rc;
 
-/// What the places of a schematic's nodes depend on, besides their arrangement.
+/// The sizes on which the positions of a schematic's nodes depend, besides the nodes' arrangement.
 pub type Sizes = [usize; 3];
 
 /// Reads the data of one kind of schematic from a run, if that kind suits the run.
@@ -39,7 +39,7 @@ pub const BUILDERS: [Builder; KINDS] = [
     builder!(Arrows),
 ];
 
-/// The position of a kind in the tables that have an entry for each.
+/// Returns the position of a kind of schematic in the tables that have an entry for each kind.
 #[must_use]
 pub const fn index(declared: Schematic) -> usize {
     match declared {
@@ -51,7 +51,8 @@ pub const fn index(declared: Schematic) -> usize {
     }
 }
 
-/// A system's schematic. Only that of caches shows regions, so the others yield to the world map.
+/// Returns the system's schematic, if it suits the run. Only the schematic of caches shows regions,
+/// so in a run with regions the others give way to the world map.
 fn suitable(world: &dyn World) -> Option<Schematic> {
     let scenario = world.scenario();
     let has_regions = matches!(scenario.latency, Latency::Regions(_));
@@ -62,14 +63,15 @@ fn suitable(world: &dyn World) -> Option<Schematic> {
 /// A schematic of any kind.
 #[derive(Clone, Debug)]
 pub struct Subject {
-    /// The [`index`] of its kind.
+    /// The [`index`] of the schematic's kind.
     pub kind: usize,
     /// The data, whose type only the code that draws it knows.
     pub data: Rc<dyn Any>,
 }
 
 impl Subject {
-    /// The schematic of `present`, if its system has one that suits the run.
+    /// Builds the schematic for `present`, if the system has one that suits the run and its builder
+    /// has loaded.
     pub(super) fn of(world: &dyn World, present: &Present) -> Option<Self> {
         let kind = index(present.spec.schematic?);
         let data = hooks::schematic_builder(kind)?(world, present)?;

@@ -1,4 +1,5 @@
-//! Which violation the stage marks. A figure has one sentence, so it marks no other than that tells.
+//! Limits the violations that the stage marks. A figure has only one sentence, so it marks only the
+//! violation that this sentence describes.
 
 use crate::present::Present;
 use quorumscope_engine::check::property::PropertyStatus;
@@ -6,7 +7,8 @@ use quorumscope_engine::declarations::account::Callouts;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_systems::Presentation;
 
-/// The instant without the other violations; `None` if there is nothing to leave out.
+/// Returns a copy of `present` without the violations that must not be marked, or `None` if there
+/// is nothing to leave out.
 pub(super) fn narrowed(
     callouts: Callouts,
     present: &Present,
@@ -15,7 +17,8 @@ pub(super) fn narrowed(
     if present.properties.iter().all(PropertyStatus::holds) {
         return None;
     }
-    // A demo has introduced no property, so no caption of it tells the one that it gives up.
+    // A demo has not introduced any property, so its captions never mention the property that the
+    // system gives up as a trade-off.
     let untold = present
         .trade_off
         .filter(|_| Presentation::has_preset(scenario));

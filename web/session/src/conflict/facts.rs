@@ -1,4 +1,5 @@
-//! Chooses the violation that the stage shows, and gets its facts from its system.
+//! Chooses the violation that the stage shows, and asks the system for the facts of that violation.
+//! If the system supplies none, the facts are built from the values that the checker recorded.
 
 #[cfg(test)]
 mod tests;
@@ -12,7 +13,7 @@ use quorumscope_engine::registry;
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;
 
-/// Whether a witness says that two nodes have different values.
+/// Returns whether a witness says that two nodes have different values.
 fn is_disagreement(witness: &Witness) -> bool {
     match (&witness.nodes[..], &witness.values[..]) {
         ([a, b], [one, other]) => a != b && one != other,
@@ -20,7 +21,7 @@ fn is_disagreement(witness: &Witness) -> bool {
     }
 }
 
-/// The gravest violation in which two nodes have different values.
+/// Returns the witness of the most severe violation in which two nodes have different values.
 pub(super) fn disagreement(present: &Present) -> Option<&Witness> {
     let firsts = present.properties.iter();
     let firsts =
@@ -31,19 +32,23 @@ pub(super) fn disagreement(present: &Present) -> Option<&Witness> {
     Some(gravest?.1)
 }
 
-/// The indices of the property and the witness to show: the violation that has just happened, as in
-/// the caption, and otherwise the first of the gravest property, as in the verdict.
+/// Returns the indices of the property and of the witness to show.
+///
+/// A violation that has just happened is preferred, as in the caption. Otherwise the choice is the
+/// first violation of the most severe property, as in the verdict.
 fn chosen(present: &Present) -> Option<(usize, usize)> {
     let mut flashes = present.flashes.iter();
     let latest = flashes.find(|flash| matches!(flash.kind, FlashKind::Violation(_)));
     let all = present.properties.iter().enumerate().rev();
-    let all = all.filter(|it| !it.1.holds()).map(|(property, status)| {
-        let mut times = status.witnesses.iter().map(|witness| witness.at);
-        let recent = latest.and_then(|flash| times.position(|at| at == flash.at));
-        let rank = (recent.is_some(), status.promise.severity);
-        (rank, (property, recent.unwrap_or(0)))
-    });
-    Some(all.max_by_key(|it| it.0)?.1)
+    let all = all
+        .filter(|entry| !entry.1.holds())
+        .map(|(property, status)| {
+            let mut times = status.witnesses.iter().map(|witness| witness.at);
+            let recent = latest.and_then(|flash| times.position(|at| at == flash.at));
+            let rank = (recent.is_some(), status.promise.severity);
+            (rank, (property, recent.unwrap_or(0)))
+        });
+    Some(all.max_by_key(|ranked| ranked.0)?.1)
 }
 
 impl Conflict {
@@ -67,7 +72,8 @@ impl Conflict {
         Some(())
     }
 
-    /// Adds the two values of a witness as it names them; `is_logged` if they were executed.
+    /// Adds a fact for each of the two values of a witness, under the names that the witness gives
+    /// them. `is_logged` says whether the values were executed as entries of a log.
     fn add_values(&mut self, violation: &Violation<'_>, is_logged: bool) -> Option<()> {
         let nodes = [violation.node(0)?, violation.node(1)?];
         let values = [violation.value(0)?, violation.value(1)?];

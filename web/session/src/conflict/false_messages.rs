@@ -11,7 +11,8 @@ use quorumscope_engine::t;
 use quorumscope_engine::trace::{EventKind, Transit, event_index};
 use quorumscope_engine::world::World;
 
-/// How many events are searched for the start of the latest request. They are read in every frame.
+/// The number of events that are searched for the start of the latest request. The number is
+/// bounded because the events are read in every frame.
 const WINDOW: usize = 4_000;
 
 /// Finds the false messages of an instant.

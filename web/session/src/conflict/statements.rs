@@ -1,4 +1,8 @@
-//! Reads the proposals and votes of a run from a bounded window of its event log.
+//! Reads the proposals and votes of a run, and finds those that contradict each other.
+//!
+//! A statement is a message that states a value, and its topic is a view and a sequence number. A
+//! topic is contested if two different values were stated about it. The search runs in every frame,
+//! so it reads only a bounded window of the event log.
 
 use crate::present::Present;
 use quorumscope_engine::analysis::forecast;
@@ -11,9 +15,10 @@ use quorumscope_engine::world::{World, issued_requests};
 
 /// The window has this many events for each pair of nodes, which covers several rounds of voting.
 const EVENTS_PER_PAIR: usize = 100;
-/// Its least and its greatest length. It is read in every frame.
+/// The minimum and maximum length of the window, in events. The window is read in every frame.
 const WINDOW: (usize, usize) = (4_000, 120_000);
-/// This many further conflicts keep their looks, which is more than a card has cells.
+/// The number of further conflicts whose values keep their looks. This is more than a card has
+/// cells.
 const MAX_PAIRS: usize = 12;
 
 /// What a statement is about: a view and a sequence number.
@@ -21,25 +26,25 @@ pub(super) type Topic = (u32, u64);
 
 /// A message that states a value.
 pub(super) struct Statement {
-    /// What it is about.
+    /// The view and sequence number that the statement is about.
     pub(super) topic: Topic,
-    /// The value that it states.
+    /// The stated value.
     pub(super) value: u64,
-    /// Its sender.
+    /// The sender of the message.
     pub(super) from: NodeId,
-    /// Its only recipient. A Byzantine node sends each copy by itself.
+    /// The recipient, if the message has only one. A Byzantine node sends each copy separately.
     pub(super) to: Option<NodeId>,
 }
 
 /// A topic, and the first two values that were stated about it.
 type Contest = (Topic, [u64; 2]);
 
-/// The topic of a message.
+/// Returns the topic of a message with this label.
 pub(super) const fn topic_of(label: Label) -> Topic {
     (label.view, label.sequence)
 }
 
-/// The statements in a window of the past that reaches a little beyond the event at `index`.
+/// Returns the statements in a window of past events that ends a little after the event at `index`.
 fn around(index: usize, log: &EventLog, present: &Present, values: &Values) -> Vec<Statement> {
     let past = &log.events[..event_index(&log.events, present.events)];
     let length = (present.actors.len().pow(2) * EVENTS_PER_PAIR).clamp(WINDOW.0, WINDOW.1);
@@ -65,7 +70,8 @@ fn around(index: usize, log: &EventLog, present: &Present, values: &Values) -> V
     window.iter().filter_map(statement).collect()
 }
 
-/// Whether the run has ended or answered all its requests; timers may still repeat for ever.
+/// Returns whether the run has ended or has answered all its requests. Timers may still repeat for
+/// ever.
 pub(super) fn is_over(world: &dyn World, present: &Present) -> bool {
     let is_answered =
         |request: &&RequestRecord| request.response.is_some_and(|(at, _)| at <= present.now);
@@ -73,7 +79,8 @@ pub(super) fn is_over(world: &dyn World, present: &Present) -> bool {
     present.ended || answered >= forecast::requests(world.scenario()).max(1)
 }
 
-/// The latest statements, or the first once the run is over. Without a Byzantine node, none.
+/// Returns the latest statements, or the earliest statements once the run is over. A run without a
+/// Byzantine node yields none.
 pub(super) fn current(world: &dyn World, present: &Present, values: &Values) -> Vec<Statement> {
     let log = world.event_log();
     match present.byzantine_count() {
@@ -83,28 +90,33 @@ pub(super) fn current(world: &dyn World, present: &Present, values: &Values) -> 
     }
 }
 
-/// The topics on which different values were stated, in ascending order.
+/// Returns the topics on which different values were stated, in ascending order.
 fn contests(all: &[Statement]) -> Vec<Contest> {
     let mut topics: Vec<Contest> = Vec::new();
-    for it in all {
-        let place = topics.partition_point(|known| known.0 < it.topic);
-        match topics.get_mut(place).filter(|known| known.0 == it.topic) {
-            Some((_, [first, second])) if first == second => *second = it.value,
+    for statement in all {
+        let place = topics.partition_point(|known| known.0 < statement.topic);
+        match topics
+            .get_mut(place)
+            .filter(|known| known.0 == statement.topic)
+        {
+            Some((_, [first, second])) if first == second => *second = statement.value,
             Some(_) => {}
-            None => topics.insert(place, (it.topic, [it.value; 2])),
+            None => topics.insert(place, (statement.topic, [statement.value; 2])),
         }
     }
     topics.retain(|(_, [first, second])| first != second);
     topics
 }
 
-/// The conflict to show, and its surroundings.
+/// The conflict to show, together with the statements and other conflicts around it.
 pub(super) struct Contested {
     /// The statements of the window.
     pub(super) statements: Vec<Statement>,
-    /// Its topic, unless the values of a violation were never stated about the same one.
+    /// The topic of the conflict. `None` if the values of a violation were never stated about the
+    /// same topic.
     pub(super) topic: Option<Topic>,
-    /// Its two values, and then those of the latest conflicts that share no value with another.
+    /// The two values of the conflict, followed by the values of the latest conflicts that share no
+    /// value with another conflict.
     pub(super) pairs: Vec<[u64; 2]>,
 }
 
@@ -118,7 +130,7 @@ impl Contested {
         let mut pairs = vec![pair];
         for &(_, [a, b]) in all.iter().rev().take(MAX_PAIRS) {
             let shares = |other: &[u64; 2]| other.contains(&a) || other.contains(&b);
-            let is_alone = all.iter().filter(|it| shares(&it.1)).count() == 1;
+            let is_alone = all.iter().filter(|contest| shares(&contest.1)).count() == 1;
             if is_alone && !shares(&pair) {
                 pairs.push([a, b]);
             }
@@ -131,8 +143,9 @@ impl Contested {
     }
 }
 
-/// Chooses the conflict to show: that of a violation, the first one once
-/// the run is over, and otherwise the one that is under way.
+/// Chooses the conflict to show. The conflict behind a violation comes first. Without a violation,
+/// the choice is the first conflict if the run is over, and otherwise the conflict that is under
+/// way.
 pub(super) fn contested(
     world: &dyn World,
     present: &Present,
@@ -165,7 +178,10 @@ pub(super) fn contested(
         })
     };
     // A conflict lasts until the nodes go on to another value.
-    let is_latest = |(_, pair): &&Contest| all.last().is_some_and(|it| pair.contains(&it.value));
+    let is_latest = |(_, pair): &&Contest| {
+        all.last()
+            .is_some_and(|statement| pair.contains(&statement.value))
+    };
     let (_, [a, b]) = *if is_over(world, present) {
         Some(first)
     } else {
@@ -177,20 +193,20 @@ pub(super) fn contested(
     Some(Contested::new(all, &contests, Some(topic), pair))
 }
 
-/// For each node, the topic that shows best what it tells whom: one on which it stated two values
-/// if there is any, and of those the first of the latest round.
+/// Returns, for each node, the topic that best shows what the node tells to whom. A topic on which
+/// the node stated two values is preferred. Among equals, the first topic of the latest round wins.
 pub(super) fn most_telling(all: &[Statement], nodes: usize) -> Vec<Option<Topic>> {
     let mut previous: Vec<Option<&Statement>> = vec![None; nodes];
     let mut scores = vec![None; nodes];
     let mut topics = vec![None; nodes];
-    for it in all {
-        let node = it.from.index();
-        let before = previous[node].replace(it);
-        let differs =
-            before.is_some_and(|other| other.topic == it.topic && other.value != it.value);
-        let score = Some((differs, it.topic.0));
+    for statement in all {
+        let node = statement.from.index();
+        let before = previous[node].replace(statement);
+        let differs = before
+            .is_some_and(|other| other.topic == statement.topic && other.value != statement.value);
+        let score = Some((differs, statement.topic.0));
         if score > scores[node] {
-            (scores[node], topics[node]) = (score, Some(it.topic));
+            (scores[node], topics[node]) = (score, Some(statement.topic));
         }
     }
     topics

@@ -1,4 +1,5 @@
-//! The conflict matches what the run delivered, and the witnesses of its violations.
+//! Tests that the conflict on the stage matches what the run delivered, and the witnesses of its
+//! violations.
 
 use super::*;
 use crate::exercise::Concealment;
@@ -29,25 +30,25 @@ fn a_traitor_tells_each_correct_replica_what_that_replica_receives() {
         let conflict = at(&mut session, 70).board.conflict.unwrap();
         let told = conflict.sent_values(NodeId(0));
         assert_eq!(
-            Vec::from_iter(told.iter().map(|it| it.look)),
+            Vec::from_iter(told.iter().map(|sent| sent.look)),
             [Look::First, Look::Second]
         );
         assert_eq!(
-            Vec::from_iter(told.iter().map(|it| &it.name.full)),
+            Vec::from_iter(told.iter().map(|sent| &sent.name.full)),
             ["m1", "no-op"]
         );
         let pairs = told
             .iter()
-            .flat_map(|it| it.to.iter().map(|to| (*to, it.value)));
+            .flat_map(|sent| sent.to.iter().map(|to| (*to, sent.value)));
         let mut shown = Vec::from_iter(pairs);
         at(&mut session, 200);
         let mut received = Vec::new();
         for event in session.reader().event_log(|log| log.events.clone()) {
-            if let EventKind::Delivered(it) = event.kind
-                && (it.from, it.kind, it.label.sequence) == (NodeId(0), 1, 1)
-                && it.to.0 >= traitors
+            if let EventKind::Delivered(transit) = event.kind
+                && (transit.from, transit.kind, transit.label.sequence) == (NodeId(0), 1, 1)
+                && transit.to.0 >= traitors
             {
-                received.push((it.to, it.label.digest));
+                received.push((transit.to, transit.label.digest));
             }
         }
         shown.sort_unstable();

@@ -14,7 +14,9 @@ const RANKS: [TickKind; 7] = [
     TickKind::Skip,
 ];
 
-/// The markers that are at least the fraction `gap` of the timeline apart. Thin strokes all stay.
+/// Thins out `ticks` until the markers are at least the fraction `gap` of the timeline apart. The
+/// more important marker wins. Kinds that are drawn as thin strokes need little room, and are all
+/// kept.
 #[must_use]
 pub fn spaced(ticks: &[Tick], timeline: &Timeline, gap: f64) -> Vec<Tick> {
     let mut kept = Vec::from_iter(

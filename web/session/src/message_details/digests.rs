@@ -1,10 +1,12 @@
-//! Takes the digests out of a message's contents. A reader wants the request, not its hash.
+//! Replaces the digests in a message's contents with the requests that they stand for, since a hash
+//! tells a reader nothing.
 
 use quorumscope_engine::model::protocol::value_name;
 use quorumscope_engine::trace::event_log::EventLog;
 use serde_json::Value;
 
-/// The hexadecimal digits of a digest, and how many of them tell two digests apart.
+/// The number of hexadecimal digits in a digest. The first `SHOWN_DIGITS` of them are enough to
+/// tell two digests apart.
 const DIGITS: usize = 16;
 const SHOWN_DIGITS: usize = 6;
 
@@ -13,14 +15,18 @@ fn digest(value: &Value) -> Option<u64> {
     u64::from_str_radix(text, 16).ok()
 }
 
-/// The contents with requests in place of their digests. Any other digest is shortened if it is
-/// what the message says, as in a CHECKPOINT, and is left out of the certificates inside it.
+/// Returns the contents with requests in place of their digests.
+///
+/// Any other digest is shortened if it is part of the message itself, as in a CHECKPOINT, and is
+/// removed if it is in a certificate inside the message.
 pub(super) fn fold(contents: &Value, log: &EventLog) -> Value {
     let mut folded = contents.clone();
     fold_in(&mut folded, log, true);
     folded
 }
 
+/// Replaces the digests in `value` and everything inside it. `is_outermost` says whether `value` is
+/// the message itself.
 fn fold_in(value: &mut Value, log: &EventLog, is_outermost: bool) {
     let fields = match value {
         Value::Object(fields) => fields,
@@ -51,7 +57,7 @@ mod tests {
     use quorumscope_systems::presets;
     use serde_json::json;
 
-    /// The first message of a kind in a run with a view change, before and after folding.
+    /// Returns the first message of a kind in a run with a view change, before and after folding.
     fn first(kind: &str) -> (Value, Value) {
         let mut world = open(&presets::find("hidden-certificate").unwrap().scenario());
         world.record(true);

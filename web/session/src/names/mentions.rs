@@ -1,9 +1,10 @@
-//! Replaces the numbered names in a finished text with those of the stage.
+//! Replaces the numbered node names in a finished text with the names that the stage uses.
 //!
 //! The same witness or reason also goes into reports, which keep the numbers and the exact times,
-//! so the text is changed where it is shown. Every such name has a number, and the search starts from
-//! the digits. The words around a name stay as they are, so a language in which articles change with
-//! case or gender gives these names without articles.
+//! so the text is changed only where it is shown. Every such name has a number, so the search finds
+//! the digits first, and then looks at the words before and after them. The words around a name
+//! stay as they are. A language in which articles change with case or gender therefore gives these
+//! names without articles.
 
 use super::{Identity, Names};
 use quorumscope_engine::drawing::stage::Text;
@@ -13,7 +14,8 @@ use quorumscope_engine::text::template::{capital, list};
 use quorumscope_engine::text::times::with_rounded_times;
 use quorumscope_explain::narrator::Line;
 
-/// Stands for a field, to find the words of a translated template around it.
+/// A placeholder for a field of a translated template. Splitting the result at the placeholder
+/// yields the template's fixed words.
 const HOLE: &str = "\u{1}";
 
 /// How a text names nodes.
@@ -31,24 +33,25 @@ enum Form {
 struct Mention<'t> {
     node: NodeId,
     form: Form,
-    /// Where it begins.
+    /// The byte offset at which the name begins.
     start: usize,
-    /// The text after it.
+    /// The text after the name.
     rest: &'t str,
 }
 
-/// A phrase, and where the words that it replaces begin and what follows them.
+/// A new phrase, the offset of the words that it replaces, and the text after those words.
 type Replacement<'t> = (String, usize, &'t str);
 
 impl Names<'_> {
-    /// A sentence in the words of the stage: `The client gives up on a request.` for
-    /// `Client 4 gives up on request 3 of C4.` Its times are rounded to three digits.
+    /// Rewrites a sentence with the stage's names, and rounds its times to three digits. For
+    /// example, `Client 4 gives up on request 3 of C4.` becomes `The client gives up on a request.`
     #[must_use]
     pub fn sentence(&self, text: &str) -> String {
         with_rounded_times(&self.sentence_with_exact_times(text))
     }
 
-    /// The same without the rounding, for a text that stands beside exact figures, as in a lesson.
+    /// Rewrites a sentence like [`Self::sentence`], but keeps its times exact. This suits a text
+    /// that stands beside exact figures, as in a lesson.
     #[must_use]
     pub fn sentence_with_exact_times(&self, text: &str) -> String {
         let mut first_request = None;
@@ -67,7 +70,7 @@ impl Names<'_> {
         })
     }
 
-    /// A line of narration in those words.
+    /// Rewrites a line of narration with the stage's names, and rounds its times.
     pub fn line(&self, line: &Line) -> Line {
         Line {
             text: self.sentence(&line.text),
@@ -76,7 +79,7 @@ impl Names<'_> {
         }
     }
 
-    /// The same without the rounding of times.
+    /// Rewrites a line of narration with the stage's names, and keeps its times exact.
     pub fn line_with_exact_times(&self, line: &Line) -> Line {
         Line {
             text: self.sentence_with_exact_times(&line.text),
@@ -111,7 +114,8 @@ impl Names<'_> {
         }
     }
 
-    /// The name whose number begins `rest`, if it is that of a wanted node.
+    /// Parses the node name whose number begins `rest` and whose noun or prefix ends `before`.
+    /// Returns `None` if there is no such name, or if `is_wanted` rejects the node.
     fn mention<'t>(
         &self,
         before: &str,
@@ -140,7 +144,8 @@ impl Names<'_> {
         })
     }
 
-    /// The stage's words for the node or the list of nodes whose first number begins `rest`.
+    /// Returns the stage's words for the node, or the list of nodes, whose first number begins
+    /// `rest`. Returns `None` if the text should stay as it is.
     fn nodes<'t>(
         &self,
         before: &str,
@@ -160,6 +165,8 @@ impl Names<'_> {
         let (nodes, count, after) = self.list(&found);
         let identities = Vec::from_iter(nodes.iter().map(|node| self.identity(*node)));
         let is_shared = |identity: &Identity| matches!(identity, Identity::Shared(_));
+        // Numbered nodes keep their numbers, and only the noun may change. A list that cannot name
+        // each node becomes a count.
         let phrase = if identities.iter().all(|one| *one == Identity::Number) {
             let (own, usual) = match found.form {
                 Form::Noun => (self.noun(node), self.membership.role(node).noun()),
@@ -177,7 +184,8 @@ impl Names<'_> {
         Some((phrase, start, after))
     }
 
-    /// The nodes that a list names one by one, how many it has in all, and the text after it.
+    /// Parses a list of nodes that begins with `first`. Returns the nodes that the list names
+    /// individually, the total number of its nodes, and the text after the list.
     fn list<'t>(&self, first: &Mention<'t>) -> (Vec<NodeId>, usize, &'t str) {
         let membership = self.membership;
         let peers = membership.nodes_of(membership.role_index(first.node));
@@ -212,7 +220,8 @@ impl Names<'_> {
         }
     }
 
-    /// What a node is called in a sentence.
+    /// Returns what a node is called in a sentence. `first_client` remembers the first anonymous
+    /// client of the text, so that a different one becomes "another client".
     fn phrase(&self, node: NodeId, first_client: &mut Option<NodeId>) -> String {
         match self.identity(node) {
             Identity::Given(name) => name.into(),
@@ -233,8 +242,8 @@ impl Names<'_> {
         }
     }
 
-    /// The words for `request 3 of C4` or `job 1 of C4`, if `rest` begins with its number. The stage
-    /// does not number a client's requests.
+    /// Returns the stage's words for `request 3 of C4` or `job 1 of C4`, if `rest` begins with the
+    /// number in such a phrase. The stage does not number a client's requests.
     fn request<'t>(
         &self,
         before: &str,
@@ -266,9 +275,11 @@ impl Names<'_> {
         Some((phrase.into(), start, after))
     }
 
-    /// Whether a phrase needs a capital where the words `old` stood.
+    /// Returns whether a phrase needs a capital letter when it replaces the words `old`, which
+    /// follow `before`.
     fn is_sentence_start(&self, before: &str, old: &str) -> bool {
-        // After a colon both occur, and the capital of `NameNode` or `C4` does not tell which.
+        // A colon may be followed by either case, and the capital in `NameNode` or `C4` does not
+        // tell which case is meant.
         let mut roles = self.membership.roles().iter();
         let is_telling = old.ends_with(' ') && roles.all(|role| t(role.noun()) != old.trim_end());
         let may_start =
@@ -277,8 +288,11 @@ impl Names<'_> {
     }
 }
 
-/// Copies a text, and lets `edit` replace each number. It gets the copy so far and the text from
-/// the number on, and returns what is left of that if it has changed the copy.
+/// Copies a text, and calls `edit` at each number.
+///
+/// `edit` gets the copy so far and the text from the number on. If `edit` changes the copy, it
+/// returns the text that remains to be copied. Otherwise it returns `None`, and the number is
+/// copied unchanged.
 fn replace<'t>(
     text: &'t str,
     edit: &mut dyn FnMut(&mut String, &'t str) -> Option<&'t str>,
@@ -301,7 +315,8 @@ fn split_digits(text: &str) -> (&str, &str) {
     text.split_at(text.bytes().take_while(u8::is_ascii_digit).count())
 }
 
-/// The whole number that is the first word of a text, and the text after it.
+/// Parses the integer that is the first word of `text`, and returns it with the text after it.
+/// Decimals, and digits that run into letters, do not count.
 fn number(text: &str) -> Option<(u16, &str)> {
     let (digits, after) = split_digits(text);
     let goes_on = matches!(
@@ -311,13 +326,14 @@ fn number(text: &str) -> Option<(u16, &str)> {
     (!goes_on).then_some((digits.parse().ok()?, after))
 }
 
-/// Where these whole words begin, if a text ends with them, as they are or with a capital.
+/// Returns the offset at which `words` begin, if `text` ends with them as whole words. The first
+/// letter may be a capital.
 fn start_of(text: &str, words: &str) -> Option<usize> {
     let head = (text.strip_suffix(words)).or_else(|| text.strip_suffix(&*capital(words)))?;
     (!head.ends_with(|letter: char| letter.is_ascii_alphanumeric())).then_some(head.len())
 }
 
-/// Whether a short name begins the label of a request or a job, as in `C5 req. 2`.
+/// Returns whether a short name begins the label of a request or a job, as in `C5 req. 2`.
 fn is_request_label(mention: &Mention<'_>) -> bool {
     let labels = [
         t!("{client} req. {number}", client = "", number = ""),
@@ -330,7 +346,7 @@ fn is_request_label(mention: &Mention<'_>) -> bool {
     mention.form == Form::Short && labels.iter().any(continues)
 }
 
-/// Whether a short name is part of a ballot, `(2, P3)`, or of a vector clock, `C3:1`.
+/// Returns whether a short name is part of a ballot, `(2, P3)`, or of a vector clock, `C3:1`.
 fn is_formula(mention: &Mention<'_>) -> bool {
     let rest = mention.rest.as_bytes();
     mention.form == Form::Short && matches!(rest, [b')', ..] | [b':', b'0'..=b'9', ..])

@@ -3,7 +3,7 @@
 use super::*;
 use quorumscope_engine::world::open;
 
-/// Some texts as the stage of a scenario says them.
+/// Returns the texts as the stage of a scenario would word them.
 fn said(document: &str, texts: &[&str]) -> Vec<String> {
     let scenario = Scenario::parse(document).unwrap();
     let arrangement = open(&scenario).visuals().arrangement();

@@ -1,4 +1,9 @@
 //! Maps wall time to simulated time.
+//!
+//! In each frame, the [`Clock`] says how far the run should advance. At the steady pace, simulated
+//! time passes at a fixed speed, except that long idle intervals are fast-forwarded and that
+//! playback waits until a caption has been read. At the event-by-event pace, every gap between two
+//! events takes the same wall time.
 
 use quorumscope_engine::base::time::Time;
 
@@ -17,43 +22,48 @@ pub const SPEEDS: (f64, f64) = (0.5, 20_000.0);
 pub const RATES: (f64, f64) = (0.5, 60.0);
 /// Caps a frame's wall time, so that a slow frame or a hidden tab does not make playback jump.
 const MAX_FRAME_MS: f64 = 60.0;
-/// The cap while the visitor waits for a result. With the other, a slow device would multiply the wait.
+/// The cap on a frame's wall time while the visitor waits for a result. With [`MAX_FRAME_MS`], a
+/// slow device would make the wait several times longer.
 const MAX_PUNCTUAL_FRAME_MS: f64 = 1_000.0;
 /// The most wall time that an idle interval takes at a steady pace.
 const MAX_IDLE_MS: f64 = 800.0;
 
-/// The speed, and the progress that is left over from the last frame.
+/// The playback speed, and the progress that is left over from the last frame.
 #[derive(Clone, Debug)]
 pub(super) struct Clock {
     pub(super) pace: Pace,
     speed: f64,
     rate: f64,
     is_suspended: bool,
+    /// The wall time of the previous frame, in milliseconds.
     last_frame: Option<f64>,
+    /// The fraction of a simulated microsecond that the previous frame left over.
     carry: f64,
     interval: Option<EventInterval>,
     /// The end of the idle period being fast-forwarded, and the speed.
     fast_forward: Option<(Time, f64)>,
     /// A higher speed, for a stretch that is passed over.
     skip_speed: Option<f64>,
-    /// The speed that spreads a wait over the wall time of its caption.
+    /// The speed that spreads a simulated wait evenly over the wall time of its caption.
     glide: Option<f64>,
     /// The caption that playback must not outrun.
     pub(super) wait: Option<Wait>,
 }
 
-/// A wait for a caption. Messages keep their speed before and after it, so that it hides no latency.
+/// A wait that gives the visitor time to read a caption. Messages keep their speed before and after
+/// the wait, so that it does not disguise their latency.
 #[derive(Clone, Copy, Debug)]
 pub struct Wait {
-    /// Where playback waits.
+    /// The instant at which playback waits.
     pub at: Time,
-    /// Where the caption ends. No frame passes it, so that no step is missed.
+    /// The instant at which the caption ends. No frame passes this instant, so that no step is
+    /// missed.
     pub end: Time,
-    /// The wall time that the caption still needs.
+    /// The wall time that the caption still needs, in milliseconds.
     pub ms: f64,
     /// How time passes while the caption is shown.
     pub tempo: Tempo,
-    /// The part of that wall time in which the picture stands still, because a ring has just closed.
+    /// The part of `ms` in which the picture stands still, because a ring of votes has just closed.
     pub hold_ms: f64,
 }
 
@@ -63,16 +73,22 @@ pub enum Tempo {
     /// At the normal speed, or faster on a long way to a rest.
     #[default]
     Step,
-    /// At the normal speed: a beat of a story is never hurried.
+    /// Always at the normal speed. A beat, which is one step in the story of a failure, is never
+    /// hurried.
     Beat,
-    /// Evenly over the caption's wall time, however long or short it is: timers are seen running out.
+    /// Evenly over the caption's wall time, however long or short the simulated interval is, so
+    /// that the visitor sees timers run out.
     Wait,
 }
 
 impl Wait {
-    /// How far a frame may go from `now`, at this speed.
+    /// Counts a frame towards the caption's wall time, and returns the latest instant that the
+    /// frame may reach from `now`.
+    ///
+    /// If playing on at `speed` leaves enough time for the caption, the limit is the caption's end.
+    /// Otherwise playback eases towards the instant at which it waits.
     fn limit(&mut self, now: Time, frame_ms: f64, speed: f64) -> Time {
-        /// Playback slows down over about this long.
+        /// The approximate wall time over which playback slows down, in milliseconds.
         const EASING_MS: f64 = 120.0;
         self.ms -= frame_ms;
         if self.ms * speed <= self.end.since(now).0 as f64 {
@@ -110,12 +126,12 @@ impl Default for Clock {
 }
 
 impl Clock {
-    /// Simulated milliseconds for each second.
+    /// Returns the speed, in simulated milliseconds per second.
     pub(super) fn speed(&self) -> f64 {
         self.speed
     }
 
-    /// Events for each second.
+    /// Returns the rate, in events per second.
     pub(super) fn rate(&self) -> f64 {
         self.rate
     }
@@ -155,7 +171,8 @@ impl Clock {
         (self.fast_forward, self.glide) = (None, None);
     }
 
-    /// Plays at this speed in place of the steady one, until that is taken back.
+    /// Sets a speed that temporarily replaces the steady speed. `None` restores the steady speed.
+    /// The event-by-event pace ignores this.
     pub(super) fn set_skip_speed(&mut self, speed: Option<f64>) {
         self.skip_speed = if self.pace == Pace::Steady {
             speed
@@ -164,18 +181,19 @@ impl Clock {
         };
     }
 
-    /// Whether a long stretch is being passed over.
+    /// Returns whether a long stretch is being passed over.
     pub(super) const fn has_skip_speed(&self) -> bool {
         self.skip_speed.is_some()
     }
 
-    /// Whether an idle interval or a long stretch is being fast-forwarded.
+    /// Returns whether an idle interval or a long stretch is being fast-forwarded.
     pub(super) fn is_fast_forwarding(&self) -> bool {
-        let is_compressed = self.glide.is_some_and(|it| it > 1.5 * self.speed);
+        let is_compressed = self.glide.is_some_and(|glide| glide > 1.5 * self.speed);
         self.fast_forward.is_some() || self.skip_speed.is_some() || is_compressed
     }
 
-    /// Stops wall time while nobody sees the run, or lets it go on. This is no pause.
+    /// Stops the clock while nobody sees the run, or starts it again. Suspension does not count as
+    /// a pause.
     pub(super) fn set_suspended(&mut self, is_suspended: bool) {
         self.is_suspended = is_suspended;
         if is_suspended {
@@ -187,8 +205,8 @@ impl Clock {
         self.is_suspended
     }
 
-    /// The capped wall time since the last frame, in milliseconds. Playback that `is_punctual` would
-    /// rather jump than fall behind.
+    /// Begins a frame, and returns the capped wall time since the last frame, in milliseconds. If
+    /// `is_punctual` is true, the cap is higher, so that playback jumps instead of falling behind.
     pub(super) fn frame(&mut self, wall_ms: f64, is_punctual: bool) -> f64 {
         let since = self.last_frame.map_or(0.0, |last| wall_ms - last);
         self.last_frame = (!self.is_suspended).then_some(wall_ms);
@@ -200,7 +218,7 @@ impl Clock {
         since.clamp(0.0, max_ms)
     }
 
-    /// The current simulated microseconds per millisecond of wall time.
+    /// Returns the current speed, in simulated microseconds per millisecond of wall time.
     pub(super) fn micros_per_ms(&self) -> f64 {
         match (self.pace, self.interval) {
             (Pace::Events, Some(interval)) => {
@@ -209,14 +227,14 @@ impl Clock {
             _ => (self
                 .glide
                 .or(self.skip_speed)
-                .or(self.fast_forward.map(|it| it.1)))
+                .or(self.fast_forward.map(|idle| idle.1)))
             .unwrap_or(self.speed),
         }
     }
 
-    /// Where simulated time should be after `frame_ms` of wall time.
+    /// Returns the simulated time that the run should reach after `frame_ms` of wall time.
     ///
-    /// `due` is the time of the next event; `is_idle` returns whether no message is moving.
+    /// `due` is the time of the next event, and `is_idle` returns whether no message is moving.
     pub(super) fn advance(
         &mut self,
         frame_ms: f64,
@@ -232,10 +250,12 @@ impl Clock {
                     wait.ms -= frame_ms;
                     return now;
                 }
+                // Spread the remaining simulated time of the caption evenly over its remaining wall
+                // time.
                 if let Some(wait) = self
                     .wait
                     .as_mut()
-                    .filter(|it| it.tempo == Tempo::Wait && now < it.end)
+                    .filter(|wait| wait.tempo == Tempo::Wait && now < wait.end)
                 {
                     let end = wait.end;
                     let ms = wait.ms.max(frame_ms).max(1.0);
@@ -253,13 +273,15 @@ impl Clock {
                 }
                 let then = self.by_time(frame_ms, now);
                 let speed = self.micros_per_ms();
-                let wait = self.wait.as_mut().filter(|it| now < it.end);
-                wait.map_or(then, |it| then.min(it.limit(now, frame_ms, speed)))
+                let wait = self.wait.as_mut().filter(|wait| now < wait.end);
+                wait.map_or(then, |wait| then.min(wait.limit(now, frame_ms, speed)))
             }
             Pace::Events => self.by_events(frame_ms, now, due),
         }
     }
 
+    /// Advances at the current speed, but not beyond the end of an idle interval that is being
+    /// fast-forwarded.
     fn by_time(&mut self, frame_ms: f64, now: Time) -> Time {
         // A speed in ms/s equals the same number in µs/ms.
         let micros = frame_ms * self.micros_per_ms() + self.carry;
@@ -269,7 +291,8 @@ impl Clock {
         self.fast_forward.map_or(then, |(end, _)| then.min(end))
     }
 
-    /// Fast-forwards a long idle period.
+    /// Starts fast-forwarding if no message is moving and the next event is more than `MAX_IDLE_MS`
+    /// of wall time away.
     fn detect_idle(&mut self, now: Time, due: Option<Time>, is_idle: &dyn Fn() -> bool) {
         if self
             .fast_forward
@@ -281,6 +304,8 @@ impl Clock {
         self.fast_forward = left.filter(|(_, speed)| *speed > self.speed && is_idle());
     }
 
+    /// Advances towards the next event, so that every gap between two events takes the same wall
+    /// time.
     fn by_events(&mut self, frame_ms: f64, now: Time, due: Option<Time>) -> Time {
         let Some(due) = due else {
             return now;
@@ -310,7 +335,8 @@ pub fn to_slider(value: f64, range: (f64, f64)) -> f64 {
     (1000.0 * libm::log(value / range.0) / libm::log(range.1 / range.0)).clamp(0.0, 1000.0)
 }
 
-/// The inverse of [`to_slider`], rounded to two significant digits.
+/// Maps a slider position back to a value, rounded to two significant digits. This is the inverse
+/// of [`to_slider`].
 #[must_use]
 pub fn from_slider(position: f64, range: (f64, f64)) -> f64 {
     let value = range.0 * libm::pow(range.1 / range.0, position.clamp(0.0, 1000.0) / 1000.0);
@@ -318,7 +344,7 @@ pub fn from_slider(position: f64, range: (f64, f64)) -> f64 {
     (value / unit).round() * unit
 }
 
-/// A speed with at most three significant digits and no trailing zeros.
+/// Formats a speed with at most three significant digits and no trailing zeros.
 #[must_use]
 pub fn format_speed(value: f64) -> String {
     let digits = match value {

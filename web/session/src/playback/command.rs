@@ -1,4 +1,4 @@
-//! The commands that change playback.
+//! Defines the commands that change playback, and applies them.
 
 use super::{Pace, Pause, Playback, Rest, Wait};
 use crate::step::StepDirection;
@@ -11,7 +11,7 @@ pub enum Pacing {
     Speed(f64),
     /// Events per second.
     Rate(f64),
-    /// One step faster or slower.
+    /// Makes playback one step faster or slower.
     StepSpeed(StepDirection),
     /// Paces by time or by events.
     SetPace(Pace),
@@ -22,24 +22,26 @@ pub enum Pacing {
 /// A change of playback.
 #[derive(Clone, Copy, Debug)]
 pub enum PlaybackCommand {
-    /// Plays.
+    /// Starts or continues playback.
     Play,
     /// Pauses for a reason.
     Pause(Pause),
-    /// Plays on if this is the reason for the pause.
+    /// Continues playback, but only if it is paused for this reason.
     Resume(Pause),
-    /// Stops wall time while nobody sees the run, or lets it go on. This is no pause.
+    /// Stops the clock while nobody sees the run, or starts it again. Suspension does not count as
+    /// a pause.
     Suspend(bool),
     /// Sets whether the run restarts at its end.
     Loop(bool),
-    /// The run has been moved to another instant, which ends the way to a rest.
+    /// Reports that the run has been moved to another instant, which ends the approach to a rest.
     Moved {
-        /// Whether that was a step to an event, and not a seek.
+        /// Whether the move was a step to an event, and not a seek.
         is_step: bool,
     },
-    /// Takes the user's choice of a speed. From then on, the page does not fit the speed to the run.
+    /// Applies the user's choice of a speed. From then on, the page does not fit the speed to the
+    /// run.
     Choose(Pacing),
-    /// Takes the pace and the rate of a link, without fixing the speed.
+    /// Applies the pace and the rate of a link, without marking the speed as chosen.
     RestorePace(Pace, f64),
     /// Sets the speed that fits the run, unless one was chosen.
     FitSpeed(f64),
@@ -49,13 +51,15 @@ pub enum PlaybackCommand {
     ForgetSpeed,
     /// Sets the caption that playback must not outrun.
     WaitFor(Option<Wait>),
-    /// Replaces the rest, after the run has changed or was asked for anew.
+    /// Replaces the rest (the automatic pause at the deciding event), after the run has changed or
+    /// was requested again.
     ExpectRest(Option<Rest>),
     /// Skips to the deciding event, which is at this instant, if the caption would miss the deadline.
     KeepDeadline(Time),
-    /// The deciding event is known: no jump is pending, and the rest of a link is confirmed.
+    /// Reports that the deciding event is known. No jump is pending any more, and the rest of a
+    /// link is confirmed.
     SettleRest,
-    /// Forgets all but the user's choices, before another workspace takes the stage.
+    /// Forgets everything but the user's choices, before another workspace takes the stage.
     Reset,
 }
 
@@ -105,12 +109,14 @@ impl Playback {
         self.clock.reset_progress();
     }
 
+    /// Pauses for `reason`. If playback is already paused, the earlier reason may take precedence.
     fn pause_for(&mut self, reason: Pause) {
         let keeps_reason = match reason {
             // Closing the menu must not start a run that stood still before.
             Pause::Menu => !self.is_playing(),
-            // A reason that is already there says more, unless it would let the run go on.
-            Pause::Automatic => self.pause.is_some_and(|it| it != Pause::Menu),
+            // An existing reason is more specific and is kept, except for the menu, whose closing
+            // would resume the run.
+            Pause::Automatic => self.pause.is_some_and(|pause| pause != Pause::Menu),
             _ => false,
         };
         if !keeps_reason {
@@ -124,6 +130,7 @@ impl Playback {
         }
     }
 
+    /// Applies the user's change of the pacing, and remembers that the speed was chosen.
     fn choose(&mut self, pacing: Pacing) {
         let clock = &mut self.clock;
         match pacing {

@@ -1,4 +1,8 @@
 //! Advances a run by one animation frame, within the frame's time budget.
+//!
+//! The clock proposes how far the frame should go. The caller's [`Limits`] then cut this short
+//! wherever something must be seen first, such as an author's note, a lesson's halt or a rest (the
+//! automatic pause at the event that decides the outcome).
 
 use super::{Pause, Playback, Rest, Tempo};
 use crate::session::Session;
@@ -10,36 +14,38 @@ pub struct Limits {
     /// The start and end of the played range, where given.
     pub range: (Option<Time>, Option<Time>),
 
-    /// The user cannot choose a Byzantine node's messages, so playback does not wait.
+    /// Whether the user is unable to choose a Byzantine node's messages, so that playback does not
+    /// pause for a choice.
     pub read_only: bool,
-    /// Playback leaves the run alone: a figure moves it itself, or its story is not known yet.
+    /// Whether playback must leave the run alone, because a figure moves the run itself, or the
+    /// run's story is not known yet.
     pub is_held: bool,
-    /// From here on there are only periodic messages, so playback ends.
+    /// The instant from which there are only periodic messages. Playback ends there.
     pub steady_from: Option<Time>,
-    /// A lesson pauses playback here.
+    /// The instant at which a lesson pauses playback.
     pub halt: Option<Time>,
-    /// The deciding event, if it is known and lies ahead.
+    /// The time of the deciding event, if that event is known and lies ahead.
     pub rest: Option<Time>,
-    /// The moment of the author's next note: it counts as an event, and no frame goes past it.
+    /// The time of the author's next note. The note counts as an event, and no frame goes past it.
     pub note: Option<Time>,
     /// The current note's remaining reading time, which delays the next note or loop restart.
     pub reading_ms: f64,
-    /// The last beat of a failure's story, which counts as an event.
+    /// The time of the last beat (step) in the story of a failure, which counts as an event.
     pub beat: Option<Time>,
     /// The next event of the other runs that share this clock.
     pub others_due: Option<Time>,
-    /// Whether those runs have messages in flight, so that no time is skipped.
+    /// Whether the other runs have messages in flight, so that no time may be skipped.
     pub others_have_traffic: bool,
 }
 
 impl Limits {
-    /// Whether only periodic messages remain.
+    /// Returns whether only periodic messages remain at `now`.
     fn is_steady(&self, now: Time) -> bool {
         self.steady_from
             .is_some_and(|steady_from| now >= steady_from)
     }
 
-    /// The latest simulated time that this frame may reach. Playback slows down so that the
+    /// Returns the latest simulated time that this frame may reach. Playback slows down so that the
     /// author's next note does not appear before the current note has been read.
     fn note_limit(&self, now: Time, elapsed: f64) -> Option<Time> {
         let note = self.note?;
@@ -50,7 +56,8 @@ impl Limits {
         Some(Time(now.0 + micros as u64))
     }
 
-    /// Whether the loop restarts here.
+    /// Returns whether playback should jump back to the start of its loop, because the played range
+    /// or the run has ended.
     fn should_restart(&self, now: Time, due: Option<Time>, is_looping: bool) -> bool {
         let has_loop = is_looping || self.range != (None, None);
         let ended = due.is_none() || self.is_steady(now);
@@ -59,10 +66,12 @@ impl Limits {
 }
 
 impl Playback {
-    /// Begins a frame at a wall time. Returns the milliseconds that it plays.
+    /// Begins a frame at the wall time `wall_ms`. Returns the milliseconds of wall time that the
+    /// frame plays.
     pub fn begin_frame(&mut self, wall_ms: f64) -> f64 {
         let is_awaited = self.is_advancing() && self.rest.is_some_and(Rest::is_awaited);
-        // No frames come while playback stands still, so the first one after that is not a slow one.
+        // No frames come while playback stands still, so a long gap before the first frame does not
+        // mean that the device is slow.
         let is_punctual = is_awaited && self.was_awaited;
         self.was_awaited = is_awaited;
         self.frame_ms = self.clock.frame(wall_ms, is_punctual);
@@ -79,10 +88,11 @@ impl Playback {
         }
     }
 
-    /// Where a frame ends that skips to the deciding event; `None` while there is time to play.
+    /// Returns where this frame ends if playback is skipping to the deciding event, or `None` while
+    /// there is still time to play normally.
     fn skip(&mut self, now: Time, event: Option<Time>, elapsed: f64) -> Option<Time> {
         let event = event?;
-        // A caption that has begun may stay for as long as there is any time.
+        // A caption that has begun may stay for as long as any time is left before the deadline.
         self.keep_deadline(event, 0.0);
         let skipped = self.rest?.skipped(event.since(now), elapsed)?;
         self.clock
@@ -90,7 +100,9 @@ impl Playback {
         Some(now + skipped)
     }
 
-    /// Sets the speed for this frame of the way to a rest, of which `left` remains.
+    /// Sets this frame's speed on the way to a rest, which is `left` of simulated time away.
+    /// Playback does not hurry if the user has chosen the speed, or while a caption tells the story
+    /// of a failure.
     fn approach_rest(&mut self, left: Span, elapsed: f64) {
         let is_told = self
             .clock
@@ -138,7 +150,7 @@ impl Playback {
         let now = session.now();
         let due = session.due();
         let [others_due, beat] =
-            [limits.others_due, limits.beat].map(|it| it.filter(|at| now < *at));
+            [limits.others_due, limits.beat].map(|time| time.filter(|at| now < *at));
         let due = [due, limits.note, others_due, beat]
             .into_iter()
             .flatten()
@@ -165,6 +177,8 @@ impl Playback {
             limits.note_limit(now, elapsed),
         ];
         let until = ends.into_iter().flatten().fold(until, Time::min);
+        // The session returns true if it has stopped for the user's choice of a Byzantine node's
+        // messages.
         if session.advance(until, has_time) {
             return (!limits.read_only).then_some(Pause::Choice);
         }

@@ -1,10 +1,12 @@
-//! The speed at which a run plays until the visitor chooses one. It follows from the run's latency,
-//! so that a message can be followed with the eye whatever the time scale of the system.
+//! Chooses the speed at which a run plays until the visitor sets another.
+//!
+//! The speed follows from the run's latency, so that the eye can follow a message whatever the time
+//! scale of the system.
 
 use quorumscope_engine::model::workload::REQUESTS;
 use quorumscope_engine::scenario::Scenario;
 
-/// The [`exact_speed`], rounded to one digit.
+/// Returns the [`exact_speed`], rounded to one significant digit.
 #[must_use]
 pub fn default_speed(scenario: &Scenario) -> f64 {
     let ms = exact_speed(scenario);
@@ -15,8 +17,9 @@ pub fn default_speed(scenario: &Scenario) -> f64 {
     (ms / unit).round() * unit
 }
 
-/// A playback speed at which a message takes just over a second. A run with too many operations to
-/// follow takes about 90 seconds at most.
+/// Returns a playback speed, in simulated milliseconds per second, at which a message takes just
+/// over a second. A run with too many operations to follow is sped up to take about 90 seconds at
+/// most.
 #[must_use]
 pub fn exact_speed(scenario: &Scenario) -> f64 {
     /// The wall time of a long run.

@@ -1,11 +1,12 @@
-//! Every violation that a preset, an experiment or a removed rule causes has true facts.
+//! Tests that the stage shows true facts for every violation that a preset, an experiment or a
+//! removed rule causes.
 
 use super::*;
 use crate::session::Session;
 use crate::testing::{at_end, runs, seek};
 use quorumscope_engine::base::time::Span;
 
-/// The conflict of an instant, if only one property were checked.
+/// Returns the conflict that an instant would have if only this property were checked.
 fn only(session: &Session, present: &Present, property: usize) -> Conflict {
     let mut present = present.clone();
     let mut statuses = present.properties.to_vec();
@@ -19,7 +20,7 @@ fn only(session: &Session, present: &Present, property: usize) -> Conflict {
     found.unwrap_or_default()
 }
 
-/// The facts in one line.
+/// Returns the facts of a conflict in one line.
 fn line(conflict: &Conflict, present: &Present) -> String {
     let stated = |fact: &ConflictFact| {
         format!(
@@ -32,12 +33,12 @@ fn line(conflict: &Conflict, present: &Present) -> String {
     all.join(if conflict.is_pair { " ≠ " } else { "; " })
 }
 
-/// Whether two texts read the same, on a large stage or on a small one.
+/// Returns whether two texts read the same, either on a large stage or on a small stage.
 fn are_alike(one: &Text, other: &Text) -> bool {
     one.full == other.full || !one.short.is_empty() && one.short == other.short
 }
 
-/// What is wrong with the facts of a violation, whatever its property.
+/// Returns what is wrong with the facts of a violation, by checks that apply to every property.
 fn flaw(conflict: &Conflict, witness: &Witness, present: &Present) -> Option<&'static str> {
     let is_named = |fact: &ConflictFact| {
         witness.nodes.contains(&fact.node)
@@ -72,7 +73,7 @@ fn every_violation_has_its_facts_at_the_nodes_that_hold_them() {
             let conflict = only(&session, &end, property);
             let text = format!("{name}, {}: {}", status.promise.name, line(&conflict, &end));
             println!("@{}|{text}|{}", end.spec.name, witness.says);
-            flaws.extend(flaw(&conflict, witness, &end).map(|it| format!("{it}: {text}")));
+            flaws.extend(flaw(&conflict, witness, &end).map(|defect| format!("{defect}: {text}")));
             // The facts are those of the violation, whatever has happened since.
             let then = seek(&mut session, witness.at);
             if then.properties[property].witnesses.first() == Some(witness) {
@@ -83,7 +84,7 @@ fn every_violation_has_its_facts_at_the_nodes_that_hold_them() {
         }
     }
     let expected = include_str!("expected.txt").lines();
-    let missing = expected.filter(|line| !found.iter().any(|it| it == line));
+    let missing = expected.filter(|line| !found.iter().any(|actual| actual == line));
     flaws.extend(missing.map(|line| format!("expected {line}")));
     assert!(flaws.is_empty(), "{}", flaws.join("\n"));
 }
@@ -100,14 +101,16 @@ fn a_violation_is_shown_while_it_is_news_and_the_first_one_afterwards() {
         let [first, .., last] = &status.witnesses[..] else {
             continue;
         };
-        let [then, later] = [last.at, last.at + Span(1)].map(|it| seek(&mut session, it));
-        let is_news = |it: &Present| {
-            it.flashes
+        let [then, later] = [last.at, last.at + Span(1)].map(|time| seek(&mut session, time));
+        let is_news = |present: &Present| {
+            present
+                .flashes
                 .iter()
                 .any(|flash| matches!(flash.kind, FlashKind::Violation(_)))
         };
-        let shown = |it: &Present| {
-            it.board
+        let shown = |present: &Present| {
+            present
+                .board
                 .conflict
                 .clone()
                 .filter(|conflict| !conflict.replaces_rows)

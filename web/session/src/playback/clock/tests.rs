@@ -1,4 +1,4 @@
-//! Wall time and simulated time.
+//! Tests of the mapping from wall time to simulated time.
 
 use super::*;
 
@@ -31,7 +31,7 @@ fn every_event_gets_the_same_time() {
     }
 }
 
-/// The wall time that playback takes to reach the next event.
+/// Returns the wall time that playback takes to reach the next event.
 fn wall(clock: &mut Clock, due: Time, is_idle: bool) -> f64 {
     let mut now = Time::ZERO;
     let mut wall = 0.0;
