@@ -1,8 +1,13 @@
-//! Owns a run: opens, seeks, steps and edits it.
+//! Owns a run, and opens, seeks, steps and edits it.
+//!
+//! A [`Session`] moves forwards by simulating, and backwards by restoring a snapshot and replaying
+//! from there. A long move must not freeze the page. A seek or a step therefore only records its
+//! goal, and [`Session::continue_move`] does the work in slices, for as long as the caller's
+//! `has_time` returns true.
 //!
 //! A run is a pure function of its scenario, so a change is a new scenario that shares its past
-//! with the old one. The old run is kept as a branch: undo restores it, and it can be overlaid on
-//! the current run as the "ghost" run.
+//! with the old one. The old run is kept as a branch. Undo restores that branch, and it can also be
+//! overlaid on the current run as the "ghost" run.
 
 pub mod background;
 mod branch;
@@ -64,16 +69,16 @@ pub struct Session {
     shows_ghost: bool,
     /// The target time of the last seek or advance.
     target: Time,
-    /// The clock runs at least until then, even if the last event comes earlier.
+    /// The clock runs at least until this time, even if the last event comes earlier.
     min_end: Time,
 }
 
 /// The change that has led to the current run.
 #[derive(Clone, Copy)]
 pub struct LastChange {
-    /// How many changes there were, with this one.
+    /// How many changes there have been, including this change.
     pub depth: usize,
-    /// Whether it opened another run, and did not edit the previous one.
+    /// Whether the change opened another run instead of editing the previous run.
     pub is_unrelated: bool,
 }
 
@@ -110,49 +115,51 @@ impl Session {
         }
     }
 
-    /// Hides the faults in its snapshots, or shows them again.
+    /// Sets how far the instants that the session describes hide their faults.
     pub fn conceal(&mut self, concealment: Concealment) {
         self.concealment = concealment;
         self.version += 1;
     }
 
-    /// Chooses the violation that its snapshots mark.
+    /// Chooses the violation that the described instants mark.
     pub fn set_callouts(&mut self, callouts: Callouts) {
         self.version += u64::from(self.callouts != callouts);
         self.callouts = callouts;
     }
 
-    /// Chooses how its snapshots are drawn.
+    /// Chooses the kind of drawing for the described instants.
     pub fn set_staging(&mut self, staging: Staging) {
         self.staging = staging;
         self.version += 1;
     }
 
-    /// Takes the kind of drawing of another run.
+    /// Adopts the kind of drawing that another session uses.
     pub fn stage_like(&mut self, other: &Self) {
         if self.staging != other.staging {
             self.set_staging(other.staging.clone());
         }
     }
 
-    /// How the session conceals faults when it describes an instant.
+    /// Returns how the session conceals faults when it describes an instant.
     pub const fn concealment(&self) -> Concealment {
         self.concealment
     }
 
-    /// A value that changes whenever the run does, except for time passing between events.
+    /// Returns a value that changes whenever the run does, except when time merely passes between
+    /// events.
     #[must_use]
     pub fn version(&self) -> (u64, u64) {
         (self.version, self.branch.world.borrow().events())
     }
 
-    /// A read-only handle to the run.
+    /// Returns a read-only handle to the run.
     #[must_use]
     pub fn reader(&self) -> RunReader {
         RunReader::new(&self.branch.world)
     }
 
-    /// A read-only handle to the run that the last change replaced.
+    /// Returns a read-only handle to the run that the last change replaced. Returns `None` if the
+    /// two runs cannot be compared, or if faults are concealed.
     #[must_use]
     pub fn ghost(&self) -> Option<RunReader> {
         let previous = self.other_branch()?;
@@ -163,7 +170,7 @@ impl Session {
         is_comparable.then(|| RunReader::new(&previous.world))
     }
 
-    /// The branch on the other side of the last change, or of the last undo.
+    /// Returns the branch on the other side of the last change, or of the last undo.
     fn other_branch(&self) -> Option<&Branch> {
         self.redo.last().or(self.undo.last())
     }
@@ -174,12 +181,12 @@ impl Session {
         self.version += 1;
     }
 
-    /// The run that the last edit replaced, if it is overlaid on the current run.
+    /// Returns the run that the last edit replaced, if it is overlaid on the current run.
     pub fn shown_ghost(&self) -> Option<RunReader> {
         self.ghost().filter(|_| self.shows_ghost)
     }
 
-    /// Until when both this branch and the previous one have been simulated.
+    /// Returns the time up to which both this branch and the previous branch have been simulated.
     #[must_use]
     pub fn common_horizon(&self) -> Time {
         self.other_branch().map_or(Time::ZERO, |previous| {
@@ -189,7 +196,8 @@ impl Session {
         })
     }
 
-    /// When this branch and the previous one diverge.
+    /// Returns the time of the first script action in which this branch and the previous branch
+    /// differ, or zero if there is none.
     #[must_use]
     pub fn diverged_at(&self) -> Time {
         let Some(previous) = self.other_branch() else {
@@ -210,13 +218,13 @@ impl Session {
         first.into_iter().flatten().min().unwrap_or(Time::ZERO)
     }
 
-    /// Whether undo and redo are available.
+    /// Returns whether undo is available, and whether redo is.
     #[must_use]
     pub fn can_undo_redo(&self) -> (bool, bool) {
         (!self.undo.is_empty(), !self.redo.is_empty())
     }
 
-    /// The change that has led to the current run.
+    /// Returns the change that has led to the current run.
     pub const fn last_change(&self) -> LastChange {
         LastChange {
             depth: self.depth,
@@ -224,7 +232,8 @@ impl Session {
         }
     }
 
-    /// Frees what a replay can recompute, while another session is on the stage.
+    /// Frees the memory of a large run while another session is on the stage. A pending seek
+    /// replays the run when it is needed again.
     pub fn shrink(&mut self) {
         if self.branch.bytes() > MAX_GHOST_BYTES {
             let now = self.destination();
@@ -235,13 +244,13 @@ impl Session {
         }
     }
 
-    /// The scenario, with all injected actions.
+    /// Returns the scenario, with all injected actions.
     #[must_use]
     pub fn scenario(&self) -> Scenario {
         self.branch.world.borrow().scenario().clone()
     }
 
-    /// The present instant.
+    /// Returns the present simulated time.
     #[must_use]
     pub fn now(&self) -> Time {
         let world = self.branch.world.borrow();
@@ -254,7 +263,7 @@ impl Session {
         }
     }
 
-    /// The instant that a seek is on its way to, or else the present one.
+    /// Returns the instant to which a pending seek leads, or else the present instant.
     pub fn destination(&self) -> Time {
         match self.pending_move {
             Some(PendingMove::Seek(SeekTarget::Time(at) | SeekTarget::Within(at, _))) => at,
@@ -268,19 +277,19 @@ impl Session {
         self.min_end = until;
     }
 
-    /// The earliest time at which the run may end.
+    /// Returns the earliest time at which the run may end.
     #[must_use]
     pub const fn min_end(&self) -> Time {
         self.min_end
     }
 
-    /// The time of the next event.
+    /// Returns the time of the next event, if there is one.
     #[must_use]
     pub fn due(&self) -> Option<Time> {
         self.branch.world.borrow().due()
     }
 
-    /// Whether any message is in flight and not held indefinitely.
+    /// Returns whether any message is in flight and not held indefinitely.
     #[must_use]
     pub fn has_moving_messages(&self) -> bool {
         let mut has_moving_messages = false;
@@ -289,30 +298,30 @@ impl Session {
         has_moving_messages
     }
 
-    /// The latest simulated time, and whether that is the run's end.
+    /// Returns the latest time that has been simulated, and whether that is the run's end.
     #[must_use]
     pub fn horizon(&self) -> (Time, bool) {
         (self.branch.horizon.max(self.min_end), self.branch.complete)
     }
 
-    /// Whether the run has been simulated to its end.
+    /// Returns whether the run has been simulated to its end.
     pub const fn is_end_known(&self) -> bool {
         self.branch.complete
     }
 
-    /// The trace hash at the run's end, once that is known.
+    /// Returns the trace hash at the run's end, once that is known.
     #[must_use]
     pub fn final_hash(&self) -> Option<u64> {
         self.branch.final_hash
     }
 
-    /// Whether a seek is in progress.
+    /// Returns whether a seek or a step is in progress.
     #[must_use]
     pub fn busy(&self) -> bool {
         self.pending_move.is_some()
     }
 
-    /// Whether the run stopped at the memory limit.
+    /// Returns whether the run has stopped at the memory limit.
     #[must_use]
     pub fn is_out_of_memory(&self) -> bool {
         self.branch.out_of_memory
@@ -351,18 +360,19 @@ impl Session {
         self.version += u64::from(!self.is_precomputing());
     }
 
-    /// Whether [`Self::precompute`] ran out of time, and should be called again.
+    /// Returns whether [`Self::precompute`] ran out of time, and should be called again.
     pub const fn is_precomputing(&self) -> bool {
         self.branch.is_looking_ahead()
     }
 
-    /// The violations that the checkers report at the run's end, once that is known.
+    /// Returns the violations that the checkers report at the run's end. The list is empty until
+    /// the end is known.
     pub fn final_violations(&self) -> &[ViolationMark] {
         &self.branch.final_violations
     }
 
-    /// When the run's final steady state of repeated messages begins, once that is known. `marks` is
-    /// the index of this run.
+    /// Returns the time at which the run settles into its final steady state of repeated messages,
+    /// once that is known. `marks` is the index of this run.
     #[must_use]
     pub fn steady_since(&self, marks: &Marks) -> Option<Time> {
         // A violation without an event may show only when the run is over.
@@ -373,7 +383,8 @@ impl Session {
         Some(marks.repeats.steady_from()?.max(self.min_end))
     }
 
-    /// The run's estimated size and whether it fits in memory; `None` once the run is complete.
+    /// Returns the run's estimated size and whether it fits in memory. Returns `None` once the run
+    /// is complete, and for runs of the user's code.
     #[must_use]
     pub fn forecast(&self) -> Option<(Forecast, bool)> {
         /// The approximate bytes of a message in flight, with its copy in a snapshot.
@@ -392,13 +403,14 @@ impl Session {
         self.branch.free_memory();
     }
 
-    /// Whether no more memory can be freed.
+    /// Returns whether memory has already been freed, so that no more can be.
     #[must_use]
     pub fn is_low_memory(&self) -> bool {
         self.branch.low_memory
     }
 
-    /// The details of the message in focus, with its contents.
+    /// Returns the details of the message in focus, with its contents. Recovering the contents may
+    /// take a short replay.
     pub fn details(&mut self, focus: &Focus) -> Option<MessageDetails> {
         let mut details = {
             let world = self.branch.world.borrow();
@@ -411,13 +423,14 @@ impl Session {
         Some(details)
     }
 
-    /// Goes to an instant.
+    /// Starts a seek to an instant.
     pub fn seek(&mut self, at: Time) {
         self.branch.restore_near_time(at);
         self.start_move(PendingMove::Seek(SeekTarget::Time(at)));
     }
 
-    /// The number of events so far, if the present instant has more.
+    /// Returns the number of events so far, if the run stands between two events of the same
+    /// instant.
     pub fn position_within(&self) -> Option<u64> {
         if let Some(PendingMove::Seek(SeekTarget::Within(_, events))) = self.pending_move {
             return Some(events);
@@ -426,7 +439,8 @@ impl Session {
         (!self.busy() && events > 0 && self.due() == Some(self.now())).then_some(events)
     }
 
-    /// Goes to such a position. The instant decides, since another version may count other events.
+    /// Starts a seek to the position after `events` events, within the instant `at`. The instant
+    /// takes precedence, since another version of the program may count events differently.
     pub fn seek_within(&mut self, at: Time, events: u64) {
         match at.0.checked_sub(1) {
             Some(before) => self.branch.restore_near_time(Time(before)),
@@ -435,7 +449,7 @@ impl Session {
         self.start_move(PendingMove::Seek(SeekTarget::Within(at, events)));
     }
 
-    /// Goes to an instant, or to a [position within](Self::position_within) it.
+    /// Starts a seek to an instant, or to a [position within](Self::position_within) it.
     pub fn seek_to(&mut self, at: Time, within: Option<u64>) {
         match within {
             Some(events) => self.seek_within(at, events),
@@ -443,18 +457,19 @@ impl Session {
         }
     }
 
-    /// Goes to just after an event.
+    /// Starts a seek to just after an event.
     pub fn go_to(&mut self, event: EventId) {
         self.branch.restore_near_event(event);
         self.start_move(PendingMove::Seek(SeekTarget::Events(event + 1)));
     }
 
-    /// Takes `times` steps forward or back.
+    /// Starts a move of `times` steps forward or back.
     pub fn step(&mut self, unit: StepUnit, direction: StepDirection, times: u32) {
         self.start_move(PendingMove::Step(Steps::new(unit, direction, times)));
     }
 
-    /// Advances to the next instant at which `find` finds something, and returns that.
+    /// Advances instant by instant until `find` finds something, and returns the result. Gives up
+    /// at the run's end, or after a bounded number of instants.
     pub fn advance_until<T>(&mut self, find: impl Fn(&dyn World) -> Option<T>) -> Option<T> {
         const MAX_INSTANTS: usize = 20_000;
         for _ in 0..MAX_INSTANTS {
@@ -493,7 +508,7 @@ impl Session {
         self.branch.unrelated = true;
     }
 
-    /// The scenario as it was before the last change.
+    /// Returns the scenario as it was before the last change.
     #[must_use]
     pub fn previous_scenario(&self) -> Option<Scenario> {
         let last = self.undo.last()?;
@@ -557,14 +572,15 @@ impl Session {
         // A fork keeps the time limit of its parent.
         let added = added.filter(|_| scenario.until == current.until);
         let fork = added.and_then(|actions| self.branch.fork(actions.to_vec()));
-        // Without a fork, the seek replays the past, which a pure function gives again.
+        // Without a fork, the seek replays the past, which is the same because runs are
+        // deterministic.
         let branch = fork.unwrap_or_else(|| Branch::open(scenario, self.budget));
         self.push_branch(branch);
         self.start_move(PendingMove::Seek(SeekTarget::Time(at)));
     }
 }
 
-/// Where the stage puts the nodes of a run.
+/// Returns how the stage arranges the nodes of a scenario.
 pub fn arrangement(run: &Scenario) -> Arrangement {
     open(run).visuals().arrangement()
 }

@@ -1,12 +1,15 @@
-//! The sides of a partitioned network.
+//! Works out the sides of a partitioned network when several partitions overlap.
 
 use crate::present::Present;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::network::LinkFaultKind;
 use quorumscope_engine::world::World;
 
-/// A node's status has its side of the newest partition. This gives a further side to those that an
-/// older one still separates from the rest of theirs.
+/// Gives a side of their own to nodes that an older partition still separates from the rest of
+/// their side.
+///
+/// A node's status holds only its side of the newest partition, so nodes that cannot reach each
+/// other would otherwise be drawn together.
 pub(super) fn separate(world: &dyn World, present: &mut Present) {
     let sides = present.actors.iter().filter_map(|actor| actor.status.side);
     let Some(mut last) = sides.max() else {
@@ -27,15 +30,16 @@ pub(super) fn separate(world: &dyn World, present: &mut Present) {
             node.0
         })
     };
-    // The first node of each group, its side of the newest partition, and the side to show.
+    // Each entry holds the first node of a group, that node's side of the newest partition, and the
+    // side to show.
     let mut groups: Vec<(NodeId, u8, u8)> = Vec::new();
     for actor in &mut present.actors {
         let (node, Some(side)) = (proxy(actor.id), actor.status.side) else {
             continue;
         };
         let alike = || groups.iter().filter(|group| group.1 == side);
-        let own = alike().find(|it| !is_apart(it.0, node) && !is_apart(node, it.0));
-        let known = own.map(|it| it.2);
+        let own = alike().find(|group| !is_apart(group.0, node) && !is_apart(node, group.0));
+        let known = own.map(|group| group.2);
         let is_further = alike().next().is_some();
         actor.status.side = known.or_else(|| {
             last = last.saturating_add(is_further.into());

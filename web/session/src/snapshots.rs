@@ -23,7 +23,8 @@ pub(crate) struct SnapshotCache<T> {
 }
 
 impl<T> SnapshotCache<T> {
-    /// A cache with a snapshot every `spacing` events, in at most `cap` bytes.
+    /// Creates a cache that expects a snapshot every `spacing` events, and holds at most `cap`
+    /// bytes.
     #[must_use]
     pub(crate) fn new(spacing: u64, cap: usize) -> Self {
         Self {
@@ -33,7 +34,7 @@ impl<T> SnapshotCache<T> {
         }
     }
 
-    /// Whether a snapshot is due at this event count.
+    /// Returns whether a snapshot is due at this event count.
     #[must_use]
     pub(crate) fn is_due(&self, events: u64) -> bool {
         self.entries
@@ -41,7 +42,7 @@ impl<T> SnapshotCache<T> {
             .is_none_or(|last| events >= last.events + self.spacing)
     }
 
-    /// Raises the spacing to at least this.
+    /// Raises the spacing to at least `spacing` events.
     pub(crate) fn widen(&mut self, spacing: u64) {
         self.spacing = self.spacing.max(spacing);
     }
@@ -64,6 +65,7 @@ impl<T> SnapshotCache<T> {
         }
     }
 
+    /// Drops every second snapshot, and doubles the spacing.
     fn thin(&mut self) {
         let mut index = 0;
         self.entries.retain(|_| {
@@ -73,19 +75,19 @@ impl<T> SnapshotCache<T> {
         self.spacing *= 2;
     }
 
-    /// The total size of the snapshots, in bytes.
+    /// Returns the total size of the snapshots, in bytes.
     #[must_use]
     pub(crate) fn bytes(&self) -> usize {
         self.entries.iter().map(|entry| entry.bytes).sum()
     }
 
-    /// The last snapshot at or before `at`, with its event count.
+    /// Returns the last snapshot at or before `at`, with its event count.
     pub(crate) fn by_time(&self, at: Time) -> Option<(u64, &T)> {
         let after = self.entries.partition_point(|entry| entry.at <= at);
         Self::entry(self.entries.get(after.checked_sub(1)?)?)
     }
 
-    /// The last snapshot with at most `events` events.
+    /// Returns the last snapshot with at most `events` events, with its event count.
     pub(crate) fn by_events(&self, events: u64) -> Option<(u64, &T)> {
         let after = self.entries.partition_point(|entry| entry.events <= events);
         Self::entry(self.entries.get(after.checked_sub(1)?)?)
@@ -95,7 +97,7 @@ impl<T> SnapshotCache<T> {
         Some((entry.events, &entry.snapshot))
     }
 
-    /// A copy without the later snapshots.
+    /// Returns a copy of the cache without the snapshots that have more than `events` events.
     #[must_use]
     pub(crate) fn until(&self, events: u64) -> Self
     where

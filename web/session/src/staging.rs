@@ -1,4 +1,5 @@
-//! How a figure wants its run drawn. The page leaves that to the room on its stage.
+//! Describes how a figure, a small embedded simulation, wants its run drawn. The main page has no
+//! such preference, and chooses by the room on its stage.
 
 use super::board::Board;
 use super::card_sizes::Partner;
@@ -8,10 +9,10 @@ use std::rc::Rc;
 /// The kind of drawing of a run.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub enum Staging {
-    /// Whatever shows most.
+    /// The kind of drawing that shows the most.
     #[default]
     Usual,
-    /// A kind that this larger run can have too.
+    /// A kind of drawing that also suits this larger run.
     Like(Rc<Largest>),
     /// Small nodes, for a picture that has no room for cards.
     Small,
@@ -20,19 +21,19 @@ pub enum Staging {
 }
 
 impl Staging {
-    /// Whether a figure can have a schematic at every position of its sliders.
+    /// Returns whether a figure can have a schematic at every position of its sliders.
     pub(super) fn suits_schematic(&self) -> bool {
         !matches!(self, Self::Like(largest) if largest.board.schematic.is_none())
     }
 }
 
-/// The start of the run at the top of a slider's range.
+/// The initial state of the largest run that a figure's slider can choose.
 #[derive(Debug, PartialEq)]
 pub struct Largest {
     /// The nodes of that run.
     pub membership: Membership,
     /// The contents of that run's stage.
     pub board: Board,
-    /// The room that its cards ask for.
+    /// The room that the cards of that run ask for.
     pub partner: Rc<Partner>,
 }

@@ -1,6 +1,12 @@
-//! The tally of the votes cast in one phase, for the table of votes and the picture of a view change.
+//! Tallies the votes cast in one phase, for the table of votes and the picture of a view change.
 //!
-//! A feature installs its builder, which so stays out of the first download.
+//! A [`Tally`] has a row for each value that has received votes, and says how many votes a quorum
+//! needs. It counts the votes as an observer sees them being cast, and not as any one node has
+//! received them. The votes are grouped in slots, each of which is a round and a sequence number.
+//! The tally normally shows the slot of the current phase, but prefers a contested slot, in which
+//! two values have votes, once that explains more.
+//!
+//! A feature installs the builder as a hook, which keeps this code out of the first download.
 
 pub mod handover;
 mod index;
@@ -28,13 +34,13 @@ use std::rc::Rc;
 pub struct Row {
     /// The name of the value.
     pub name: String,
-    /// Its colour, unless values conflict.
+    /// The value's colour while no values conflict.
     pub hue: Hue,
     /// The number of votes for the value.
     pub votes: usize,
-    /// How many of them the viewer knows to be traitors'.
+    /// How many of the votes the viewer knows to come from Byzantine nodes.
     pub traitors: usize,
-    /// Who has cast them, in ascending order.
+    /// The nodes that cast the votes, in ascending order.
     pub voters: Vec<NodeId>,
 }
 
@@ -55,7 +61,8 @@ impl Row {
         }
     }
 
-    /// Its count against the quorum.
+    /// Returns the count as a share of the quorum, such as `2 of 3`, or as a plain count if it
+    /// exceeds the quorum.
     pub fn against(&self, quorum: usize) -> String {
         let count = self.votes;
         if count <= quorum {
@@ -65,7 +72,7 @@ impl Row {
         }
     }
 
-    /// Its count in words.
+    /// Returns the count in words, split into traitors and correct nodes if any traitor has voted.
     pub(crate) fn text(&self, tally: &Tally) -> Text {
         let count = self.votes;
         let traitors = self.traitors;
@@ -85,14 +92,15 @@ impl Row {
     }
 }
 
-/// The tally of one instant.
+/// The votes of one phase, as of one instant.
 #[derive(Debug)]
 pub struct Tally {
     /// The round of votes that is counted.
     pub voting: &'static Voting,
     /// The heading above the rows.
     pub title: Text,
-    /// Which vote a table shows, such as `number 1 in view 0`. It stays on one while others follow.
+    /// The name of the slot that a table of votes shows, such as `number 1 in view 0`. The table
+    /// stays on one slot while later slots are voted on.
     pub slot: Option<String>,
     /// A row for each value that is shown.
     pub rows: Vec<Row>,
@@ -100,9 +108,10 @@ pub struct Tally {
     pub voters: Vec<NodeId>,
     /// The number of votes that a value needs.
     pub quorum: usize,
-    /// During a change of view, the rows that take the place of the others where they fit.
+    /// The rows of a view change, if one is in progress. They replace `rows` where there is room
+    /// for them.
     pub handover: Option<handover::Rows>,
-    /// What it shows, for screen readers.
+    /// A description of the tally, for screen readers.
     pub description: String,
 }
 
@@ -116,29 +125,32 @@ impl PartialEq for Tally {
 pub(crate) type TallyBuilder = fn(&dyn World, &Present, Option<&Conflict>) -> Option<Rc<Tally>>;
 
 impl Present {
-    /// Whether its system counts votes.
+    /// Returns whether the system counts votes.
     #[must_use]
     pub fn has_votes(&self) -> bool {
         self.spec.has_votings
     }
 
-    /// The tally. A single node's view has none, because no node sees all votes that are cast.
+    /// Returns the tally, if there is one. A single node's view has none, because no node sees all
+    /// votes that are cast.
     pub fn tally(&self) -> Option<&Tally> {
         self.board.tally.as_deref()
     }
 }
 
+/// Chooses the slot to show, and builds its tally. Returns `None` if the system counts no votes.
 pub(crate) fn build(
     world: &dyn World,
     present: &Present,
     conflict: Option<&Conflict>,
 ) -> Option<Rc<Tally>> {
-    let votings =
-        Some(registry::system(present.spec.name).votings()).filter(|it| !it.is_empty())?;
+    let votings = Some(registry::system(present.spec.name).votings())
+        .filter(|votings| !votings.is_empty())?;
     let is_table = present.board.is_vote_table();
     let mut handover = None;
     let (key, mut count) = index::read(world, votings, |phases, slots| {
-        // Those rows compare what a node knows with what it says, which would solve an exercise.
+        // The rows of a view change compare what a node knows with what it says, which would give
+        // away the solution of an exercise.
         if !present.board.is_concealed {
             let source = handover::Source {
                 world,
@@ -157,12 +169,13 @@ pub(crate) fn build(
         } else {
             followed(phases, present, conflict).map(|key| {
                 let is_over = (phases.current(present.position()))
-                    .is_none_or(|it| it.voting(present.spec).is_none());
-                let values = |it: &Key| count(world, &votings[it.0], *it, slots).0.len();
-                // Once a contested slot is decided, the count that decided it says more than the last.
+                    .is_none_or(|stretch| stretch.voting(present.spec).is_none());
+                let values = |key: &Key| count(world, &votings[key.0], *key, slots).0.len();
+                // Once a contested slot is decided, the step in which the values competed says more
+                // than the last step.
                 let mut steps = (0..=key.0).rev().map(|step| (step, key.1));
                 let contested =
-                    (is_over && conflict.is_some()).then(|| steps.find(|it| values(it) > 1));
+                    (is_over && conflict.is_some()).then(|| steps.find(|key| values(key) > 1));
                 contested.flatten().unwrap_or(key)
             })
         };
@@ -176,7 +189,7 @@ pub(crate) fn build(
     let voting = &votings[step];
     let (voters, quorum) = voters_and_quorum(world, voting, &mut count)?;
     // An exercise has removed the faults from `present`.
-    let is_traitor = |it: &&NodeId| !present.actors[it.index()].status.honest;
+    let is_traitor = |node: &&NodeId| !present.actors[node.index()].status.honest;
     let rows = values(world, present, voting, round, slot, count).into_iter();
     let mut rows =
         Vec::from_iter(rows.map(|((name, hue), voters)| Row::of(name, hue, voters, is_traitor)));
@@ -197,7 +210,7 @@ pub(crate) fn build(
     Some(Rc::new(tally))
 }
 
-/// A tally in words. A table also says who has voted.
+/// Describes a tally for screen readers. The description of a table also says who has voted.
 fn describe(tally: &Tally, present: &Present) -> String {
     let needed = threshold(tally.voting, tally.quorum, tally.voters.len());
     if let Some(rows) = &tally.handover {
@@ -218,11 +231,16 @@ fn describe(tally: &Tally, present: &Present) -> String {
     parts.join("; ") + "."
 }
 
-/// Keeps an empty row for the value of a conflict that gets no vote, which shows why its nodes wait.
+/// Adds an empty row for the conflicting value that has no votes, which shows why the nodes that
+/// hold this value are waiting.
 fn add_loser(conflict: &Conflict, rows: &mut Vec<Row>) -> Option<()> {
     let [only] = &rows[..] else { return None };
     let looks = [Look::First, Look::Second];
-    let is_own = |it: &Look| conflict.name_of(*it).is_some_and(|it| it.full == only.name);
+    let is_own = |look: &Look| {
+        conflict
+            .name_of(*look)
+            .is_some_and(|name| name.full == only.name)
+    };
     let place = 1 - looks.iter().position(is_own)?;
     let name = conflict.name_of(looks[place])?.full.clone();
     let hue = looks[place].hue();
@@ -239,7 +257,8 @@ fn add_loser(conflict: &Conflict, rows: &mut Vec<Row>) -> Option<()> {
     Some(())
 }
 
-/// The voters, and the size of a quorum. It removes the votes of other nodes from `count`.
+/// Returns the nodes that may vote and the size of a quorum. Also removes the votes of any other
+/// nodes from `count`.
 fn voters_and_quorum(
     world: &dyn World,
     voting: &Voting,
@@ -257,7 +276,8 @@ fn voters_and_quorum(
     Some((members, quorum))
 }
 
-/// The label of the line. Where kinds of message are the values, it need not be the system's quorum.
+/// Returns the label of the line that marks the votes needed. Where the kinds of message are the
+/// values, that number need not be the system's quorum.
 fn threshold(voting: &Voting, quorum: usize, n: usize) -> String {
     match voting.subject {
         VoteSubject::Kind(..) => t!("needs {quorum} of {n}", quorum, n),
@@ -265,21 +285,23 @@ fn threshold(voting: &Voting, quorum: usize, n: usize) -> String {
     }
 }
 
-/// The latest voting of the phase bar. A run that has ended returns to that of its disagreement.
+/// Returns the slot of the latest voting phase on the phase bar. A run that has ended in a
+/// disagreement returns to the slot of that disagreement.
 fn followed(phases: &Phases, present: &Present, conflict: Option<&Conflict>) -> Option<Key> {
     let disagreement = conflict.filter(|conflict| conflict.replaces_rows && present.ended);
-    let until = disagreement.map_or(Time::NEVER, |it| it.at);
+    let until = disagreement.map_or(Time::NEVER, |conflict| conflict.at);
     let begun = &phases.stretches[..phases.begun(present.position())];
     let latest = begun[..begun.partition_point(|begun| begun.from < until)]
         .iter()
         .rev();
-    latest.take(MAX_OPEN).find_map(|it| {
-        let (step, voting) = it.voting(present.spec)?;
-        Some((step, voting.slot(it.label)))
+    latest.take(MAX_OPEN).find_map(|stretch| {
+        let (step, voting) = stretch.voting(present.spec)?;
+        Some((step, voting.slot(stretch.label)))
     })
 }
 
-/// The votes so far in one slot.
+/// Counts the votes cast so far in one slot. A cumulative voting also counts the later slots of the
+/// same round.
 fn count(world: &dyn World, voting: &Voting, key: Key, slots: &[Slot]) -> VoteCount {
     let (step, (round, _)) = key;
     let last = if voting.is_cumulative {
@@ -296,7 +318,7 @@ fn count(world: &dyn World, voting: &Voting, key: Key, slots: &[Slot]) -> VoteCo
     count
 }
 
-/// The name, the colour and the voters of each value, in a fixed order.
+/// Returns the name, the colour and the voters of each value, in a fixed order.
 fn values(
     world: &dyn World,
     present: &Present,
@@ -306,9 +328,9 @@ fn values(
     mut count: VoteCount,
 ) -> Vec<((String, Hue), Vec<NodeId>)> {
     if let VoteSubject::Value = voting.subject {
-        return Vec::from_iter(named(world, count).into_iter().map(|it| {
-            let hue = request_at(&it.name, present).map_or(Hue::SLATE, |it| it.1);
-            ((it.name, hue), it.voters)
+        return Vec::from_iter(named(world, count).into_iter().map(|candidate| {
+            let hue = request_at(&candidate.name, present).map_or(Hue::SLATE, |request| request.1);
+            ((candidate.name, hue), candidate.voters)
         }));
     }
     let look = |digest: u64| match voting.subject {
@@ -332,11 +354,12 @@ fn values(
         }
         VoteSubject::Value | VoteSubject::View => (t!("view {view}", view), Hue::SLATE),
     };
-    insertion_sort_by_key(&mut count.0, |it| it.0);
-    Vec::from_iter(count.0.into_iter().map(|it| (look(it.0), it.1)))
+    insertion_sort_by_key(&mut count.0, |entry| entry.0);
+    Vec::from_iter(count.0.into_iter().map(|entry| (look(entry.0), entry.1)))
 }
 
-/// The position in the log that the votes are about, in the system's words, if they have one.
+/// Returns the system's name for the position in the log that the votes are about, if they are
+/// about one.
 fn slot_name(present: &Present, voting: &Voting, round: u32, slot: u64) -> Option<String> {
     let has_position = matches!(voting.subject, VoteSubject::Value) && slot > 0;
     let fields = Fields::new(&present.membership)
@@ -345,6 +368,7 @@ fn slot_name(present: &Present, voting: &Voting, round: u32, slot: u64) -> Optio
     has_position.then(|| say(present.spec.sentences.slot, &fields).text)
 }
 
+/// Returns the heading of a tally, such as "PREPARE votes cast".
 fn title(present: &Present, voting: &Voting) -> Text {
     const VOTES: &str = text!("Votes");
     let name = voting.votes[0];

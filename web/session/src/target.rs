@@ -19,7 +19,7 @@ pub enum Target {
 }
 
 impl Target {
-    /// Whether a run with so many nodes has every node that the target names.
+    /// Returns whether a run with this number of nodes has every node that the target names.
     #[must_use]
     pub fn exists_among(self, nodes: u16) -> bool {
         match self {

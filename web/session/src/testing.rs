@@ -10,10 +10,10 @@ use quorumscope_engine::scenario::{Scenario, action_from_value};
 use quorumscope_systems::{self as systems, presets};
 use serde_json::json;
 
-/// How many slices of a run [`at_end`] computes; only the longest runs have more.
+/// The number of slices of a run that [`at_end`] simulates. Only the longest runs have more.
 const SLICES: usize = 60;
 
-/// Moves to an instant, at which only what happens then is recent.
+/// Moves to an instant and returns its state. Only the events of that very instant count as recent.
 pub fn seek(session: &mut Session, time: Time) -> Present {
     session.seek(time);
     session.continue_move(&mut || true);
@@ -25,7 +25,7 @@ pub fn at(session: &mut Session, ms: u64) -> Present {
     seek(session, Time(ms * 1_000))
 }
 
-/// Moves to the end of a run, or of its first slices.
+/// Moves to the end of a run, or as far as `SLICES` slices reach in a long run.
 pub fn at_end(session: &mut Session) -> Present {
     let mut slices = 0;
     session.precompute(&mut || {
@@ -36,12 +36,12 @@ pub fn at_end(session: &mut Session) -> Present {
     seek(session, end)
 }
 
-/// The run of the preset with this name, at its start.
+/// Opens the run of the preset with this name, at its start.
 pub fn preset(name: &str) -> Session {
     Session::open(&presets::find(name).expect("a preset").scenario())
 }
 
-/// A pBFT run in which the first `traitors` replicas have this behaviour.
+/// Opens a pBFT run in which the first `traitors` replicas have this behaviour.
 pub fn attacked(nodes: u16, traitors: u16, behaviour: &str) -> Session {
     let corrupt = |node| json!({ "do": "corrupt", "node": node, "behaviour": behaviour });
     let script = Vec::from_iter((0..traitors).map(corrupt));
@@ -49,10 +49,11 @@ pub fn attacked(nodes: u16, traitors: u16, behaviour: &str) -> Session {
     Session::open(&Scenario::parse(&document.to_string()).expect("a scenario"))
 }
 
-/// The presets, the counterexamples of removed rules, and the experiments of each system's first run.
+/// Returns named runs that cover all systems: the presets, the counterexamples of removed rules,
+/// and the experiments on each system's opening run.
 pub fn runs() -> impl Iterator<Item = (String, Session)> {
     let all = presets::known().into_iter();
-    let presets = all.map(|it| (it.name.to_owned(), Session::open(&it.scenario())));
+    let presets = all.map(|preset| (preset.name.to_owned(), Session::open(&preset.scenario())));
     let others = systems::LISTED.iter().flat_map(|system| {
         let rules = registry::system(system.name)
             .removable()

@@ -1,7 +1,7 @@
-//! A time axis on which some intervals are compressed.
+//! Maps time to an axis on which some intervals are compressed.
 //!
 //! A *position* on the axis is in microseconds, like a time. The two are equal up to the first
-//! compressed interval.
+//! compressed interval. The mapping is piecewise linear, so it can be inverted.
 
 use quorumscope_engine::base::time::{Span, Time};
 use std::rc::Rc;
@@ -16,20 +16,21 @@ pub struct TimeScale {
 /// An interval that an axis compresses.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Break {
-    /// Where it begins.
+    /// The start of the interval.
     pub from: Time,
-    /// Where it ends.
+    /// The end of the interval.
     pub to: Time,
 }
 
 impl Break {
-    /// Its true length.
+    /// Returns the interval's length before compression.
     #[must_use]
     pub fn span(self) -> Span {
         self.to.since(self.from)
     }
 
-    /// The part that remains if `margin` is left at true scale on each side.
+    /// Returns the part of the interval that remains if `margin` is left at true scale on each
+    /// side.
     pub(crate) fn inset(self, margin: Span) -> Self {
         Self {
             from: self.from + margin,
@@ -39,13 +40,14 @@ impl Break {
 }
 
 impl TimeScale {
-    /// A scale on which each of `breaks` is `width` wide. They are ascending and disjoint.
+    /// Creates a scale on which each of `breaks` is `width` wide. The breaks must be ascending and
+    /// disjoint.
     pub(crate) fn new(breaks: &[Break], width: f64) -> Self {
         let mut knots = Vec::new();
         let mut saved = 0.0;
-        for it in breaks {
-            let from = it.from.0 as f64;
-            let to = it.to.0 as f64;
+        for interval in breaks {
+            let from = interval.from.0 as f64;
+            let to = interval.to.0 as f64;
             knots.push([from, from - saved]);
             saved += to - from - width;
             knots.push([to, to - saved]);
@@ -55,19 +57,19 @@ impl TimeScale {
         }
     }
 
-    /// The position of a time.
+    /// Returns the position of a time that is given in microseconds.
     #[must_use]
     pub fn position(&self, micros: f64) -> f64 {
         self.interpolate(micros, 0)
     }
 
-    /// The time at a position.
+    /// Returns the time at a position, in microseconds.
     #[must_use]
     pub fn time(&self, position: f64) -> f64 {
         self.interpolate(position, 1)
     }
 
-    /// The other coordinate of the point whose coordinate `known` is `value`.
+    /// Converts a time to a position if `known` is 0, or a position to a time if `known` is 1.
     fn interpolate(&self, value: f64, known: usize) -> f64 {
         let next = self.knots.partition_point(|knot| knot[known] <= value);
         let Some(before) = next.checked_sub(1).map(|index| self.knots[index]) else {
@@ -81,7 +83,7 @@ impl TimeScale {
         before[other] + (value - before[known]) * slope
     }
 
-    /// The compressed intervals, in order.
+    /// Returns the compressed intervals, in order.
     pub fn breaks(&self) -> impl Iterator<Item = Break> {
         self.knots.as_chunks::<2>().0.iter().map(|ends| Break {
             from: Time(ends[0][0] as u64),

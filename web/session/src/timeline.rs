@@ -1,7 +1,9 @@
-//! The timeline's axis: the length of a run's story, with its long lulls compressed.
+//! Builds the timeline's axis, which covers a whole run but compresses its long lulls.
 //!
-//! A *lull* is an interval with nothing new: no event, or only heartbeats, retries and elections
-//! that keep failing.
+//! A *lull* is an interval without news. It has no events at all, or only heartbeats, retries and
+//! elections that keep failing. At true scale, one long lull would squeeze everything of interest
+//! into a corner of the timeline. `Lulls` records the longest lulls as the run grows, and builds a
+//! [`Timeline`] in which each is shrunk to a short break.
 
 use super::time_scale::{Break, TimeScale};
 use quorumscope_engine::base::sorted::insertion_sort_by_key;
@@ -10,22 +12,24 @@ use quorumscope_engine::model::protocol::{Claim, Label};
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_explain::repeats::SendCounts;
 
-/// How often a message is news, in whichever view or term, until the next script action.
+/// How many sends of the same message count as news, regardless of view or term. Each script action
+/// resets the count.
 const FRESH_SENDS: u32 = 3;
 /// The most lulls that a timeline compresses.
 const MAX_BREAKS: usize = 6;
-/// A lull is compressed if it would take more than this share of the timeline, and more than this
-/// many message delays.
+/// A lull is compressed if it would take more than this share of the timeline, and lasts more than
+/// `MIN_DELAYS` message delays.
 const MAX_SHARE: f64 = 0.25;
 const MIN_DELAYS: u64 = 12;
-/// The width of a compressed lull, as a share of what is at true scale.
+/// The width of a compressed lull, as a share of the time that is drawn at true scale.
 const BREAK_SHARE: f64 = 0.12;
 
 /// An incremental index of a run's longest lulls.
 #[derive(Default)]
 pub(crate) struct Lulls {
     sends: SendCounts,
-    /// When the last news happened, and when the messages sent by then had arrived.
+    /// The time of the last news. `quiet_since` is the time at which the messages sent by then had
+    /// arrived.
     last_news: Time,
     quiet_since: Time,
     longest: Vec<Break>,
@@ -64,6 +68,7 @@ impl Lulls {
         }
     }
 
+    /// Ends the current lull at `to`, and keeps it if it is among the longest.
     fn end_lull(&mut self, to: Time) {
         let from = std::mem::replace(&mut self.quiet_since, to);
         if from >= to {
@@ -78,14 +83,15 @@ impl Lulls {
         }
     }
 
-    /// The axis up to `end`, for a run with this mean message `delay`. The instants `marked` stay
-    /// at true scale.
+    /// Returns the axis up to `end`, for a run with this mean message `delay`. The instants in
+    /// `marked` stay at true scale.
     pub(crate) fn timeline(&self, end: Time, delay: Span, marked: &[Time]) -> Timeline {
         let mut lulls = self.longest.clone();
         lulls.push(Break {
             from: self.quiet_since,
             to: end,
         });
+        // A marked instant splits the lull that contains it.
         for &at in marked {
             if let Some(lull) = lulls.iter_mut().find(|lull| lull.from < at && at < lull.to) {
                 let to = std::mem::replace(&mut lull.to, at);
@@ -104,7 +110,7 @@ impl Lulls {
                 breaks.push(inner);
             }
         }
-        insertion_sort_by_key(&mut breaks, |it| it.from);
+        insertion_sort_by_key(&mut breaks, |lull| lull.from);
         Timeline {
             scale: TimeScale::new(&breaks, rest * BREAK_SHARE),
             end,
@@ -124,7 +130,7 @@ pub struct Timeline {
 }
 
 impl Timeline {
-    /// A timeline at true scale.
+    /// Creates a timeline without compressed intervals.
     pub fn linear(end: Time) -> Self {
         Self {
             end,
@@ -132,7 +138,7 @@ impl Timeline {
         }
     }
 
-    /// The time at its right end.
+    /// Returns the time at the right end of the timeline.
     #[must_use]
     pub const fn end(&self) -> Time {
         self.end
@@ -142,19 +148,19 @@ impl Timeline {
         self.scale.position(self.end.0.max(1) as f64)
     }
 
-    /// Where a time lies, from 0 to 1. Later times are at the end.
+    /// Returns where a time lies on the timeline, from 0 to 1. Times after the end yield 1.
     #[must_use]
     pub fn fraction(&self, at: Time) -> f64 {
         (self.scale.position(at.0 as f64) / self.length()).min(1.0)
     }
 
-    /// The time at a fraction of its length.
+    /// Returns the time at a fraction of the timeline's length.
     #[must_use]
     pub fn time_at(&self, fraction: f64) -> Time {
         Time((self.scale.time(fraction * self.length()) + 0.5) as u64)
     }
 
-    /// The compressed intervals, in order.
+    /// Returns the compressed intervals, in order.
     pub fn breaks(&self) -> impl Iterator<Item = Break> {
         self.scale.breaks()
     }

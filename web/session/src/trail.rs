@@ -1,4 +1,8 @@
-//! A short fingerprint of a run, to locate where another run diverges.
+//! Computes a short fingerprint of a run, to locate where another run diverges from it.
+//!
+//! The run's events are cut into equal segments, and a [`Trail`] stores a running hash at the end
+//! of each. The first hash that differs shows the segment in which two runs part. A trail can be
+//! written as a short text and parsed again.
 
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::trace::{Event, EventKind};
@@ -20,7 +24,7 @@ pub struct Trail {
 }
 
 impl Trail {
-    /// Fingerprints a complete run; `None` if events were evicted.
+    /// Returns the fingerprint of a complete run, or `None` if events were evicted from its log.
     #[must_use]
     pub fn of(events: &[Event]) -> Option<Self> {
         let complete = |last: &Event| last.id as usize + 1 == events.len();
@@ -43,7 +47,8 @@ impl Trail {
         }
     }
 
-    /// The interval in which a run diverges, if it does.
+    /// Returns the interval in which the run with these `events` diverges from this trail. Returns
+    /// `None` if it does not diverge, or cannot be compared.
     #[must_use]
     pub fn divergence(&self, events: &[Event]) -> Option<(Time, Time)> {
         // A run with evicted events cannot be compared.
@@ -66,7 +71,7 @@ impl Trail {
     }
 }
 
-/// The index of a segment's first event.
+/// Returns the index of a segment's first event, in a run of `count` events.
 const fn segment_start(segment: usize, count: usize) -> usize {
     (count as u64 * segment as u64 / SEGMENTS as u64) as usize
 }

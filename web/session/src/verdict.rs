@@ -1,5 +1,8 @@
-//! The verdict on a run so far: its gravest violation, its outcome, a stall, or that its properties
-//! hold.
+//! Gives the verdict on a run so far, which is a grade and a few words.
+//!
+//! The verdict names the most severe violation of a property if there is one. Otherwise it gives
+//! the run's outcome, reports a stall, or says that the properties hold. It uses only facts that
+//! the viewer may see, which are gathered in [`Known`].
 //!
 //! The page and exported pictures both judge a run here, so that they agree.
 
@@ -21,25 +24,27 @@ use quorumscope_systems::Presentation;
 /// The verdict while no node has decided. A system can give it another name among its labels.
 const NO_DECISION: &str = text!("No decision");
 
-/// An outcome replays the run, so a longer run gets one only on request.
+/// The number of events above which an outcome is computed only on request, because that takes
+/// replays of the run.
 const MAX_UNASKED_EVENTS: u64 = 1_000_000;
 
-/// What is known of a run besides its present state, and may be shown.
+/// The facts about a run, beyond its present state, that are known and may be shown.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Known<'a> {
-    /// Its outcome.
+    /// The run's outcome, if it is known.
     pub outcome: Option<&'a Outcome>,
-    /// Whether its system's bound fails at present.
+    /// Whether the run currently has more faults than its system's bound allows.
     pub is_beyond_bound: bool,
-    /// Whether its work is blocked although the correct nodes that can reach each other are a quorum.
+    /// Whether the work is blocked although the correct nodes that can reach each other are a
+    /// quorum.
     pub is_stalled_with_quorum: bool,
-    /// Whether it is over, and was meant to show an attack that did not take place.
+    /// Whether the run is over, and was meant to show an attack that did not take place.
     pub is_unattacked: bool,
-    /// Whether a client has given up, where no outcome tells it.
+    /// Whether a client has given up on a request, in a run without an outcome that says so.
     pub has_failed_request: bool,
-    /// Whether it is a demo, whose verdict speaks of requests and not of properties.
+    /// Whether the run is a demo, whose verdict speaks of requests and not of properties.
     pub is_demo: bool,
-    /// What it is about.
+    /// What the run is mainly about, such as its requests or one property.
     pub focus: Focus,
 }
 
@@ -87,7 +92,7 @@ impl SeenRun<'_> {
         }
     }
 
-    /// The verdict on the run, if it is shown alone. A run `is_over` once it has ended, or only
+    /// Returns the verdict on a run that is shown alone. A run `is_over` once it has ended, or only
     /// repeats itself.
     #[must_use]
     pub fn verdict(&self, outcome: Option<&Outcome>, is_over: bool) -> Verdict {
@@ -101,7 +106,8 @@ impl SeenRun<'_> {
         Verdict::of(self.present, known)
     }
 
-    /// Whether the run has Byzantine nodes, and none of them has deviated.
+    /// Returns whether the run has Byzantine nodes, and none of them has deviated from the
+    /// protocol.
     fn has_only_idle_traitors(&self) -> bool {
         let script = (0..).zip(&self.scenario.script);
         let mut attacks = script
@@ -113,19 +119,23 @@ impl SeenRun<'_> {
     }
 }
 
-/// The instant whose outcome judges the run, if it has one yet: a run has an outcome once it violates
-/// a property, or once it is over and no traitor awaits the user's choice.
+/// Returns the instant at which to compute the run's outcome, or `None` if the run has no outcome
+/// yet.
+///
+/// A run has an outcome once it violates a property, or once it is over and no Byzantine node
+/// awaits the user's choice.
 #[must_use]
 pub fn outcome_instant(present: &Present, has_violation: bool, is_over: bool) -> Option<Time> {
     let mut awaited = present.awaited.iter();
     let is_asking = awaited.any(|held| held.transit.sent == present.now);
-    // Playback ends where only repeats are left, but the outcome is that at the time limit.
+    // Playback ends where only repeats are left, but the outcome is judged at the time limit.
     let at = if is_over { Time::NEVER } else { present.now };
     (has_violation || is_over && !is_asking).then_some(at)
 }
 
-/// Whether the replays for an outcome take so long that they are made only on request. One step of a
-/// user's program can take longer than a frame, so programs count unless `replays_programs` is set.
+/// Returns whether the replays for an outcome take so long that they are made only on request. One
+/// step of a user's program can take longer than a frame, so programs count as costly unless
+/// `replays_programs` is set.
 #[must_use]
 pub fn is_outcome_costly(present: &Present, replays_programs: bool) -> bool {
     present.events > MAX_UNASKED_EVENTS || present.spec.is_programmable() && !replays_programs
@@ -136,17 +146,17 @@ pub fn is_outcome_costly(present: &Present, replays_programs: bool) -> bool {
 pub struct Verdict {
     /// How well the run has gone.
     pub grade: Grade,
-    /// Its text, in the page's language; empty while there is nothing to judge.
+    /// The verdict in the page's language. Empty while there is nothing to judge.
     pub text: String,
-    /// The index of the violated property that it names, and the time of the violation.
+    /// The index of the violated property that the verdict names, and the time of the violation.
     pub violation: Option<(usize, Time)>,
 }
 
 impl Verdict {
-    /// The verdict on a run.
+    /// Returns the verdict on a run.
     #[must_use]
     pub fn of(present: &Present, known: Known<'_>) -> Self {
-        // A demo's conclusion tells a violation even if the faults have not caused it.
+        // A demo's conclusion reports a violation even if the faults have not caused it.
         let decisive =
             (known.outcome).filter(|outcome| !known.is_demo || outcome.grade() != Grade::Good);
         let leads = |violation: &FirstViolation<'_>| match decisive {
@@ -164,7 +174,8 @@ impl Verdict {
             };
         }
         let (grade, text) = without_violation(present, known);
-        // What a run gives up matters more than what it keeps.
+        // A property that the run gives up by design matters more than the properties that it
+        // keeps.
         let text = match FirstViolation::gravest(&present.properties, &|_| {
             grade == Grade::Good && !known.is_demo
         }) {
@@ -185,6 +196,7 @@ impl Verdict {
     }
 }
 
+/// Returns the grade and the text for a run in which no violation decides the verdict.
 fn without_violation(present: &Present, known: Known<'_>) -> (Grade, String) {
     let is_consensus = registry::system(present.spec.name).topic() == Topic::Consensus;
     let is_checked = present.properties.iter().any(|property| property.checked);
@@ -216,7 +228,7 @@ fn without_violation(present: &Present, known: Known<'_>) -> (Grade, String) {
         lacks_decision: tells_agreement && !has_decided,
         has_ended: present.ended,
         is_checked: has_evidence,
-        // Absences bound progress; only traitors endanger agreement.
+        // Missing nodes only limit progress. Only Byzantine nodes endanger agreement.
         is_beyond_bound: known.is_beyond_bound
             && present.actors.iter().any(|actor| !actor.status.honest)
             && (present.spec.is_programmable()
@@ -249,14 +261,15 @@ fn without_violation(present: &Present, known: Known<'_>) -> (Grade, String) {
     (standing.grade(), text.into())
 }
 
-/// Whether a correct node has a timeout that can still expire in this run.
+/// Returns whether a correct node has a timeout that can still expire in this run.
 fn has_timeout(present: &Present) -> bool {
     let mut statuses = present.actors.iter().map(|actor| actor.status);
     !present.ended
         && statuses.any(|status| status.up && status.honest && status.pending_timeout.is_some())
 }
 
-/// Names a property that was checked and holds: that in focus, or else the gravest.
+/// Returns a text that names a property that was checked and holds. The property in focus is
+/// preferred, and otherwise the most severe one.
 fn name_kept(present: &Present, focus: Focus) -> String {
     let kept = (present.properties.iter().rev()).filter(|status| status.is_satisfied());
     let named = kept.max_by_key(|status| {

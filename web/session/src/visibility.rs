@@ -1,16 +1,18 @@
 //! Decides what the page may show of a run.
 //!
-//! Five things hide a part of a run, in any combination: a node's viewpoint, an exercise, the audit,
-//! a lesson's unanswered question, and a figure that still plays. No reader knows them. It names the
-//! kind of [`Fact`] that it is about to show, and [`Visibility::allows`] has the one table of what
-//! hides each kind. So a new reason for hiding changes only this file.
+//! Five things can hide a part of a run, in any combination: a node's viewpoint, an exercise, the
+//! audit, a lesson's unanswered question, and a figure that still plays. Code that shows something
+//! need not know about any of them. It names the kind of [`Fact`] that it is about to show, and
+//! [`Visibility::allows`] holds the only table of what hides each kind. A new reason for hiding
+//! therefore changes only this file.
 //!
-//! A `Visibility` is a small value that is derived from the state whenever it is needed. It is never
-//! stored beside its sources, so it cannot outlive the step or the selection that it comes from.
+//! A `Visibility` is a small value that is derived from the state whenever it is needed. It is
+//! never stored beside its sources, so it cannot outlive the step or the selection that it comes
+//! from.
 //!
-//! A component is safe without asking. The view reaches it with the hidden fields blank
-//! (the model's `view/restricted.rs`), and it can read the run only through accessors that ask here
-//! (`view/reading.rs`).
+//! A component is safe even if it never asks. The view reaches it with the hidden fields blank (see
+//! the model's `view/restricted.rs`), and it can read the run only through accessors that consult
+//! this module (`view/reading.rs`).
 
 use crate::exercise::{Concealment, reveals_fault};
 use crate::knowledge::can_observe;
@@ -20,7 +22,7 @@ use quorumscope_engine::trace::{Event, EventId};
 /// A kind of knowledge about a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fact {
-    /// The script, and whatever holds it: a link, a file or the name of a preset.
+    /// The script, and anything that contains it: a link, a file or the name of a preset.
     Script,
     /// Which nodes and messages are faulty.
     Faults,
@@ -32,7 +34,8 @@ pub enum Fact {
     Future,
     /// The open chart or critical path.
     Chart,
-    /// What becomes of the run, and why. Any restriction but that of a chart hides it.
+    /// What becomes of the run, and why. Every restriction hides this, except one that hides only
+    /// the chart.
     Outcome,
 }
 
@@ -46,7 +49,7 @@ pub struct Visibility {
 }
 
 impl Visibility {
-    /// The visibility outside a lesson.
+    /// Creates the visibility that applies outside a lesson.
     #[must_use]
     pub fn new(viewpoint: Option<NodeId>, concealment: Concealment) -> Self {
         Self {
@@ -65,7 +68,7 @@ impl Visibility {
         }
     }
 
-    /// Adds what a figure hides until it has come to its rest.
+    /// Hides the future of a figure's run until the figure has come to rest at its deciding event.
     pub const fn in_figure(self, is_before_rest: bool) -> Self {
         Self {
             hides_future: self.hides_future || is_before_rest,
@@ -73,7 +76,7 @@ impl Visibility {
         }
     }
 
-    /// Whether this kind of knowledge may be shown.
+    /// Returns whether this kind of knowledge may be shown.
     #[must_use]
     pub fn allows(self, fact: Fact) -> bool {
         match fact {
@@ -87,8 +90,8 @@ impl Visibility {
         }
     }
 
-    /// The visibility of a run beside this one. The viewpoint and the hidden faults belong to the main
-    /// run, but a lesson's question is about both.
+    /// Returns the visibility of a run that is shown beside the main run. The viewpoint and the
+    /// hidden faults belong to the main run only, but a lesson's question is about both runs.
     pub const fn of_compared_run(self) -> Self {
         Self {
             viewpoint: None,
@@ -97,7 +100,7 @@ impl Visibility {
         }
     }
 
-    /// Whether an event may be shown, when `happened` events have happened.
+    /// Returns whether an event may be shown at a point where `happened` events have happened.
     #[must_use]
     pub fn shows_event(self, event: &Event, happened: EventId) -> bool {
         if event.id < happened {
@@ -107,19 +110,22 @@ impl Visibility {
         }
     }
 
-    /// Whether an event may be shown once it has happened, for an index that is built ahead.
+    /// Returns whether an event may be shown once it has happened. This serves indices that are
+    /// built ahead of playback.
     pub fn shows_once_past(self, event: &Event) -> bool {
         self.viewpoint.is_none_or(|node| can_observe(event, node))
             && (self.allows(Fact::Faults) || !reveals_fault(event))
     }
 
-    /// Whether a verdict that names no violation is hidden, because it would suggest an answer.
+    /// Returns whether a verdict that names no violation must be hidden, because it would suggest
+    /// an answer.
     #[must_use]
     pub fn withholds_verdict(self) -> bool {
         !self.allows(Fact::Future) || !self.allows(Fact::Faults)
     }
 
-    /// This visibility in a run with so many nodes, without a viewpoint that is not one of them.
+    /// Returns this visibility for a run with this number of nodes. A viewpoint that the run lacks
+    /// is dropped.
     pub(crate) fn among(self, nodes: u16) -> Self {
         Self {
             viewpoint: self.viewpoint.filter(|node| node.0 < nodes),
@@ -127,30 +133,31 @@ impl Visibility {
         }
     }
 
-    /// How a session must conceal the faults when it describes an instant.
+    /// Returns how a session must conceal the faults when it describes an instant.
     pub(crate) const fn concealment(self) -> Concealment {
         self.concealment
     }
 
-    /// Whether a node's state may be shown.
+    /// Returns whether a node's state may be shown.
     #[must_use]
     pub fn shows_node(self, node: NodeId) -> bool {
         self.viewpoint.is_none_or(|own| own == node)
     }
 
-    /// Whether the audit's marks take the place of those of the faults.
+    /// Returns whether the audit's marks replace the marks of the faults.
     #[must_use]
     pub fn shows_audit(self) -> bool {
         self.concealment == Concealment::Marks
     }
 
-    /// Whether a lesson's question hides the chart, for the text that stands in its place.
+    /// Returns whether a lesson's question hides the chart, so that a text can be shown in the
+    /// chart's place.
     #[must_use]
     pub const fn chart_awaits_answer(self) -> bool {
         self.hides_chart
     }
 
-    /// The node whose local knowledge alone is shown.
+    /// Returns the node to whose local knowledge the page is limited, if there is one.
     #[must_use]
     pub const fn viewpoint(self) -> Option<NodeId> {
         self.viewpoint

@@ -1,4 +1,11 @@
-//! One branch of a run's history, with its snapshots.
+//! Simulates one branch of a run's history, and keeps the snapshots that make seeking fast.
+//!
+//! A [`Branch`] is one scenario's `World` together with snapshots of its state, which are taken at
+//! intervals as the run advances. A seek restores the nearest earlier snapshot and replays from
+//! there.
+//!
+//! All simulation happens in small batches of steps. Between batches the branch checks whether the
+//! frame has time left, and whether the run still fits in its memory budget.
 
 use crate::marks::{ViolationMark, reported_violations};
 use crate::snapshots::SnapshotCache;
@@ -24,22 +31,25 @@ const SNAPSHOT_BYTES_PER_EVENT: u64 = 48;
 /// The maximum number of events between snapshots, memory permitting: as many as one animation
 /// frame can replay.
 const MAX_SPACING: u64 = 16_000;
-/// The maximum and minimum steps between deadline checks.
+/// The maximum number of steps between two deadline checks. Large clusters get fewer, down to
+/// `MIN_CHUNK`.
 const CHUNK: u64 = 200;
 const MIN_CHUNK: u64 = 10;
-/// The ticks of the user's code between deadline checks: a few milliseconds.
+/// The number of sandbox ticks that the user's code may spend between deadline checks. This takes a
+/// few milliseconds.
 const CHUNK_TICKS: u64 = 500_000;
-/// How many batches of steps a run is simulated ahead, however slow the device: the length of a
-/// run that ends by then is known before playback gets there.
+/// The number of batches that a run is always simulated ahead, however slow the device. If a run
+/// ends within these batches, its length is known before playback gets there.
 const LOOK_AHEAD_BATCHES: u32 = 400;
 /// From this many nodes on, a step is slow enough to check the deadline more often.
 const LARGE_CLUSTER: u64 = 50;
-/// Events kept before a seek target, for narration.
+/// The number of events that are kept in the log before the target of a seek, for narration.
 const MIN_HISTORY: u64 = 60_000;
 /// The maximum events replayed to recover a message's contents.
 const MAX_REPLAY: u64 = 300_000;
 
-/// Counts the steps of a batch, which ends early once the user's code has taken [`CHUNK_TICKS`].
+/// Yields once for each step of a batch. The batch ends early once the user's code has spent
+/// [`CHUNK_TICKS`].
 fn batch(steps: u64) -> impl Iterator<Item = u64> {
     let limit = ticks_spent() + CHUNK_TICKS;
     (0..steps).take_while(move |_| ticks_spent() < limit)
@@ -56,10 +66,12 @@ pub(super) enum SeekTarget {
     Within(Time, u64),
 }
 
-/// One branch of a run's history.
+/// A branch of a run's history: the world of one scenario, and its snapshots.
 pub(super) struct Branch {
     pub(super) world: Rc<RefCell<Box<dyn World>>>,
+    /// The latest simulated time that has been reached.
     pub(super) horizon: Time,
+    /// Whether the run has been simulated to its end.
     pub(super) complete: bool,
     /// The highest event count reached.
     max_events: u64,
@@ -69,13 +81,14 @@ pub(super) struct Branch {
     pub(super) final_hash: Option<u64>,
     /// The violations that the checkers report at the end, once the end was seen.
     pub(super) final_violations: Vec<ViolationMark>,
-    /// The state at which simulating ahead ran out of time, and how many batches it has taken.
+    /// The state at which simulating ahead ran out of time, and the number of batches that it has
+    /// taken so far.
     ahead: Option<(Snapshot, u32)>,
-    /// Whether it is a new run, and not an edit of the previous one.
+    /// Whether the branch is a new run, and not an edit of the previous run.
     pub(super) unrelated: bool,
-    /// Whether it stopped at the memory limit.
+    /// Whether the run has stopped at the memory limit.
     pub(super) out_of_memory: bool,
-    /// Its log and snapshots have been reduced to a minimum.
+    /// Whether the event log and the snapshots have been reduced to a minimum.
     pub(super) low_memory: bool,
     budget: Budget,
     snapshots: SnapshotCache<Snapshot>,
@@ -122,7 +135,7 @@ impl Branch {
         branch
     }
 
-    /// Frees snapshots and spare capacity when it becomes inactive.
+    /// Frees snapshots and spare capacity. This is called when the branch becomes inactive.
     pub(super) fn shrink(&mut self) {
         self.ahead = None;
         self.snapshots.thin_to(INACTIVE_SNAPSHOT_BYTES);
@@ -133,7 +146,8 @@ impl Branch {
         }
     }
 
-    /// How far it has been simulated; its time limit once it has ended.
+    /// Returns how far the branch has been simulated. A run that has ended counts as simulated up
+    /// to its time limit.
     pub(super) fn simulated_until(&self) -> Time {
         if self.complete {
             self.world.borrow().scenario().until
@@ -142,7 +156,7 @@ impl Branch {
         }
     }
 
-    /// About how much memory it takes, in bytes.
+    /// Returns roughly how much memory the branch takes, in bytes.
     pub(super) fn bytes(&self) -> usize {
         let world = self.world.borrow();
         // The live nodes take about as much as a snapshot.
@@ -150,12 +164,13 @@ impl Branch {
         events + in_flight_bytes(world.as_ref()) + 2 * self.snapshots.bytes()
     }
 
-    /// How many events have happened.
+    /// Returns how many events have happened.
     pub(super) fn events(&self) -> u64 {
         self.world.borrow().events()
     }
 
-    /// Whether both runs share system, membership, seed and latency, and so can be overlaid.
+    /// Returns whether both runs share their system, membership, seed and latency, and so can be
+    /// overlaid.
     pub(super) fn comparable(&self, other: &Self) -> bool {
         let mine = self.world.borrow();
         let theirs = other.world.borrow();
@@ -176,7 +191,8 @@ impl Branch {
         (self.out_of_memory, self.low_memory) = (false, true);
     }
 
-    /// Whether memory is too short to go on. Replaying a known part needs no more than before.
+    /// Returns whether memory is too short to go on. Replaying a part that was already simulated
+    /// needs no further memory, so it is always allowed.
     fn is_full(&self) -> bool {
         let world = self.world.borrow();
         world.events() >= self.max_events && !self.budget.has_room_for(world.as_ref())
@@ -204,7 +220,8 @@ impl Branch {
         }
     }
 
-    /// Runs towards `target` while `has_time` allows; true once it is reached or unreachable.
+    /// Runs towards `target` while `has_time` allows. Returns true once the target is reached, or
+    /// cannot be reached.
     pub(super) fn run(&mut self, target: SeekTarget, has_time: &mut dyn FnMut() -> bool) -> bool {
         self.out_of_memory = self.is_full();
         while !self.out_of_memory {
@@ -253,17 +270,18 @@ impl Branch {
         self.out_of_memory = false;
     }
 
-    /// Whether [`Self::look_ahead`] has more to do.
+    /// Returns whether [`Self::look_ahead`] has more to do.
     pub(super) const fn is_looking_ahead(&self) -> bool {
         self.ahead.is_some() && !self.complete
     }
 
-    /// Whether its nodes run the user's code, so that a single step may outlast a frame.
+    /// Returns whether the nodes run the user's code, in which case a single step may outlast a
+    /// frame.
     pub(super) fn runs_code(&self) -> bool {
         self.world.borrow().scenario().spec.is_programmable()
     }
 
-    /// Runs one batch of steps; true if that reaches `until`.
+    /// Runs one batch of steps, and returns whether that reaches `until`.
     fn run_chunk(&mut self, until: Time) -> bool {
         let chunk = self.chunk();
         let runs_code = self.runs_code();
@@ -275,25 +293,26 @@ impl Branch {
         }
     }
 
-    /// The number of steps per batch.
+    /// Returns the number of steps per batch, which is smaller in large clusters.
     fn chunk(&self) -> u64 {
         let nodes = self.world.borrow().nodes() as u64;
         (CHUNK * LARGE_CLUSTER / nodes.max(1)).clamp(MIN_CHUNK, CHUNK)
     }
 
-    /// Whether the event log can take another chunk without eviction.
+    /// Returns whether the event log can take another batch without evicting events.
     fn has_room(&self) -> bool {
         self.world.borrow().event_log().room() as u64 > CHUNK * CHUNK
     }
 
-    /// Whether a Byzantine node is controlled by the user.
+    /// Returns whether the script lets the user control a Byzantine node by hand.
     pub(super) fn has_puppets(&self) -> bool {
         let world = self.world.borrow();
         let mut script = world.scenario().script.iter();
         script.any(|action| action.args.name("behaviour") == Some("puppet"))
     }
 
-    /// Runs while `has_time` allows; true if it stopped for a newly intercepted message.
+    /// Runs towards `until` while `has_time` allows. Returns true if it stopped for a newly
+    /// intercepted message.
     pub(super) fn run_until_intercepted(
         &mut self,
         until: Time,
@@ -322,6 +341,8 @@ impl Branch {
         }
     }
 
+    /// Runs one batch of steps, and returns whether the run has reached this event count or its
+    /// end.
     fn step_to(&mut self, events: u64) -> bool {
         let chunk = self.chunk();
         let mut world = self.world.borrow_mut();
@@ -333,6 +354,8 @@ impl Branch {
         false
     }
 
+    /// Runs one batch towards the position after `events` events within the instant `at`. Returns
+    /// whether the run has arrived.
     fn run_within(&mut self, at: Time, events: u64) -> bool {
         let is_early = self.world.borrow().now() < at;
         if is_early && !self.run_chunk(Time(at.0 - 1)) {
@@ -382,8 +405,8 @@ impl Branch {
         }
     }
 
-    /// The contents of the message sent at event `sent`. A message that is no longer in flight is
-    /// recovered by replay; `None` if the replay would start too far back.
+    /// Returns the contents of the message sent at event `sent`. A message that is no longer in
+    /// flight is recovered by a replay. Returns `None` if that replay would start too far back.
     pub(super) fn contents(&mut self, message: MessageId, sent: EventId) -> Option<Value> {
         let in_flight = self.world.borrow().contents(message);
         if in_flight.is_some() {

@@ -1,7 +1,8 @@
-//! How many message delays a request takes while nothing fails.
+//! Counts how many message delays a request takes while nothing fails.
 //!
-//! A run with random delays cannot tell: a quorum waits only for its fastest messages, and these may
-//! overtake those of an earlier phase. So the count comes from a short run with equal delays.
+//! A run with random delays cannot answer this. A quorum waits only for its fastest messages, and
+//! these may overtake the messages of an earlier phase. The count therefore comes from a separate
+//! short run with equal delays.
 
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::Claim;
@@ -10,13 +11,14 @@ use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::open;
 use serde_json::json;
 
-/// Further servers add messages, but no phase.
+/// The largest cluster that is simulated at its own size. Further servers add messages, but no
+/// phase.
 const MAX_SERVERS: u16 = 7;
 /// The steps that are simulated: enough for an election and a few requests.
 const STEPS: u64 = 1_000;
 
-/// The fewest messages in a row from a request to its response, with the settings of this scenario;
-/// `None` for a system that decides nothing for clients.
+/// Returns the length of the shortest chain of messages from a request to its response, with the
+/// settings of this scenario. Returns `None` for a system that decides nothing for clients.
 pub fn message_delays(scenario: &Scenario) -> Option<usize> {
     scenario.spec.decision.filter(|_| scenario.clients() > 0)?;
     let given = scenario.canonical();
@@ -36,8 +38,8 @@ pub fn message_delays(scenario: &Scenario) -> Option<usize> {
     let log = world.event_log();
     let hops = |response: &Event| {
         let chain = log.causal_chain(response.id);
-        let own = chain.take_while(|it| !matches!(it.kind, EventKind::Requested { .. }));
-        own.filter(|chain| matches!(chain.kind, EventKind::Delivered(_)))
+        let own = chain.take_while(|event| !matches!(event.kind, EventKind::Requested { .. }));
+        own.filter(|event| matches!(event.kind, EventKind::Delivered(_)))
             .count()
     };
     let is_response =

@@ -1,4 +1,5 @@
-//! Replays a run to the point that corresponds to an instant of another run.
+//! Replays a run to the point that corresponds to an instant of another run, so that the two runs
+//! can be compared.
 
 use quorumscope_engine::analysis::situation::FirstViolation;
 use quorumscope_engine::base::time::Time;
@@ -7,7 +8,7 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::{World, issued_requests, open};
 use quorumscope_explain::outcome::story;
 
-/// How far both runs are measured.
+/// The point up to which two compared runs are measured.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Point {
     /// Up to the first response that a client accepts.
@@ -19,7 +20,7 @@ pub enum Point {
 }
 
 impl Point {
-    /// The point that a run has reached.
+    /// Returns the point that a run has reached.
     pub fn of(world: &dyn World) -> Self {
         if world.ended() {
             Self::End
@@ -30,8 +31,11 @@ impl Point {
         }
     }
 
-    /// That of a figure which rests `at` an instant, and its time. Runs without faults differ in how
-    /// long their work takes, so they are compared by their first request.
+    /// Returns the point, and its time, at which to compare a figure that comes to rest at the
+    /// instant `at`.
+    ///
+    /// Runs without faults differ in how long their work takes, so they are compared by their first
+    /// request.
     pub async fn of_figure(run: &Scenario, at: Time) -> Option<(Self, Time)> {
         let world = Self::Instant(at).replay(run).await?;
         let is_plain = !story::is_possible(run) && FirstViolation::leading(&*world).is_none();
@@ -60,8 +64,9 @@ impl Point {
     }
 }
 
-/// A run at an instant, unless that takes more than `max_steps`. It goes on from an `earlier`
-/// replay of the same scenario, if that has not passed the instant.
+/// Returns the run of a scenario at the instant `at`, or `None` if that takes more than
+/// `max_steps`. An `earlier` replay of the same scenario is continued if it has not passed that
+/// instant.
 pub fn replayed_to(
     scenario: &Scenario,
     earlier: Option<Box<dyn World>>,

@@ -1,4 +1,7 @@
-//! The run at one instant, as plain values.
+//! Builds a [`Present`], which describes a session's run at one instant as plain values.
+//!
+//! The nodes, messages and faults are copied from the world first. If the session conceals faults,
+//! they are removed before the board is built from the copy.
 
 use super::*;
 use crate::board::{ActiveNodes, Board};
@@ -11,7 +14,8 @@ use quorumscope_engine::trace::{DropReason, event_index};
 use quorumscope_engine::world::Device;
 
 impl Session {
-    /// The messages that are in flight in the overlaid previous ("ghost") run but not in this run.
+    /// Returns the messages that are in flight in the overlaid previous ("ghost") run but not in
+    /// this run.
     ///
     /// `flights` must be sorted by arrival time.
     fn ghosts(&self, now: Time, flights: &[InFlight]) -> Vec<InFlight> {
@@ -47,7 +51,8 @@ impl Session {
         })
     }
 
-    /// The current state, with the events of the last `recent` marked for highlighting.
+    /// Returns the current state. Events that lie no more than `recent` in the past are marked for
+    /// highlighting.
     #[must_use]
     pub fn present(&self, recent: Span) -> Present {
         self.build_present(recent, ActiveNodes::default())
@@ -62,6 +67,7 @@ impl Session {
         present
     }
 
+    /// Builds the current state, with the cards of the `active` nodes expanded.
     pub(crate) fn build_present(&self, recent: Span, active: ActiveNodes) -> Present {
         let world = self.branch.world.borrow();
         let world = world.as_ref();
@@ -129,7 +135,8 @@ const fn in_flight(transit: Transit, arrives_at: Time, lost: Option<DropReason>)
     }
 }
 
-/// The links that a partition blocks in one direction only; empty for large partitions.
+/// Returns the links that a partition blocks in one direction only. The result is empty for large
+/// partitions.
 fn one_way(world: &dyn World) -> Vec<(NodeId, NodeId)> {
     let all = 0..world.nodes() as u16;
     let is_partitioned = |node: &u16| world.node_status(NodeId(*node)).side.is_some();
@@ -152,10 +159,12 @@ fn one_way(world: &dyn World) -> Vec<(NodeId, NodeId)> {
     found
 }
 
+/// Returns the current state of a node.
 fn actor(world: &dyn World, id: NodeId) -> Actor {
     let membership = &world.scenario().membership;
     let mut status = world.node_status(id);
-    // Partitions spare the link from a client to a user's program, so both are on one side.
+    // Partitions never cut the link from a client to the user's program, so the client is shown on
+    // its server's side.
     let is_client = membership.is_client(id) && id.0 < membership.total();
     if is_client && world.scenario().spec.is_programmable() {
         let server = (id.0 - membership.servers()) % membership.servers().max(1);
@@ -174,10 +183,11 @@ fn actor(world: &dyn World, id: NodeId) -> Actor {
         is_paused: world.is_paused(id),
         requests: world.request_count(id),
         has_caught_up: status.stale && staleness::has_caught_up(world, id),
-        queues: Device::ALL.map(|it| Some(world.usage(id, it)?.queued)),
+        queues: Device::ALL.map(|device| Some(world.usage(id, device)?.queued)),
     }
 }
 
+/// Returns the losses and violations that lie no more than `recent` in the past, newest first.
 fn flashes(world: &dyn World, recent: Span) -> Vec<Flash> {
     let events = &world.event_log().events;
     events[..event_index(events, world.events())]

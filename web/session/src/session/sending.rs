@@ -1,4 +1,5 @@
-//! Replays a run up to the sending of one message, to try what its sender could say instead.
+//! Replays a run up to the sending of one message, to preview the lies that its sender could tell
+//! instead.
 
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::fault::FaultInjection;
@@ -23,8 +24,8 @@ impl Sending {
         Self { before, transit }
     }
 
-    /// The kinds and contents of the false messages that the recipient gets by this action; `None`
-    /// if it changes nothing.
+    /// Returns the kinds and contents of the false messages that the recipient would get if
+    /// `action` were added to the script. Returns `None` if the action changes nothing.
     pub fn lie(&self, mut action: FaultInjection) -> Option<Vec<(u8, Option<Value>)>> {
         let scenario = self.before.scenario();
         let Transit { from, to, sent, .. } = self.transit;

@@ -1,4 +1,9 @@
-//! Steps forward and back, in time slices.
+//! Steps a run forward and back, in time slices.
+//!
+//! A step is a single event or a larger unit, such as a phase or a decision, and `ends_step` says
+//! which events end such a unit. Stepping forward simulates until such an event appears. A
+//! simulation cannot run in reverse, so stepping back finds the target, restores an earlier
+//! snapshot and replays up to the target.
 
 use super::branch::{Branch, SeekTarget};
 use crate::step::{StepDirection, StepUnit};
@@ -17,8 +22,8 @@ pub(super) struct Steps {
     unit: StepUnit,
     direction: StepDirection,
     remaining: u32,
-    /// The backward step in progress: its origin, its target event, and whether that event ends a
-    /// step or the search goes on.
+    /// The backward step in progress: the event count at which it began, its target event, and
+    /// whether that event ends a step (otherwise the search goes on from there).
     back: Option<(u64, EventId, bool)>,
 }
 
@@ -34,7 +39,8 @@ impl Steps {
 }
 
 impl Branch {
-    /// Takes steps while `has_time` allows; true once all are taken or no more are possible.
+    /// Takes steps while `has_time` allows. Returns true once all steps are taken or no more are
+    /// possible.
     pub(super) fn take_steps(
         &mut self,
         steps: &mut Steps,
@@ -80,7 +86,7 @@ impl Branch {
         self.record_progress();
     }
 
-    /// Whether any event since event count `before` ends a step of this `unit`.
+    /// Returns whether any event since event count `before` ends a step of this `unit`.
     fn step_ended_since(&self, before: u64, unit: StepUnit) -> bool {
         let world = self.world.borrow();
         let events = &world.event_log().events;
@@ -88,7 +94,8 @@ impl Branch {
         fresh.any(|index| ends_step(unit, events, index))
     }
 
-    /// Steps back by events.
+    /// Steps back by single events, and returns whether the move is finished. The search starts a
+    /// little way back, and goes further back until it has found enough step boundaries.
     fn events_back(&mut self, steps: &mut Steps, has_time: &mut dyn FnMut() -> bool) -> bool {
         let here = self.events();
         // A simulation step may log several events.
@@ -132,7 +139,7 @@ impl Branch {
         stop.is_some()
     }
 
-    /// Steps back by a unit larger than an event.
+    /// Steps back by a unit larger than an event, and returns whether the move is finished.
     fn steps_back(&mut self, steps: &mut Steps, has_time: &mut dyn FnMut() -> bool) -> bool {
         while steps.remaining > 0 {
             let here = self.events();
@@ -171,7 +178,7 @@ impl Branch {
     }
 }
 
-/// Whether the event at `index` ends a step of this unit.
+/// Returns whether the event at `index` ends a step of this unit.
 fn ends_step(unit: StepUnit, events: &[Event], index: usize) -> bool {
     let event = &events[index];
     match (unit, &event.kind) {
@@ -204,7 +211,8 @@ fn ends_step(unit: StepUnit, events: &[Event], index: usize) -> bool {
     }
 }
 
-/// Whether a rule has not fired recently; routine rules are not turning points.
+/// Returns whether a rule has not fired recently. A rule that fires routinely is not a turning
+/// point.
 fn is_new(rule: &Rule, past: &[Event]) -> bool {
     /// How many events count as recent.
     const SCAN_LIMIT: usize = 20_000;
@@ -213,8 +221,8 @@ fn is_new(rule: &Rule, past: &[Event]) -> bool {
     !past.iter().rev().take(SCAN_LIMIT).any(same)
 }
 
-/// Whether a message with this kind, sequence number and view was already sent, so its phase has
-/// begun.
+/// Returns whether a message with this kind, sequence number and view was already sent, which means
+/// that its phase has begun.
 fn sent_before(past: &[Event], kind: u8, label: Label) -> bool {
     /// A phase takes no more events than this.
     const SCAN_LIMIT: usize = 20_000;

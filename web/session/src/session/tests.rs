@@ -133,7 +133,7 @@ fn interrupted_steps_reach_the_same_state() {
     }
 }
 
-/// A long run whose event log is too small for it.
+/// Opens a long run whose event log is too small for it.
 fn long_session() -> Session {
     let workload = json!({ "requests": 60, "gap_ms": 0 });
     let document = json!({ "workload": workload, "until_ms": 1e9 });

@@ -1,15 +1,16 @@
-//! Runs a scenario for a short while apart from any session, to see what it comes to.
+//! Runs a scenario briefly, outside any session, to find out whether it reaches some state.
 
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::{World, open};
 
-/// The steps of a trial run between two looks at it, and the most looks. Every change of the run pays
-/// for the trials of its buttons, so they are short.
+/// The number of steps between two checks of a trial run, which is checked at most `MAX_SLICES`
+/// times. Trials are short because every change of the run repeats the trials behind its buttons.
 const SLICE: u64 = 20;
 const MAX_SLICES: u32 = 500;
 
-/// Returns whether a run comes to a `wanted` state, or is too long to find that out.
+/// Returns whether a run reaches a `wanted` state. A run that is too long to find this out also
+/// yields true.
 pub fn comes_to(run: &Scenario, wanted: &dyn Fn(&dyn World) -> bool) -> bool {
     let mut world = open(run);
     let mut is_over = false;

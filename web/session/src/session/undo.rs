@@ -1,4 +1,8 @@
-//! Undo and redo: the session keeps the branches that changes have replaced.
+//! Implements undo and redo.
+//!
+//! Each change replaces the session's branch, and the old branch goes on the undo stack. The stack
+//! has a memory limit. The oldest branches are forgotten, and a large branch is kept only as its
+//! scenario, to be replayed when it is needed.
 
 use super::branch::Branch;
 use super::{MAX_GHOST_BYTES, Session};
@@ -77,7 +81,8 @@ impl Session {
         }
     }
 
-    /// Switches to the branch before or after the last change; false if there is none.
+    /// Switches to the branch before or after the last change. Returns false if there is no such
+    /// branch.
     fn switch_branch(&mut self, direction: Direction) -> bool {
         let now = self.now();
         let changed_at = self.branch.resume_at;

@@ -1,5 +1,11 @@
-//! The tally of a change of view: what each voter had prepared, what it reports, and what the new
-//! leader carries over.
+//! Builds the tally of a view change: what each server had prepared, what it reports, and what the
+//! new leader carries over.
+//!
+//! A view change must not lose a value that may have been decided in the old view. The picture
+//! shows why it does not, with one row for the servers that prepared a value and one for the
+//! reports that the new leader has received. A correct server that is in both rows is a witness,
+//! through which the value reaches the new view. A Byzantine node that reports less than it knows
+//! is marked as lying.
 
 use super::index::{Key, Slot};
 use super::{count, table};
@@ -17,15 +23,15 @@ use quorumscope_engine::world::World;
 pub enum Fill {
     /// No message has arrived.
     Missing,
-    /// It has no value.
+    /// The entry names no value.
     Plain,
     /// The entry names the value of this colour.
     Value(Hue),
-    /// A traitor's message, which differs from what it knows.
+    /// The entry is a Byzantine node's message, which differs from what the node knows.
     Lie,
 }
 
-/// One box.
+/// A box in a row, which shows what one server has prepared or sent.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Entry {
     /// The text in the box.
@@ -52,14 +58,14 @@ pub struct Line {
     pub name: Text,
     /// The box of each server.
     pub entries: Vec<Entry>,
-    /// How many of them count towards a quorum.
+    /// How many of the entries count towards a quorum.
     pub count: usize,
 }
 
 /// What one change of view does with the last slot that was prepared before it.
 #[derive(Debug)]
 pub struct Rows {
-    /// The votes for the view.
+    /// The key of the votes that call for the new view.
     pub(super) key: Key,
     /// The heading above the rows.
     pub title: String,
@@ -69,11 +75,12 @@ pub struct Rows {
     pub reports: Line,
     /// The correct servers that had prepared a value and report it: the overlap of both rows.
     pub witnesses: Vec<NodeId>,
-    /// The title of the new leader's message, and what that says.
+    /// The title of the message with which the new leader opens the view, and what that message
+    /// says.
     pub opening: (&'static str, Entry),
 }
 
-/// What the rows are read from.
+/// The data from which the rows are built.
 pub(super) struct Source<'a> {
     pub(super) world: &'a dyn World,
     pub(super) present: &'a Present,
@@ -90,14 +97,17 @@ struct Prepared {
 }
 
 impl Source<'_> {
-    /// The rows of the latest change of view, until a quorum has prepared something in the new one.
-    /// A figure's table keeps them if they show a lie or a loss. A contested slot comes first.
+    /// Returns the rows of the latest view change, until a quorum has prepared something in the new
+    /// view.
+    ///
+    /// A figure's table of votes keeps the rows after that if they show a lie or a lost value. A
+    /// contested slot takes precedence over the view change, and yields `None`.
     pub(super) fn rows(&self) -> Option<Rows> {
         let mut votings = self.votings.iter().enumerate();
         let (step, declared) = votings.find_map(|(step, voting)| Some((step, voting.handover?)))?;
         let sizes = self.world.scenario().votes();
         let is_table = self.present.board.is_vote_table();
-        // Fewer callers may all be faulty, and change nothing.
+        // If fewer servers call for a view, they may all be faulty, and their calls change nothing.
         let called = (self.of_step(step)).filter(|slot| self.voters(slot) >= sizes.weak());
         let view = called.map(|slot| slot.key.1.0).max()?;
         let is_over = (self.preparations())
@@ -135,6 +145,8 @@ impl Source<'_> {
         self.slots.iter().filter(move |slot| slot.key.0 == step)
     }
 
+    /// Returns the slots that record who has prepared what. The index stores these as an extra step
+    /// after the system's last voting.
     fn preparations(&self) -> impl Iterator<Item = &Slot> {
         self.of_step(self.votings.len())
     }
@@ -147,7 +159,7 @@ impl Source<'_> {
         self.present.actors[node.index()].status.honest
     }
 
-    /// For each server, what it last prepared in a slot before a view.
+    /// Returns, for each server, what it last prepared for `sequence` before the view `next`.
     fn prepared(&self, next: u32, sequence: u64) -> Vec<Option<Prepared>> {
         let mut all = vec![None::<Prepared>; self.present.servers()];
         for slot in self.preparations() {
@@ -172,7 +184,8 @@ impl Source<'_> {
         })
     }
 
-    /// A value in the colour that the stage and the caption give it.
+    /// Returns the entry for a value, in the colour that the stage and the caption give to the
+    /// value.
     fn value(&self, value: u64) -> Entry {
         let name = self.name(value);
         let hue = match self.conflict.filter(|conflict| conflict.has_values()) {
@@ -182,6 +195,8 @@ impl Source<'_> {
         Entry::new(name, Fill::Value(hue))
     }
 
+    /// Builds the row of what each server had prepared. The count is that of the value prepared in
+    /// the latest view.
     fn prepared_line(&self, prepared: &[Option<Prepared>]) -> Line {
         let all = || prepared.iter().flatten();
         let latest = all().max_by_key(|own| own.view);
@@ -202,6 +217,7 @@ impl Source<'_> {
         }
     }
 
+    /// Builds the row of the reports that the new leader has received.
     fn reports_line(&self, prepared: &[Option<Prepared>], reports: &Reports) -> Line {
         let mut entries = vec![Entry::missing(); prepared.len()];
         for &(node, mention) in &reports.received {
@@ -223,6 +239,8 @@ impl Source<'_> {
         }
     }
 
+    /// Returns the correct servers that had prepared a value, and whose report of that value has
+    /// arrived.
     fn witnesses(&self, prepared: &[Option<Prepared>], reports: &Reports) -> Vec<NodeId> {
         let is_witness = |node: &NodeId| {
             let reported = |own: Prepared| (*node, Mention::Value(own.value));
@@ -232,6 +250,7 @@ impl Source<'_> {
         Vec::from_iter((0..prepared.len() as u16).map(NodeId).filter(is_witness))
     }
 
+    /// Returns the entry for the new leader's opening message, which says what becomes of the slot.
     fn opening(&self, reports: &Reports, view: u32, slot: u64) -> Entry {
         let worded = |value: u64, words: &dyn Fn(&str) -> String| {
             let Entry { text, fill } = self.value(value);
@@ -254,6 +273,8 @@ impl Source<'_> {
         }
     }
 
+    /// Returns the entry for an opening message that servers have rejected. The entry names the
+    /// reported value that the message omits, if any.
     fn rejected(&self, reports: &Reports, opening: Mention) -> Entry {
         let verdict = t!("rejected by {count}", count = reports.rejections);
         let mentions = || reports.received.iter().map(|(_, mention)| *mention);
@@ -271,7 +292,7 @@ impl Source<'_> {
         Entry::new(text, Fill::Lie)
     }
 
-    /// The first value with a vote in a slot.
+    /// Returns the first value that has received a vote in a slot.
     fn proposed(&self, view: u32, slot: u64) -> Option<u64> {
         let is_for_values = |voting: &Voting| matches!(voting.subject, VoteSubject::Value);
         let step = self.votings.iter().position(is_for_values)?;
@@ -282,7 +303,7 @@ impl Source<'_> {
 }
 
 impl Line {
-    /// Its count against the quorum.
+    /// Returns the count as a share of the quorum, or as a plain number if it exceeds the quorum.
     pub fn against(&self, quorum: usize) -> Text {
         let count = self.count;
         if count <= quorum {
@@ -293,7 +314,7 @@ impl Line {
         }
     }
 
-    /// Each different entry, with its servers.
+    /// Describes the row in words, by listing each different entry with its servers.
     fn describe(&self, present: &Present) -> String {
         let mut groups: Vec<(&Entry, Vec<NodeId>)> = Vec::new();
         for (node, entry) in (0..).map(NodeId).zip(&self.entries) {
@@ -316,7 +337,7 @@ impl Line {
 }
 
 impl Rows {
-    /// What they show, for screen readers.
+    /// Describes the rows for screen readers. `needed` is the label of the quorum.
     pub(super) fn describe(&self, present: &Present, needed: &str) -> String {
         let mut parts = vec![
             format!("{}, {needed}", self.title),

@@ -1,4 +1,8 @@
-//! An incremental index of a run's votes, so that a frame reads only new events.
+//! Indexes the votes of a run incrementally, so that a frame reads only new events.
+//!
+//! The votes are grouped in slots, one for each voting step, round and sequence number. Each vote
+//! keeps the id of its event, so the same index serves any earlier instant after a seek. The
+//! indices of the last few runs are cached by scenario.
 
 use quorumscope_engine::declarations::overview::{VoteCount, Voting};
 use quorumscope_engine::model::protocol::NodeId;
@@ -10,15 +14,16 @@ use quorumscope_explain::repeats::Repeats;
 use std::cell::RefCell;
 use std::ops::Range;
 
-/// As many runs as can be side by side, and one for an export.
+/// The number of cached indices: as many runs as can be side by side, and one more for an export.
 const MAX_RUNS: usize = 4;
-/// Bounds the index, because a run may be endless.
+/// The maximum number of slots in an index, which needs a limit because a run may be endless.
 const MAX_SLOTS: usize = 8_192;
-/// A vote is looked up among this many of the latest slots.
+/// The number of latest slots that are searched for the slot of a new vote.
 pub(super) const MAX_OPEN: usize = 1_024;
 
-/// The index of a step among those of its system, a round and a sequence number. The step after
-/// the last holds who has prepared what, if a change of view asks for that.
+/// Identifies a slot by the index of a voting step among those of its system, a round and a
+/// sequence number. An extra step after the last records who has prepared what, if the system's
+/// view change needs that.
 pub(super) type Key = (usize, (u32, u64));
 
 /// The votes of one step in one slot.
@@ -30,7 +35,7 @@ pub(super) struct Slot {
 }
 
 impl Slot {
-    /// Its votes before an event.
+    /// Returns the votes that were cast before the event `now`.
     pub(super) fn until(&self, now: EventId) -> &[(EventId, NodeId, u64)] {
         &self.votes[..self.votes.partition_point(|vote| vote.0 < now)]
     }
@@ -40,7 +45,7 @@ impl Slot {
 #[derive(Default)]
 struct CastVotes {
     indexed: Range<EventId>,
-    /// In the order of their first votes.
+    /// The slots, in the order of their first votes.
     slots: Vec<Slot>,
     /// For each step, the highest round and sequence number with a vote. A higher slot is new, so no
     /// search for it is needed.
@@ -58,11 +63,12 @@ struct Index {
 }
 
 thread_local! {
-    /// The one that was used last comes last.
+    /// The cached indices, with the most recently used one last.
     static RUNS: RefCell<Vec<Index>> = const { RefCell::new(Vec::new()) };
 }
 
-/// Reads a run's phases, and the slots in which votes were cast by now.
+/// Updates the index of a run, and calls `reader` with the run's phases and the slots in which
+/// votes have been cast so far.
 pub(super) fn read<T>(
     world: &dyn World,
     votings: &[Voting],
@@ -104,6 +110,8 @@ pub(super) fn read<T>(
 }
 
 impl CastVotes {
+    /// Indexes the votes up to the present event. Starts afresh if the run was rewound to before
+    /// the indexed events, or if the log has a gap after them.
     fn update(&mut self, world: &dyn World, votings: &[Voting]) {
         let events = &world.event_log().events;
         let first = events.first().map_or(0, |event| event.id);
@@ -133,6 +141,8 @@ impl CastVotes {
         }
     }
 
+    /// Adds a vote to its slot, and creates the slot if necessary. A full index drops its older
+    /// half.
     fn add(&mut self, key: Key, event: EventId, voter: NodeId, digest: u64) {
         if self.slots.len() == MAX_SLOTS {
             self.slots.drain(..MAX_SLOTS / 2);

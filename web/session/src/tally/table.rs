@@ -1,4 +1,7 @@
-//! Chooses the slot of the table of votes. Where there are traitors, it shows what they achieve.
+//! Chooses the slot that the table of votes shows in a run with Byzantine nodes.
+//!
+//! The table should show what those nodes achieve, so it prefers a slot in which two different
+//! values have votes.
 
 use super::count;
 use super::index::{Key, MAX_OPEN, Slot};
@@ -6,7 +9,7 @@ use crate::present::Present;
 use quorumscope_engine::declarations::overview::{VoteSubject, Voting};
 use quorumscope_engine::world::World;
 
-/// The step whose slots the table chooses from. `None` without traitors.
+/// Returns the voting step from whose slots the table chooses, or `None` if no node is Byzantine.
 fn step(present: &Present, votings: &[Voting]) -> Option<usize> {
     // The later steps of a slot only confirm the first.
     let is_for_values = |voting: &Voting| matches!(voting.subject, VoteSubject::Value);
@@ -14,7 +17,8 @@ fn step(present: &Present, votings: &[Voting]) -> Option<usize> {
     step.filter(|_| present.byzantine_count() > 0)
 }
 
-/// The contested slot, or else the latest.
+/// Returns the contested slot if there is one, and otherwise the latest slot. Returns `None` if no
+/// node is Byzantine.
 pub(super) fn slot(
     world: &dyn World,
     present: &Present,
@@ -27,7 +31,8 @@ pub(super) fn slot(
     Some(chosen.unwrap_or((step, (0, 0))))
 }
 
-/// The first slot in which two values have a quorum, or else the first in which two have votes.
+/// Returns the first slot in which two values have a quorum, or else the first slot in which two
+/// values have votes.
 pub(super) fn contested(
     world: &dyn World,
     present: &Present,
