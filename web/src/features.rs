@@ -1,5 +1,8 @@
-//! The table of features. Each is one folder, whose `Entry` implements [`Feature`], and one part of
-//! the download. No feature imports another: what two of them share is in `widgets` or the model.
+//! Lists the page's features, and says when each must be loaded.
+//!
+//! A feature is a panel, a dialog or another optional piece of the page. Each is one folder, whose
+//! `Entry` implements [`Feature`], and is downloaded as a separate part when it is first needed. No
+//! feature imports another. Code that two features share is in `widgets` or in the model.
 
 mod interface;
 pub(crate) mod loader;
@@ -74,12 +77,12 @@ use quorumscope_model::view::View;
 use quorumscope_model::view::mode::Appearance;
 use quorumscope_systems::LISTED;
 
-// The translation catalogues that a feature needs besides the main one. A field's hint links to
-// the glossary.
+// The constants below list the translation catalogues that a feature needs besides the main one.
+// Many features need the glossary, because the hints of fields link to it.
 const MAIN: &[&str] = &[];
 const GLOSSARY: &[&str] = &["-glossary"];
 const CHAPTERS: &[&str] = &["-glossary", "-course", "-chapters"];
-// The chapter files of the split page are translated already.
+// The chapter files of the split page are already translated, so they need no catalogue.
 const COURSE: &[&str] = if cfg!(feature = "split") {
     &["-glossary", "-course"]
 } else {
@@ -97,7 +100,7 @@ const TOUR: &[&str] = if cfg!(feature = "split") {
 loader::table! {
     links:          MAIN,     [Always, Action(Action::edits_run)];
     audit:          MAIN,     [Action(Action::opens_audit), Dialog(Dialog::Game)];
-    lesson:         COURSE,   [Action(|it| it.is_for_course() && !it.opens_tour())];
+    lesson:         COURSE,   [Action(|action| action.is_for_course() && !action.opens_tour())];
     screen:         TOUR,     [Screen, Action(Action::opens_tour)];
     diagram:        MAIN,     [];
     charts:         GLOSSARY, [];
@@ -119,10 +122,10 @@ loader::table! {
     figure:         MAIN,     [If(|state| state.ui.mode.appearance == Appearance::Figure)];
     replays:        MAIN,     [If(needs_replays), If(follows_account), Action(Action::is_of_clicker)];
     experiments:    MAIN,     [];
-    guide:          GLOSSARY, [If(State::shows_terms), If(State::shows_suggestion), If(|it| it.view.ui.selection.sign.is_some())];
-    traitor:        MAIN,     [If(|it| !it.view.pending_choices().is_empty())];
-    broken_rule:    MAIN,     [If(|it| removed(&it.view.scenario.settings).is_some())];
-    warnings:       MAIN,     [If(|it| it.view.may_warn_of_inputs())];
+    guide:          GLOSSARY, [If(State::shows_terms), If(State::shows_suggestion), If(|state| state.view.ui.selection.sign.is_some())];
+    traitor:        MAIN,     [If(|state| !state.view.pending_choices().is_empty())];
+    broken_rule:    MAIN,     [If(|state| removed(&state.view.scenario.settings).is_some())];
+    warnings:       MAIN,     [If(|state| state.view.may_warn_of_inputs())];
     settings:       GLOSSARY, [];
     faults:         GLOSSARY, [];
     events:         GLOSSARY, [];
@@ -143,11 +146,12 @@ loader::table! {
     covers:         MAIN,     [];
     authoring:      CHAPTERS, [Dialog(Dialog::LessonEditor), Action(Action::edits_lessons)];
     marking:        CHAPTERS, [Dialog(Dialog::Checker)];
-    lab:            GLOSSARY, [If(|it| has_lab(&it.view))];
+    lab:            GLOSSARY, [If(|state| has_lab(&state.view))];
     formulas:       MAIN,     [];
 }
 
-/// The features of the visitor's likely next step, in the order in which they are fetched ahead.
+/// Returns the features that the visitor is likely to need next, in the order in which they are
+/// prefetched.
 pub(crate) fn likely_next(state: &State) -> impl Iterator<Item = Id> {
     let mode = &state.ui.mode;
     let is_full_page =
@@ -159,20 +163,21 @@ pub(crate) fn likely_next(state: &State) -> impl Iterator<Item = Id> {
         (Id::Stories, invites_edits),
         (Id::Conflicts, invites_edits),
         (Id::Outcome, invites_edits || is_full_page),
-        // It explains the terms in the caption of a paused run.
+        // The guide explains the terms in the caption of a paused run.
         (Id::Guide, is_full_page),
     ]
     .into_iter()
     .filter_map(|(id, is_likely)| is_likely.then_some(id))
 }
 
-/// Whether the page shows the invitation to the tour.
+/// Returns whether the page shows the invitation to the tour.
 pub(crate) fn offers_tour(view: &View) -> bool {
     let is_first = view.scenario.spec.name == LISTED[0].name && !view.has_commentary();
     view.ui.mode.is_bare && view.ui.place.study.is_none() && is_first
 }
 
-/// Whether a dialog draws the stage as it is not now: in the legend, or in an exported film.
+/// Returns whether the open dialog may draw the stage at other instants than the present one, as
+/// the legend and an exported film do.
 fn draws_other_instants(state: &State) -> bool {
     matches!(
         state.ui.place.dialog,
@@ -184,7 +189,8 @@ fn is_transfer(action: &Action) -> bool {
     matches!(action, Action::External(External::Transfer))
 }
 
-/// Whether the run has a program of the user's. A page without a side panel has no lab.
+/// Returns whether the page shows the lab, which needs a run of the user's program and a side
+/// panel.
 fn has_lab(view: &View) -> bool {
     view.scenario.spec.name == sandbox::SYSTEM && view.ui.shown_panel().is_some()
 }

@@ -1,4 +1,7 @@
-//! Regions on the stage, and the land of the world map, which is fetched when it is first shown.
+//! Adds geographic regions and the world map to the stage.
+//!
+//! The outline of the land is a separate file, which is downloaded the first time that a run needs
+//! it.
 
 use crate::browser::theme::Theme;
 use crate::browser::{app, loader, tasks};
@@ -12,7 +15,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen_futures::JsFuture;
 
-/// The file that `xtask/src/land.mjs` writes.
+/// The file with the outline of the land, which `xtask/src/land.mjs` generates.
 const LAND: &str = "land.bin";
 
 thread_local! {
@@ -38,7 +41,8 @@ impl Feature for Entry {
             || others.any(|run| atlas::needs_land(&run.present));
         if is_shown && !IS_REQUESTED.replace(true) {
             tasks::spawn(async {
-                // Without the land, the pins still show where the regions are.
+                // A failed download is ignored, because the pins show where the regions are even
+                // without the land.
                 if let Ok(bytes) = JsFuture::from(loader::load_file(LAND)).await {
                     atlas::set_land(&Uint8Array::new(&bytes).to_vec());
                     app::send(External::Repaint);

@@ -1,4 +1,8 @@
-//! The evidence board: the logs of some witnesses at the end of a run that is not on the stage.
+//! The evidence board, which shows the logs of some witnesses at the end of a run.
+//!
+//! The game and the lessons embed the board, for a run that is not on the stage. The board either
+//! displays the logs, with or without the proofs in them, or holds a hearing, in which the user
+//! picks the incriminating messages.
 
 use super::hearing::Hearing;
 use super::{findings, logs};
@@ -16,7 +20,8 @@ pub(super) struct Props {
     pub(super) witnesses: Servers,
     /// Whether the proofs are shown.
     pub(super) is_revealed: bool,
-    /// Set for a hearing: gets the messages that are picked.
+    /// Turns the board into a hearing, if set. The callback receives all picked messages after each
+    /// change.
     pub(super) on_pick: Option<Callback<Vec<Statement>>>,
 }
 

@@ -1,4 +1,4 @@
-//! The audit's proof as the picture of a figure.
+//! Shows the audit's proof as the picture of an embedded figure.
 
 use crate::browser::app;
 use crate::widgets::audit::use_auditor;
@@ -10,7 +10,8 @@ use yew::prelude::*;
 #[component]
 pub(super) fn AuditFigure(context: &PageContext) -> Html {
     let waiting = use_auditor(context.view.scenario.spec.name, true);
-    // The figure waits for the auditor, and looks for it again only after an action.
+    // The figure needs the auditor, but checks for it again only after an action. Send an action as
+    // soon as the auditor has loaded.
     use_effect_with(waiting.is_none(), |has_arrived| {
         if *has_arrived {
             app::send(External::FeaturesChanged);

@@ -1,4 +1,7 @@
-//! What the logs show: each proof with its messages side by side, and the two quorums of a fork.
+//! Presents what an audit found in the logs.
+//!
+//! Each proof of misbehaviour is shown with its messages side by side. If the run has a fork, the
+//! two conflicting quorums are shown as well, with the nodes that signed both highlighted.
 
 use super::logs::chip;
 use crate::widgets::PageContext;
@@ -10,28 +13,32 @@ use quorumscope_model::action::Navigation;
 use quorumscope_model::evidence::{Evidence, Finding, Fork, Message, Quorum, Standing, names};
 use yew::prelude::*;
 
-/// The findings. With the `stage` that shows this run, each message is a link to its moment.
+/// Renders all findings of the audit.
+///
+/// If the run is on the stage, pass the page as `stage`. Each message then gets a button that jumps
+/// to its moment in the run.
 pub(super) fn findings(evidence: &Evidence, stage: Option<&PageContext>) -> Html {
-    // One proof convicts a node; its further offences are folded away.
+    // A single proof is enough to convict a node, so any further offences of that node are folded
+    // away.
     let mut first = Vec::<&Finding>::new();
     let mut further = Vec::new();
-    for it in &evidence.findings {
-        if first.iter().any(|earlier| earlier.culprit == it.culprit) {
-            further.push(it)
+    for found in &evidence.findings {
+        if first.iter().any(|earlier| earlier.culprit == found.culprit) {
+            further.push(found)
         } else {
-            first.push(it)
+            first.push(found)
         }
     }
     let all = |list: &[&Finding]| {
         list.iter()
-            .map(|it| finding(evidence, it, stage))
+            .map(|found| finding(evidence, found, stage))
             .collect::<Html>()
     };
     html! {
         <div class="findings">
             if let Some(caveat) = evidence.caveat() { <p class="unexamined">{ caveat }</p> }
             if first.is_empty() { <p class="no-proof">{ evidence.no_proof() }</p> }
-            { evidence.fork.as_ref().map(|it| fork(evidence, it)) }
+            { evidence.fork.as_ref().map(|conflict| fork(evidence, conflict)) }
             { all(&first) }
             if !further.is_empty() {
                 <details><summary>{ t!("Further offences of the same nodes") }</summary>{ all(&further) }</details>
@@ -40,6 +47,8 @@ pub(super) fn findings(evidence: &Evidence, stage: Option<&PageContext>) -> Html
     }
 }
 
+/// Renders one offence: the charge, the messages that show it, and whose logs suffice to be sure of
+/// it.
 fn finding(evidence: &Evidence, finding: &Finding, stage: Option<&PageContext>) -> Html {
     let nodes = names(&evidence.cast, finding.witnesses);
     let standing = if evidence.is_signed {
@@ -58,12 +67,13 @@ fn finding(evidence: &Evidence, finding: &Finding, stage: Option<&PageContext>) 
     html! {
         <section class={if evidence.is_signed { "proof" } else { "knowledge" }} data-culprit={finding.culprit.to_string()}>
             <p class="charge">{ mark(standing) }<strong>{ evidence.charge(finding) }</strong></p>
-            <div class="messages">{ for finding.messages.iter().map(|it| message(evidence, finding.culprit, it, stage)) }</div>
+            <div class="messages">{ for finding.messages.iter().map(|cited| message(evidence, finding.culprit, cited, stage)) }</div>
             <p>{ &finding.explanation }{ " " }{ reach }</p>
         </section>
     }
 }
 
+/// Renders a message that a finding cites, with its sender and the nodes that hold it.
 fn message(
     evidence: &Evidence,
     sender: NodeId,
@@ -90,6 +100,8 @@ fn message(
     }
 }
 
+/// Renders the two quorums of a fork as rows of signatures, and highlights the nodes that are in
+/// both.
 fn fork(evidence: &Evidence, fork: &Fork) -> Html {
     let membership = &evidence.cast;
     let overlap = fork.overlap();

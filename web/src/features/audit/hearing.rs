@@ -1,4 +1,5 @@
-//! A hearing: the user reads the witnesses' logs, and picks the messages that prove guilt.
+//! A hearing, in which the user reads the witnesses' logs and picks the messages that prove a node
+//! faulty.
 
 use super::logs::{self, Picking};
 use crate::browser::icons::icon;
@@ -8,7 +9,7 @@ use quorumscope_model::evidence::Evidence;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// No proof has more messages.
+/// The most messages that can be picked from one sender. No proof needs more.
 const MAX_PICKED: usize = 2;
 
 #[derive(PartialEq, Properties)]
@@ -17,11 +18,13 @@ pub(super) struct Props {
     pub(super) on_pick: Callback<Vec<Statement>>,
 }
 
-/// The picked messages after a tap on one. A third of one sender takes the place of the first.
+/// Returns the picked messages after the user has tapped the message `tapped`.
+///
+/// Tapping a picked message unpicks it. A third message from one sender replaces the first.
 fn toggled(picked: &[Statement], tapped: Statement) -> Vec<Statement> {
     let mut all = picked.to_vec();
-    let own = Vec::from_iter((0..all.len()).filter(|it| all[*it].signer == tapped.signer));
-    if let Some(index) = all.iter().position(|it| *it == tapped) {
+    let own = Vec::from_iter((0..all.len()).filter(|index| all[*index].signer == tapped.signer));
+    if let Some(index) = all.iter().position(|statement| *statement == tapped) {
         all.remove(index);
         return all;
     }

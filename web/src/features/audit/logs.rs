@@ -1,4 +1,7 @@
-//! The logs as one table: a row for each log and topic, and a column for each sender.
+//! Renders the witnesses' logs as one table.
+//!
+//! The rows are grouped by topic, with a row for each log. Each sender has a column, so a sender
+//! that told different nodes different things shows conflicting values within its column.
 
 use crate::browser::icons::icon;
 use crate::widgets::audit::mark;
@@ -8,7 +11,7 @@ use quorumscope_engine::t;
 use quorumscope_model::evidence::{Chip, Evidence, Standing, TopicTable, names};
 use yew::prelude::*;
 
-/// With more columns, values have their short names.
+/// The most columns for which values are written in full. A wider table uses their short names.
 const MAX_WIDE_COLUMNS: u16 = 4;
 
 /// The state of a hearing, in which messages can be picked.
@@ -19,17 +22,20 @@ pub(super) struct Picking<'a> {
 }
 
 impl Picking<'_> {
-    /// A message as a button, with the mark of its signature if it has one.
-    fn button(self, it: &Chip, is_signed: bool, is_narrow: bool) -> Html {
-        let statement = it.statement.clone();
+    /// Renders a message as a button that picks it. A signed message also gets a signature icon.
+    fn button(self, message: &Chip, is_signed: bool, is_narrow: bool) -> Html {
+        let statement = message.statement.clone();
         html! {
             <button type="button" class={classes!("said", (!is_signed).then_some("unsigned"))} aria-pressed={self.picked.contains(&statement).to_string()}
-                onclick={self.pick.reform(move |_| statement.clone())}>{ chip(it, is_narrow) }if is_signed { { icon("edit") } }</button>
+                onclick={self.pick.reform(move |_| statement.clone())}>{ chip(message, is_narrow) }if is_signed { { icon("edit") } }</button>
         }
     }
 }
 
-/// The witnesses' timeouts, and the table. If it `is_lit`, the cells that a proof cites stand out.
+/// Renders the witnesses' timeouts, followed by the table of logs.
+///
+/// If `is_lit` is set, the cells that a proof cites are highlighted. With `picking`, every message
+/// is a button.
 pub(super) fn logs(evidence: &Evidence, is_lit: bool, picking: Option<Picking<'_>>) -> Html {
     let membership = &evidence.cast;
     let tables = &evidence.tables;
@@ -40,7 +46,7 @@ pub(super) fn logs(evidence: &Evidence, is_lit: bool, picking: Option<Picking<'_
         html! {
             <td {class}>
                 if chips.is_empty() { <span class="nothing" aria-hidden="true">{ "·" }</span><span class="visually-hidden">{ t!("nothing received") }</span> }
-                { for chips.iter().map(|it| picking.map_or_else(|| chip(it, is_narrow), |picking| picking.button(it, evidence.is_signed, is_narrow))) }
+                { for chips.iter().map(|message| picking.map_or_else(|| chip(message, is_narrow), |picking| picking.button(message, evidence.is_signed, is_narrow))) }
                 if class.is_some() { <span class="visually-hidden">{ t!("part of a proof") }</span> }
             </td>
         }
@@ -81,7 +87,8 @@ pub(super) fn logs(evidence: &Evidence, is_lit: bool, picking: Option<Picking<'_
     }
 }
 
-/// A value, in the colour and shape of its place among those that compete with it.
+/// Renders a message's value. Its colour and shape depend on its position among the competing
+/// values.
 pub(super) fn chip(chip: &Chip, is_narrow: bool) -> Html {
     let class = classes!(
         "said-value",
@@ -94,15 +101,15 @@ pub(super) fn chip(chip: &Chip, is_narrow: bool) -> Html {
     }
 }
 
-/// What the short names stand for.
+/// Renders a legend that gives the full name for each short name in the tables.
 fn key(tables: &[TopicTable]) -> Html {
     let rows = tables.iter().flat_map(|table| &table.rows);
     let mut shortened: Vec<&Chip> = Vec::new();
     for chip in rows.flat_map(|(_, cells)| cells).flatten() {
-        if chip.short != chip.name && shortened.iter().all(|it| it.name != chip.name) {
+        if chip.short != chip.name && shortened.iter().all(|listed| listed.name != chip.name) {
             shortened.push(chip);
         }
     }
-    let entry = |it: &&Chip| html! { <span>{ chip(it, true) }{ &it.name }</span> };
+    let entry = |value: &&Chip| html! { <span>{ chip(value, true) }{ &value.name }</span> };
     html! { if !shortened.is_empty() { <p class="aside key" aria-hidden="true">{ for shortened.iter().map(entry) }</p> } }
 }

@@ -1,4 +1,5 @@
-//! The marks on the stage: whose logs are chosen, and what they hold against the others.
+//! The audit's marks on the stage. They show whose logs are chosen, and which nodes those logs show
+//! to be suspected, known or proved faulty.
 
 use super::chosen;
 use crate::widgets::audit::mark;
@@ -9,7 +10,7 @@ use quorumscope_model::view::View;
 use quorumscope_scene::text::hundredths;
 use yew::prelude::*;
 
-/// The marks at the present instant.
+/// Renders the marks for the present instant, each positioned over its node.
 pub(super) fn marks(view: &View) -> Html {
     let layout = view.layout();
     let scale = view.ui.viewport.scale;
@@ -19,7 +20,7 @@ pub(super) fn marks(view: &View) -> Html {
         let shape = layout.nodes.get(node.index())?;
         let bounds = shape.bounds();
         let [x, y, w, h] =
-            [bounds.x, bounds.y, bounds.w, bounds.h].map(|it| hundredths(it * scale));
+            [bounds.x, bounds.y, bounds.w, bounds.h].map(|length| hundredths(length * scale));
         let radius = if shape.card.is_some() { "7px" } else { "50%" };
         Some(format!(
             "left:{x}px;top:{y}px;width:{w}px;height:{h}px;border-radius:{radius}"

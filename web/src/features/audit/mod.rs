@@ -1,5 +1,11 @@
-//! The audit: what chosen nodes suspect, know and can prove. It has a side panel, marks on the
-//! stage and a figure, and lends its evidence board to the game and to lessons.
+//! The audit, which shows what the chosen nodes suspect, know and can prove from their logs.
+//!
+//! A node is *suspected* when a timer expired while another node waited for it. It is *known* to be
+//! faulty when unsigned messages show its offence, which convinces only their recipient. It is
+//! *proved* faulty when those messages are signed.
+//!
+//! The feature provides a side panel, marks on the stage and a figure. The game and the lessons
+//! embed its evidence board as an `Inset`.
 
 mod board;
 mod figure;
@@ -63,7 +69,7 @@ impl Feature for Entry {
     }
 }
 
-/// The servers whose logs the user has chosen.
+/// Returns the servers whose logs the user has chosen.
 fn chosen(view: &View) -> Servers {
     let servers = 0..view.scenario.servers().min(MAX_SERVERS);
     let chosen = servers.filter(|node| view.ui.selection.witnesses >> node & 1 == 1);

@@ -1,4 +1,4 @@
-//! The side panel: the choice of logs, and what they show.
+//! The audit's side panel, in which the user chooses logs and sees what they show.
 
 use super::{chosen, findings, logs};
 use crate::widgets::PageContext;
@@ -13,7 +13,7 @@ use quorumscope_model::view::View;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The evidence that was read last.
+/// The evidence that was last read from the logs, cached together with the inputs that produced it.
 struct Reading {
     scenario: Rc<Scenario>,
     chosen: Servers,
@@ -22,8 +22,11 @@ struct Reading {
 }
 
 impl Reading {
-    /// Whether it still serves. It outlasts a step back, so that a proof stays while its links are
-    /// followed. During playback a long run is read at growing intervals.
+    /// Returns whether the cached evidence can still be shown.
+    ///
+    /// The cache survives a step back in time, so that a proof stays visible while the user follows
+    /// its links. During playback, the run may grow by a sixteenth before it is read again, so a
+    /// long run is read at growing intervals.
     fn serves(&self, view: &View) -> bool {
         let slack = if view.clock.playing {
             self.events / 16
@@ -40,7 +43,7 @@ pub(super) fn AuditPanel(context: &PageContext) -> Html {
     let view = &context.view;
     let chosen = chosen(&context.view);
     let kept = use_mut_ref(|| None::<Reading>);
-    let reading = kept.take().filter(|it| it.serves(view));
+    let reading = kept.take().filter(|cached| cached.serves(view));
     let reading = reading.unwrap_or_else(|| Reading {
         scenario: Rc::clone(&view.scenario),
         chosen,
@@ -53,13 +56,13 @@ pub(super) fn AuditPanel(context: &PageContext) -> Html {
         <div class="audit">
             <p class="lead">{ t!("Choose a node to see the run through its log. Choose more to pool their logs.") }</p>
             { choice(context, chosen) }
-            { evidence.map(|it| contents(context, &it, chosen)) }
+            { evidence.map(|evidence| contents(context, &evidence, chosen)) }
             <p class="aside">{ t!("Wrong replies and states are not examined. Delay and silence leave no proof.") }</p>
         </div>
     }
 }
 
-/// A button for each server's log, and one for all.
+/// Renders a toggle button for each server's log, and one for all logs.
 fn choice(context: &PageContext, chosen: Servers) -> Html {
     let membership = &context.view.scenario.membership;
     let bits = context.view.ui.selection.witnesses;
@@ -87,6 +90,8 @@ fn choice(context: &PageContext, chosen: Servers) -> Html {
     }
 }
 
+/// Renders the findings and the logs, below a line that says how far the logs reach and who refused
+/// to hand one in.
 fn contents(context: &PageContext, evidence: &Evidence, chosen: Servers) -> Html {
     let refusing = chosen.without(evidence.witnesses);
     html! {

@@ -1,4 +1,10 @@
-//! Runs the draft's steps in the background: the one at the caret, or all of them over many seeds.
+//! Runs the steps of a lesson draft in the background, to find the author's mistakes.
+//!
+//! There are two kinds of job. The preview evaluates only the step at the caret, with the step's
+//! own seeds. The Check tab runs every step, with further seeds too.
+//!
+//! Simulations run on the page's own thread, in short time slices so that typing stays responsive.
+//! Dropping a job cancels it.
 
 use super::parsed::{Finding, Parsed};
 use super::source::findings;
@@ -51,6 +57,7 @@ pub(super) struct Check {
 }
 
 impl CheckJob {
+    /// Starts `work`, which runs until it finishes or the returned job is dropped.
     fn spawn(work: impl Future<Output = ()> + 'static) -> Self {
         let alive = Rc::new(());
         let owner = Rc::downgrade(&alive);
@@ -66,14 +73,17 @@ impl CheckJob {
     }
 }
 
-/// Checks a step with one seed, in time slices; a worker tests the programs of a lab. A system that
-/// fails to load is reported as a finding.
+/// Checks a step with one seed, in time slices. A `seed` of `None` means the step's own seeds.
+///
+/// The programs of a lab are tested in a worker. A system that fails to load is reported as a
+/// finding.
 async fn run(step: &Rc<Step>, file: &str, seed: Option<u64>) -> StepResult {
     parts::fetch_for(step).await;
     parts::fetch_while(&|| step.plot.as_ref()?.sweep().err()?.problem.absent).await;
     let mut outcomes = Vec::new();
     let advance = async |evaluation: &mut Evaluation| {
-        // An error in the lesson is found again below, because a report lacks its position.
+        // Adopt only a successful report. The worker's report does not give the position of an
+        // error in the lesson, so the loop below finds the error again.
         if let Some(program) = evaluation.program()
             && let Some(report) = LabTests::verdict(program).await
             && matches!(report.result, Some(Ok(_)))
@@ -91,7 +101,10 @@ async fn run(step: &Rc<Step>, file: &str, seed: Option<u64>) -> StepResult {
     StepResult {
         given: outcomes.first().cloned(),
         solved: outcomes.pop(),
-        findings: found.iter().map(|it| Finding::of(file, it)).collect(),
+        findings: found
+            .iter()
+            .map(|diagnostic| Finding::of(file, diagnostic))
+            .collect(),
     }
 }
 
@@ -106,6 +119,8 @@ pub(super) fn evaluate(step: &Rc<Step>, file: &str, link: &Scope<LessonEditor>) 
     })
 }
 
+/// Returns the seeds with which the full check runs a step. The first is `None`, for the step's own
+/// seeds.
 fn seeds(step: &Step) -> Vec<Option<u64>> {
     let others = check::other_seeds(step, SEEDS).map(Some);
     std::iter::once(None).chain(others).collect()
@@ -131,7 +146,8 @@ impl Check {
         let job = CheckJob::spawn(async move {
             for (file, lesson) in lessons {
                 if lesson.has_formulas() {
-                    let finding = |it| Finding::of(&file, &check::Diagnostic::warning(it));
+                    let finding =
+                        |warning| Finding::of(&file, &check::Diagnostic::warning(warning));
                     let found = formula::warnings(&lesson).into_iter().map(finding);
                     link.send_message(Message::Checked(0, found.collect()));
                 }
@@ -145,7 +161,7 @@ impl Check {
                     outcomes.extend(result.given);
                     if seeds.len() == 0 {
                         let warning = check::variety(&step, &outcomes);
-                        found.extend(warning.map(|it| Finding::of(&file, &it)));
+                        found.extend(warning.map(|warning| Finding::of(&file, &warning)));
                     }
                     let failed = found.iter().any(|finding| finding.is_error);
                     let skipped = if failed { seeds.by_ref().count() } else { 0 };
@@ -163,6 +179,8 @@ impl Check {
         }
     }
 
+    /// Records that `runs` more runs have finished or were skipped, with the findings that they
+    /// produced.
     pub(super) fn advance(&mut self, runs: usize, findings: Vec<Finding>) {
         self.done += runs;
         self.findings.extend(findings);
@@ -172,7 +190,7 @@ impl Check {
         self.job.is_some() && self.done < self.total
     }
 
-    /// Whether the present text was checked to the end, without an error.
+    /// Returns whether the current text was checked to the end without an error.
     pub(super) fn has_passed(&self) -> bool {
         self.is_current
             && !self.is_running()
@@ -185,6 +203,7 @@ impl Check {
         }
     }
 
+    /// Cancels the check, and marks its findings as no longer applying to the draft.
     pub(super) fn outdate(&mut self) {
         (self.job, self.is_current) = (None, false);
     }
@@ -214,7 +233,7 @@ impl Check {
     }
 }
 
-/// The tab with the check's progress and findings.
+/// Renders the Check tab, with the check's progress and findings.
 pub(super) fn panel(editor: &LessonEditor, link: &Scope<LessonEditor>) -> Html {
     let check = &editor.check;
     let label = if check.is_running() {

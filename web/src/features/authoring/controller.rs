@@ -34,18 +34,20 @@ fn open(state: &mut State, files: Option<Rc<Bundle>>) {
     state.dispatch(UiAction::ShowDialog(Some(Dialog::LessonEditor)).into());
 }
 
+/// Downloads the missing images of an instructor's lessons, and then opens the lessons in the
+/// editor.
 async fn open_with_images(own: Rc<OwnLessons>) {
     let files = Rc::new(with_images(&own).await);
     app::send(Change::Study(CourseAction::Edit(Some(files))));
 }
 
-/// A copy of a built-in chapter, to adapt.
+/// Returns a copy of a built-in chapter for the author to adapt, with an identifier of its own.
 pub(super) fn copy_of(chapter: &str) -> Option<Bundle> {
     let text = with_own_id(&library::copy(chapter)?, random());
     Some(Bundle::new(&format!("my-{chapter}.md"), &text))
 }
 
-/// A number for the identifier of a new lesson.
+/// Returns a random number for the identifier of a new lesson.
 pub(super) fn random() -> u32 {
     getrandom::u32().unwrap_or_default()
 }

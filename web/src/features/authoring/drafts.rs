@@ -15,7 +15,7 @@ impl LessonEditor {
         self.show_opened(previous, link);
     }
 
-    /// Loads an earlier draft's images, and then has it opened.
+    /// Loads the images of an earlier draft, and then sends `Message::Fetched` to open it.
     pub(super) fn fetch_earlier(&self, record: Record, link: &Scope<Self>) {
         let whole = self.store.fetch(record);
         link.send_future(tasks::tracked(async move { Message::Fetched(whole.await) }));
@@ -26,6 +26,8 @@ impl LessonEditor {
         self.show_opened(previous, link);
     }
 
+    /// Resets the editor for a newly opened draft, and offers an undo if there is a `previous`
+    /// draft to return to.
     fn show_opened(&mut self, previous: Option<Record>, link: &Scope<Self>) {
         let name = self.store.draft.bundle.main.clone();
         let text = if previous.is_some() {
@@ -43,7 +45,7 @@ impl LessonEditor {
         self.reset(link);
     }
 
-    /// Reads what other tabs have saved, and then has it shown.
+    /// Reads what other browser tabs have saved, and then sends it in a `Message::Follow`.
     pub(super) fn look_at_other_tabs(&self, link: &Scope<Self>) {
         let snapshot = self.store.look();
         link.send_future(tasks::tracked(async move {
@@ -58,6 +60,7 @@ impl LessonEditor {
         }
     }
 
+    /// Saves the draft's file at `path` to the author's computer, and reports the result.
     pub(super) fn download(&self, path: &str, link: &Scope<Self>) {
         let bundle = &self.store.draft.bundle;
         let text = bundle.files.get(path).map_or("", String::as_str);

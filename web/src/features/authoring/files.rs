@@ -44,6 +44,8 @@ pub(super) fn read(list: &FileList, intent: Intent, link: &Scope<LessonEditor>) 
     read_as(files, intent, None, link);
 }
 
+/// Reads files in the given text encoding. If a file cannot be decoded, the error lets the author
+/// retry with another encoding.
 fn read_as(
     files: Vec<File>,
     intent: Intent,
@@ -73,7 +75,7 @@ fn read_as(
     }));
 }
 
-/// A file's text, or an image's `data:` URL.
+/// Reads a file, and returns its text or, for an image, a `data:` URL.
 async fn content(file: &File, decoder: &Decoder) -> Result<String, String> {
     let image = Bundle::image_type(&file.name());
     let limit = image.map_or(MAX_BYTES, |_| MAX_IMAGE);
@@ -91,7 +93,7 @@ async fn content(file: &File, decoder: &Decoder) -> Result<String, String> {
     }
 }
 
-/// A button that lets the author choose files.
+/// Renders a button that lets the author choose files.
 pub(super) fn picker(
     label: &'static str,
     accept: &'static str,
@@ -104,7 +106,7 @@ pub(super) fn picker(
         if let Some(files) = input.files().filter(|files| files.length() > 0) {
             read(&files, intent, &link);
         }
-        // The same file can be chosen again.
+        // Clear the input, so that the same file can be chosen again.
         input.set_value("");
     });
     html! { <label class="button">{ label }<input class="visually-hidden" type="file" multiple=true {accept} {onchange} /></label> }
@@ -140,7 +142,7 @@ pub(super) fn panel(editor: &LessonEditor, link: &Scope<LessonEditor>) -> Html {
     }
 }
 
-/// A button of a list item; its accessible name includes the item's.
+/// Renders a button for a list item. The button's accessible name includes the name of the `item`.
 fn command(label: &'static str, item: &str, message: Message, link: &Scope<LessonEditor>) -> Html {
     html! { <button type="button" class="button" aria-label={format!("{label}: {item}")} onclick={link.callback(move |_| message.clone())}>{ label }</button> }
 }
@@ -175,7 +177,8 @@ struct ChaptersProps {
     start: Callback<LessonDraft>,
 }
 
-/// The choice of a built-in chapter to copy.
+/// A menu of the built-in chapters, with a button that starts a draft from a copy of the chosen
+/// one.
 #[component]
 fn Chapters(props: &ChaptersProps) -> Html {
     let course = use_memo((), |()| library::course());

@@ -28,11 +28,12 @@ const TABS: [(LessonEditorTab, &str); 6] = [
     (LessonEditorTab::HandOut, text!("Hand out")),
 ];
 
-/// Whether the source and the preview have no room side by side.
+/// Returns whether the window is too narrow to show the source and the preview side by side.
 pub(super) fn is_narrow() -> bool {
     theme::matches_media("(max-width: 52rem)")
 }
 
+/// Renders the editor's dialog, and the bar that leads back to the dialog while it is closed.
 pub(super) fn frame(editor: &LessonEditor, ctx: &Context<LessonEditor>) -> Html {
     let context = ctx.props();
     let link = ctx.link();
@@ -62,7 +63,8 @@ pub(super) fn frame(editor: &LessonEditor, ctx: &Context<LessonEditor>) -> Html 
         let receive = receive.clone();
         Callback::from(move |event: Event| {
             let data = event.dyn_ref().and_then(ClipboardEvent::clipboard_data);
-            // A word processor copies a picture along with its text.
+            // A word processor puts a picture on the clipboard along with copied text. Such a paste
+            // must be treated as text, not as a file.
             receive(
                 &event,
                 data.filter(|data| !has(data, "text/html") || !has(data, "text/plain")),
@@ -95,6 +97,7 @@ fn has(data: &DataTransfer, kind: &str) -> bool {
     data.types().includes(&kind.into(), 0)
 }
 
+/// Renders the heading, the tabs, the source and the selected tab's panel.
 fn contents(editor: &LessonEditor, context: &PageContext, link: &Scope<LessonEditor>) -> Html {
     let offered = &TABS[usize::from(!is_narrow())..];
     let selected = offered
@@ -140,6 +143,7 @@ fn contents(editor: &LessonEditor, context: &PageContext, link: &Scope<LessonEdi
     }
 }
 
+/// Renders the "Hand out" tab, or the draft's error if the draft does not parse.
 fn hand_out(editor: &LessonEditor, context: &PageContext, link: &Scope<LessonEditor>) -> Html {
     if let Err(error) = &editor.parsed.course {
         return html! {
@@ -157,6 +161,7 @@ fn hand_out(editor: &LessonEditor, context: &PageContext, link: &Scope<LessonEdi
     }
 }
 
+/// Renders the status messages and the buttons at the bottom of the dialog.
 fn footer(editor: &LessonEditor, context: &PageContext, link: &Scope<LessonEditor>) -> Html {
     let report = &editor.report;
     let store = &editor.store;

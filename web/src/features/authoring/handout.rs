@@ -1,4 +1,9 @@
-//! The ways to hand out an instructor's lesson: link, files, frame, paper and SCORM package.
+//! The ways to hand out an instructor's lesson: as a link, as files, in a frame, on paper or as a
+//! SCORM package.
+//!
+//! The lesson is first prepared in the background: missing images are downloaded, and the answer
+//! key is removed if the instructor chose to withhold it. Every way of handing out then starts from
+//! that `Prepared` lesson.
 
 mod paper;
 
@@ -22,7 +27,7 @@ use yew::prelude::*;
 /// The lessons to hand out.
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct HandOutProps {
-    /// The page.
+    /// The page's view and its action callback.
     pub(crate) context: PageContext,
     /// The lesson or course.
     pub(crate) own: Rc<OwnLessons>,
@@ -32,7 +37,7 @@ pub(crate) struct HandOutProps {
 
 /// Lessons that are ready to be handed out.
 struct Prepared {
-    /// Their files, with every image that could be found.
+    /// The lessons' files, with every image that could be found.
     bundle: Bundle,
     course: Curriculum,
     /// The lessons with their answers, also if `course` is the students' copy.
@@ -43,7 +48,7 @@ struct Prepared {
     missing: Vec<String>,
     /// The URL fragment that encodes the lessons; `None` if they are too large for a link.
     fragment: Option<String>,
-    /// Whether they are the students' copy, without the key.
+    /// Whether this is the students' copy, from which the answer key has been removed.
     is_withheld: bool,
 }
 
@@ -54,6 +59,8 @@ impl PartialEq for Prepared {
 }
 
 impl Prepared {
+    /// Prepares the lessons, and removes their answer key if `withhold` is set. Fails if they do
+    /// not parse.
     async fn of(own: &OwnLessons, withhold: bool) -> Result<Self, String> {
         let mut bundle = package::with_images(own).await;
         let original = bundle.open().map_err(|error| error.to_string())?;
@@ -72,14 +79,14 @@ impl Prepared {
         })
     }
 
-    /// What the students' copy still gives away.
+    /// Returns a warning for each thing that the students' copy still gives away.
     fn giveaways(&self) -> impl Iterator<Item = String> {
         let lessons = self.original.lessons.iter().filter(|_| self.is_withheld);
         assignment::giveaways(lessons).into_iter()
     }
 }
 
-/// All ways to hand out a lesson or course.
+/// Offers all the ways to hand out a lesson or course.
 #[component]
 pub(crate) fn HandOut(props: &HandOutProps) -> Html {
     let prepared = use_state(|| None::<Result<Rc<Prepared>, String>>);
@@ -124,12 +131,13 @@ pub(crate) fn HandOut(props: &HandOutProps) -> Html {
     }
 }
 
+/// Renders a section for each way to hand out the prepared lessons.
 fn ways(props: &HandOutProps, prepared: &Rc<Prepared>, keyword: &str) -> Html {
     let parameter = assignment::parameter(keyword);
     let [first, further] = ["?", "&"].map(|sign| {
         parameter
             .as_ref()
-            .map(|it| format!("{sign}{it}"))
+            .map(|parameter| format!("{sign}{parameter}"))
             .unwrap_or_default()
     });
     let home = window::home();
@@ -188,6 +196,7 @@ fn ways(props: &HandOutProps, prepared: &Rc<Prepared>, keyword: &str) -> Html {
     }
 }
 
+/// Renders the link that contains the lesson, or explains why there can be none.
 fn link(home: Option<&str>, query: &str, prepared: &Prepared) -> Html {
     let refusal = match (home, &prepared.fragment) {
         (Some(home), Some(fragment)) => {
@@ -209,6 +218,7 @@ fn link(home: Option<&str>, query: &str, prepared: &Prepared) -> Html {
     html! { <p class="warning">{ t(refusal) }</p> }
 }
 
+/// Returns the HTML of an `iframe` that shows the page at `address`.
 fn frame(address: &str, title: &str) -> String {
     format!(
         "<iframe src=\"{}\" width=\"100%\" height=\"600\" title=\"{}\" style=\"border:0\" allow=\"clipboard-write\"></iframe>",
@@ -217,7 +227,7 @@ fn frame(address: &str, title: &str) -> String {
     )
 }
 
-/// A file that can be made of the lessons.
+/// A kind of downloadable file that can be made from the lessons.
 #[derive(Clone, Copy, PartialEq)]
 enum HandoutFile {
     Files,
@@ -233,7 +243,7 @@ impl HandoutFile {
         }
     }
 
-    /// Makes the file and offers it; returns what to tell the user.
+    /// Builds the file and offers it for download. Returns the status to show to the user.
     async fn offer(self, prepared: &Prepared, query: &str) -> Result<String, String> {
         let Prepared { bundle, course, .. } = prepared;
         let file_name = &prepared.file_name;
@@ -255,7 +265,8 @@ impl HandoutFile {
                 )
             }
         };
-        let saved = download::blob(&bytes, media_type).and_then(|it| download::save(&name, &it));
+        let saved =
+            download::blob(&bytes, media_type).and_then(|blob| download::save(&name, &blob));
         Ok(if saved.map_err(js::message)? {
             t!("{name} was downloaded.", name)
         } else {
@@ -271,12 +282,12 @@ impl HandoutFile {
 struct DownloadsProps {
     prepared: Rc<Prepared>,
     kinds: &'static [HandoutFile],
-    /// What a SCORM package adds to the query that opens it.
+    /// The parameters that a SCORM package adds to the query with which it opens the lessons.
     #[prop_or_default]
     query: AttrValue,
 }
 
-/// Buttons that download a file, and the outcome.
+/// A download button for each kind of file, with the status of the last download.
 #[component]
 fn Downloads(props: &DownloadsProps) -> Html {
     let busy = use_state(|| false);
@@ -301,7 +312,7 @@ fn Downloads(props: &DownloadsProps) -> Html {
                 working.set(false);
             });
         });
-        // A disabled button would lose the keyboard's focus.
+        // Use `aria-disabled`, because a button that is really disabled loses the keyboard focus.
         html! { <button type="button" class="button" aria-disabled={busy.to_string()} {onclick}>{ kind.label(&props.prepared) }</button> }
     };
     html! {

@@ -1,4 +1,9 @@
-//! The lesson editor: a dialog with the Markdown source beside a live preview, a check and the files.
+//! The lesson editor: a dialog that shows a lesson's Markdown source beside a live preview, a check
+//! of its steps and its files.
+//!
+//! `LessonEditor` is a Yew component that holds the editor's state and handles its `Message`s; the
+//! submodules render its tabs. The source is parsed whenever typing pauses, and the step at the
+//! caret is then run in the background for the preview.
 //!
 //! The draft is saved on every change, so the dialog can be closed at any time to set up a run.
 
@@ -78,13 +83,13 @@ enum Message {
     Idle,
     /// Another tab has saved a draft.
     Look,
-    /// What other tabs have saved has been read.
+    /// Carries the drafts that other tabs have saved, once they have been read.
     Follow(Box<Snapshot>),
     /// Saving has begun to fail, or succeeds again.
     SavingChanged,
     /// Opens a file of the draft, at a line and column.
     GoTo(String, Option<(usize, usize)>),
-    /// Moves the caret to the next section, or to the previous one.
+    /// Moves the caret to the next section if the flag is set, and otherwise to the previous one.
     MoveSection(bool),
     ToggleSteps,
     AddStep(StepKind),
@@ -105,7 +110,7 @@ enum Message {
     Download(String),
     ShowStatus(String),
     ShowError(String),
-    /// An error, with the choice of an encoding if that may cure it.
+    /// Shows an error, with a menu of text encodings if another encoding may fix it.
     Refuse(String, Option<Html>),
     SetTerms(HandoutOptions),
     Try,
@@ -140,13 +145,13 @@ struct LessonEditor {
     /// The caret's byte offset, and its section.
     caret: usize,
     section: LessonSection,
-    /// The result of that section's runs, and the job that computes it.
+    /// The result of the runs in the caret's section. `job` computes it.
     result: Option<StepResult>,
     job: Option<CheckJob>,
     check: Check,
     tab: LessonEditorTab,
     shows_steps: bool,
-    /// Set while the text is newer than `parsed`.
+    /// The timer for the next parse, which is set while the text is newer than `parsed`.
     timer: Option<Timeout>,
     pending: Option<PendingTextEdit>,
     report: CommandResult,
@@ -157,7 +162,8 @@ struct LessonEditor {
 }
 
 thread_local! {
-    /// The drafts, from when they have loaded until the editor is created with them.
+    /// Holds the drafts between the time that they have loaded and the time that the editor is
+    /// created.
     static LOADED: Cell<Option<Store>> = const { Cell::new(None) };
 }
 
@@ -284,7 +290,9 @@ impl Component for LessonEditor {
                 let text = t!("{name} is removed.", name);
                 self.show_status(&text, content.map(|content| Message::Put(name, content)));
             }
-            Message::Put(path, content) => self.change_files(|it| it.set(&path, content), link),
+            Message::Put(path, content) => {
+                self.change_files(|draft| draft.set(&path, content), link)
+            }
             Message::Download(path) => self.download(&path, link),
             Message::ShowStatus(text) => self.show_status(&text, None),
             Message::ShowError(text) => self.show_error(&text),
@@ -393,6 +401,7 @@ impl LessonEditor {
         self.report.is_error = true;
     }
 
+    /// Saves the text area's new text, and schedules a parse for when typing pauses.
     fn typed(&mut self, text: String, link: &Scope<Self>) {
         if text != self.text() {
             let file = self.store.draft.file.clone();
@@ -407,7 +416,8 @@ impl LessonEditor {
         self.follow_caret(link);
     }
 
-    /// Reads the caret from the text area; whether it entered another section.
+    /// Reads the caret's position from the text area. Returns whether the caret entered another
+    /// section.
     fn follow_caret(&mut self, link: &Scope<Self>) -> bool {
         let caret = self.area.cast().and_then(|area| source::caret(&area));
         let caret = caret.filter(|_| self.pending.is_none());
@@ -416,6 +426,8 @@ impl LessonEditor {
         })
     }
 
+    /// Records the caret's byte offset. Returns whether the caret entered another section, which is
+    /// then evaluated.
     fn move_caret(&mut self, caret: usize, link: &Scope<Self>) -> bool {
         self.caret = caret;
         let section = Outline::of(self.text()).section_at(caret);
@@ -449,6 +461,8 @@ impl LessonEditor {
         self.parse(link);
     }
 
+    /// Shows `file` in the text area, with the caret at the given line and column, or else at the
+    /// start.
     fn go_to(&mut self, file: String, position: Option<(usize, usize)>, link: &Scope<Self>) {
         if file != self.store.draft.file && self.store.draft.bundle.files.contains_key(&file) {
             self.store.draft.file = file;
@@ -481,6 +495,7 @@ impl LessonEditor {
         (self.pending, self.tab) = (Some(PendingTextEdit::Edit(edit)), LessonEditorTab::Source);
     }
 
+    /// Applies `change` to the draft's files, and then saves and parses the draft.
     fn change_files<R>(
         &mut self,
         change: impl FnOnce(&mut LessonDraft) -> R,
@@ -499,7 +514,8 @@ impl LessonEditor {
         result
     }
 
-    /// Opens files as a new draft, or adds them to this one.
+    /// Opens files as a new draft, or adds them to the current draft and links to them from its
+    /// text.
     fn receive(&mut self, intent: Intent, files: Vec<(String, String)>, link: &Scope<Self>) {
         let has_text = files.iter().any(|(name, _)| !is_image(name));
         if intent == Intent::Open || has_text && !self.parsed.is_course {
@@ -544,7 +560,8 @@ impl LessonEditor {
         }
     }
 
-    /// Opens the draft in the player, at the step of the caret; or else shows its error.
+    /// Opens the draft in the player, at the step that holds the caret. If the draft has an error,
+    /// shows the error instead.
     fn try_out(&mut self, ctx: &Context<Self>) {
         self.parse_if_pending(ctx.link());
         let curriculum = match self.parsed.course.clone() {

@@ -1,4 +1,5 @@
-//! A lesson's bundle as ordinary files.
+//! Turns a bundle, which holds the texts and images of an instructor's lessons, into ordinary
+//! files, and chooses their names.
 
 use crate::browser::archive::ArchiveEntry;
 use crate::browser::site;
@@ -10,8 +11,8 @@ const COPY_SUFFIX: &str = "-students";
 /// The most characters of a title that a file name takes.
 const MAX_NAME_CHARS: usize = 100;
 
-/// The bundle plus any missing images that can be downloaded, by their paths relative to the main
-/// file.
+/// Returns the bundle with any missing images that can be downloaded. Their paths are relative to
+/// the main file.
 pub(crate) async fn with_images(own: &OwnLessons) -> Bundle {
     let mut bundle = own.bundle.clone();
     let Some(path) = &own.path else {
@@ -32,7 +33,8 @@ pub(crate) async fn with_images(own: &OwnLessons) -> Bundle {
     bundle
 }
 
-/// The name under which the main file is saved, which `?lesson=` must accept.
+/// Returns the name under which the main file is saved. The name is always one that `?lesson=`
+/// accepts.
 pub(crate) fn main_name(bundle: &Bundle) -> &str {
     let name = bundle.main.as_str();
     if site::is_inside(name) && !name.contains('/') && site::is_lesson_name(name) {
@@ -42,20 +44,23 @@ pub(crate) fn main_name(bundle: &Bundle) -> &str {
     }
 }
 
-/// The title of the main file. A draft may have errors, so the file is not parsed.
+/// Returns the title of the main file. A draft may have errors, so the lines are searched instead
+/// of parsed.
 pub(super) fn title(bundle: &Bundle) -> Option<&str> {
     let mut lines = bundle.text().lines();
     lines.find_map(|line| line.strip_prefix("title:").or(line.strip_prefix("# ")))
 }
 
-/// Whether these lessons are a students' copy.
+/// Returns whether the lessons are a students' copy, from which answers have been withheld.
 pub(super) fn is_copy(course: &Curriculum) -> bool {
     let mut steps = course.lessons.iter().flat_map(|entry| &entry.lesson.steps);
     steps.any(|step| step.withheld)
 }
 
-/// The name under which the main file is downloaded. A name that the author chose is kept. The
-/// page gives every new or pasted lesson the same one, so the title replaces that.
+/// Returns the name under which the main file is downloaded.
+///
+/// A name that the author chose is kept. The page gives every new or pasted lesson the same default
+/// name, which is replaced here by the words of the title.
 pub(super) fn download_name(bundle: &Bundle, is_copy: bool) -> String {
     let own = main_name(bundle);
     let (stem, extension) = own.rsplit_once('.').unwrap_or((own, "md"));
@@ -71,7 +76,7 @@ pub(super) fn download_name(bundle: &Bundle, is_copy: bool) -> String {
     if is_copy && !name.ends_with(COPY_SUFFIX) {
         name += COPY_SUFFIX;
     }
-    // A course may have the title of one of its lessons.
+    // A course may have the same title as one of its lessons, so the name may already be taken.
     let is_taken = |file: &str| file != bundle.main && bundle.files.contains_key(file);
     while is_taken(&format!("{name}.{extension}")) {
         name.insert_str(0, "course-");
@@ -79,8 +84,10 @@ pub(super) fn download_name(bundle: &Bundle, is_copy: bool) -> String {
     format!("{name}.{extension}")
 }
 
-/// The files of a bundle, with the main one under the name `main`. The bundle may come from
-/// anybody's link, so only lessons and images below its folder are included.
+/// Returns the files of a bundle, with the main file under the name `main`.
+///
+/// The bundle may come from anybody's link, so only lessons and images below its folder are
+/// included.
 pub(crate) fn lesson_files(bundle: &Bundle, main: &str) -> Vec<ArchiveEntry> {
     let others = bundle.files.iter().filter_map(|(path, text)| {
         if *path == bundle.main || path == main || !site::is_inside(path) {

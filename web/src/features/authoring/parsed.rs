@@ -1,4 +1,8 @@
-//! The parsed draft: its lesson or course, and its errors and warnings.
+//! Parses the lesson editor's draft into a lesson or a course, and collects its errors and
+//! warnings.
+//!
+//! While the open file has an error, its last valid version is kept, so that the preview has
+//! something to show as the author types.
 
 use quorumscope_course::curriculum::Curriculum;
 use quorumscope_course::lesson::check::Diagnostic;
@@ -13,7 +17,7 @@ use std::rc::Rc;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Finding {
     pub(super) file: String,
-    /// Its line and column.
+    /// The line and column, both counted from 1, if they are known.
     pub(super) position: Option<(usize, usize)>,
     pub(super) is_error: bool,
     pub(super) message: String,
@@ -25,13 +29,13 @@ pub(super) enum Document {
     Course(Rc<Curriculum>),
 }
 
-/// The draft as it was parsed last.
+/// The result of the most recent parse of the draft.
 pub(super) struct Parsed {
     pub(super) own: Rc<OwnLessons>,
     pub(super) is_course: bool,
-    /// All files together, or their first error.
+    /// The course that all files form together, or their first error.
     pub(super) course: Result<Rc<Curriculum>, Finding>,
-    /// The open file; while that has an error, its last valid version.
+    /// The parsed open file. While the file has an error, this is its last valid version.
     pub(super) document: Option<Document>,
     /// Why the open file cannot be shown.
     pub(super) error: Option<Finding>,
@@ -57,7 +61,7 @@ impl Parsed {
         let is_course = bundle.is_course();
         let invalid = |file: &str, error| Finding::of(file, &Diagnostic::error(error));
         let course = bundle.open().map(Rc::new);
-        let course = course.map_err(|it| invalid(&it.file, it.error));
+        let course = course.map_err(|failure| invalid(&failure.file, failure.error));
         let document = match &course {
             _ if draft.file != bundle.main => Lesson::parse(draft.text())
                 .map(|lesson| Document::Lesson(Rc::new(lesson)))
@@ -74,7 +78,9 @@ impl Parsed {
                 .iter()
                 .cloned()
                 .map(Diagnostic::warning);
-            warnings.extend(all.filter_map(|it| Some(Finding::of(entry.file.as_ref()?, &it))));
+            warnings.extend(
+                all.filter_map(|warning| Some(Finding::of(entry.file.as_ref()?, &warning))),
+            );
         }
         let missing = bundle.missing_images();
         warnings.extend(missing.iter().map(|path| missing_image(draft, path)));
@@ -98,6 +104,8 @@ impl Parsed {
         }
     }
 
+    /// Returns the step for `section`, or `None` if the section is not a step. If the parsed lesson
+    /// has too few steps, returns the last one.
     pub(super) fn step(&self, section: LessonSection) -> Option<&Rc<Step>> {
         let (LessonSection::Step(index), steps) = (section, &self.lesson()?.steps) else {
             return None;
@@ -106,7 +114,7 @@ impl Parsed {
     }
 }
 
-/// A warning at the first line that names the image.
+/// Returns a warning about a missing image, placed at the first line that mentions the image.
 fn missing_image(draft: &LessonDraft, path: &str) -> Finding {
     let name = path.rsplit('/').next().unwrap_or(path);
     let mention = draft.bundle.files.iter().find_map(|(file, text)| {

@@ -1,4 +1,5 @@
-//! The preview: the section at the caret as a student sees it, with its answers shown.
+//! The lesson editor's preview, which shows the section at the caret as a student sees it, but with
+//! the answers revealed.
 
 use super::checking::StepResult;
 use super::parsed::Document;
@@ -28,7 +29,7 @@ pub(super) fn panel(editor: &LessonEditor, link: &Scope<LessonEditor>) -> Html {
         Some(_) => t!("The text has an error. This is its last valid version."),
         None => t!("The preview appears when the error is corrected."),
     };
-    // A link to a chapter would leave the editor.
+    // Ignore clicks on links to chapters, since following one would leave the editor.
     let onclick = Callback::from(|event: MouseEvent| {
         let target = event.target_dyn_into::<Element>();
         if target.is_some_and(|target| matches!(target.closest("a[data-chapter]"), Ok(Some(_)))) {
@@ -43,6 +44,7 @@ pub(super) fn panel(editor: &LessonEditor, link: &Scope<LessonEditor>) -> Html {
     }
 }
 
+/// Renders the lesson's section at the caret, with buttons for the previous and next section.
 fn section(
     editor: &LessonEditor,
     lesson: &Lesson,
@@ -99,17 +101,21 @@ fn section(
     }
 }
 
+/// Renders a step's question, task, hint and explanation, filled in with the numbers from `result`.
 fn step(step: &Step, result: &StepResult, images: &Images) -> Html {
     let unknown = Figures::default();
-    let [given, solved] =
-        [&result.given, &result.solved].map(|it| it.as_ref().map_or(&unknown, |it| &it.figures));
+    let [given, solved] = [&result.given, &result.solved].map(|outcome| {
+        outcome
+            .as_ref()
+            .map_or(&unknown, |outcome| &outcome.figures)
+    });
     let heading = match step.task {
         Task::OwnWords => t!("Model answer"),
         _ => t!("Explanation"),
     };
     let task = match &step.task {
         Task::Choice(options) => {
-            html! { <ul class="draft-options">{ for options.iter().map(|it| option(it, given, images)) }</ul> }
+            html! { <ul class="draft-options">{ for options.iter().map(|choice| option(choice, given, images)) }</ul> }
         }
         _ => {
             html! { if let Some(answer) = answer(step, result) { <p class="draft-answer">{ answer }</p> } }
@@ -197,15 +203,15 @@ fn staging(step: &Step, outcome: Option<&Outcome>) -> Html {
         let run = exhibit
             .run
             .and_then(|run| step.runs.get(run))
-            .filter(|it| !it.label.is_empty());
-        html! { <><dt>{ exhibit.label.clone() }</dt><dd>{ exhibit.text() }{ run.map(|it| format!(" · {}", it.label)) }</dd></> }
+            .filter(|run| !run.label.is_empty());
+        html! { <><dt>{ exhibit.label.clone() }</dt><dd>{ exhibit.text() }{ run.map(|run| format!(" · {}", run.label)) }</dd></> }
     };
     let stop = outcome.filter(|_| step.goal().is_none());
     html! {
         <dl class="draft-staging" hidden={step.runs.is_empty()}>
             { for step.runs.iter().filter(|run| !run.hidden).filter_map(run) }
             if let Some(outcome) = stop { <dt>{ t!("Stops at") }</dt><dd>{ format!("{} ms", Figures::number(outcome.stop.ms())) }</dd> }
-            { for stop.iter().flat_map(|it| &it.exhibits).map(exhibit) }
+            { for stop.iter().flat_map(|outcome| &outcome.exhibits).map(exhibit) }
             if let Some(view) = &step.view { <dt>{ t!("View") }</dt><dd>{ view.name.clone() }</dd> }
         </dl>
     }

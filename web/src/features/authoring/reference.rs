@@ -1,9 +1,10 @@
-//! The format tab: a short reference of the lesson format.
+//! The lesson editor's Format tab, a short reference to the lesson format with an example of each
+//! construct.
 
 use quorumscope_engine::{t, text};
 use yew::prelude::*;
 
-/// A group's title, and its examples with what each means.
+/// A group's title, and its examples, each paired with an explanation.
 type Group = (&'static str, &'static [(&'static str, &'static str)]);
 
 const GROUPS: [Group; 5] = [

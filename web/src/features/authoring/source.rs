@@ -1,4 +1,9 @@
-//! The Markdown source: its toolbar, a text area with line numbers, and the findings at the caret.
+//! The lesson editor's source pane: a toolbar, the Markdown in a text area, and the errors and
+//! warnings that apply at the caret.
+//!
+//! A text area cannot show line numbers or highlights, so these are drawn on a copy of the text
+//! behind it. The editor counts offsets in bytes and the browser in UTF-16 units; the functions
+//! here that set the caret convert between the two.
 
 use super::files::{IMAGE_TYPES, Intent, picker};
 use super::parsed::Finding;
@@ -52,8 +57,10 @@ pub(super) fn source(editor: &LessonEditor, link: &Scope<LessonEditor>) -> Html 
     }
 }
 
-/// The open file's parse error if it has one. Otherwise any error in another file, the findings
-/// from running the step at the caret, and the open file's warnings.
+/// Returns the findings to show below the text area.
+///
+/// If the open file has a parse error, that is the only finding. Otherwise the list holds any error
+/// in another file, the findings from running the step at the caret, and the open file's warnings.
 fn current_findings(editor: &LessonEditor) -> Vec<Finding> {
     let parsed = &editor.parsed;
     if let Some(error) = &parsed.error {
@@ -84,7 +91,8 @@ fn toolbar(editor: &LessonEditor, link: &Scope<LessonEditor>) -> Html {
     }
 }
 
-/// A list of errors and warnings; each leads to its line.
+/// Renders a list of errors and warnings, each a button that goes to its line. A finding outside
+/// the `open` file names its own file.
 pub(super) fn findings(all: &[Finding], open: &str, link: &Scope<LessonEditor>) -> Html {
     let item = |finding: &Finding| {
         let file = finding.file.clone();
@@ -111,7 +119,7 @@ pub(super) fn findings(all: &[Finding], open: &str, link: &Scope<LessonEditor>) 
 #[derive(PartialEq, Properties)]
 struct LinesProps {
     text: AttrValue,
-    /// The lines with a finding, and whether it is an error.
+    /// The number of each line that has a finding, and whether that finding is an error.
     marks: Vec<(usize, bool)>,
 }
 
@@ -132,7 +140,7 @@ fn Lines(props: &LinesProps) -> Html {
     html! { <div class="draft-lines" aria-hidden="true">{ for Outline::of(&props.text).lines().enumerate().map(line) }</div> }
 }
 
-/// The position of the caret, in UTF-16 units.
+/// Returns the position of the caret, in UTF-16 units.
 pub(super) fn caret(area: &HtmlTextAreaElement) -> Option<u32> {
     area.selection_start().ok()?
 }
@@ -152,6 +160,7 @@ pub(super) fn apply(area: &HtmlTextAreaElement, text: &str, edit: &TextEdit) {
     set_selection(area, &edited, &edit.selection, true);
 }
 
+/// Selects a byte range of `text`. If `focus` is set, also focuses the text area without scrolling.
 fn set_selection(area: &HtmlTextAreaElement, text: &str, range: &Range<usize>, focus: bool) {
     let units = |end: usize| utf16_len(text.get(..end).unwrap_or(text));
     let _ = area.set_selection_range(units(range.start), units(range.end));
@@ -168,7 +177,7 @@ pub(super) fn place_caret(area: &HtmlTextAreaElement, text: &str, at: usize, foc
     reveal(area, text, at);
 }
 
-/// Scrolls the line of a byte offset near the top.
+/// Scrolls so that the line containing the byte offset `at` is near the top of the pane.
 pub(super) fn reveal(area: &HtmlTextAreaElement, text: &str, at: usize) -> Option<()> {
     let index = text.get(..at)?.matches('\n').count();
     let line = area

@@ -19,20 +19,21 @@ use yew::Callback;
 /// The prefixes of the keys in the database.
 const RECORDS: &str = "lesson-draft:";
 const IMAGES: &str = "lesson-images:";
-/// In session storage, the identifier of this tab's draft. In local storage, a value that changes
-/// with every save, which notifies the other tabs.
+/// A key that is used in two storages. In session storage, it holds the identifier of this tab's
+/// draft. In local storage, it holds a value that changes with every save, which notifies the other
+/// tabs.
 const MARKER: &str = "quorumscope.lesson-draft.v2";
 
-/// One saved version of a draft.
+/// A saved version of a draft.
 #[derive(Clone)]
 pub(super) struct Record {
     key: String,
     /// The identifier that all versions of the draft share.
     id: String,
-    /// The key of its images.
+    /// The database key of the draft's images.
     images: String,
     saved_ms: f64,
-    /// The draft. It lacks its images until [`Record::with_images`] has loaded them.
+    /// The draft, which lacks its images until [`Record::with_images`] has loaded them.
     pub(super) draft: LessonDraft,
 }
 
@@ -45,7 +46,7 @@ fn session_storage() -> Option<web_sys::Storage> {
 }
 
 impl Record {
-    /// A draft that has not been saved yet.
+    /// Creates a record with fresh keys, without saving it yet.
     fn new(draft: LessonDraft) -> Self {
         Self {
             key: unique(RECORDS),
@@ -87,7 +88,7 @@ impl Record {
     }
 }
 
-/// All records, the latest first.
+/// Reads all records, the latest first.
 async fn records(database: &Database) -> Vec<Record> {
     let entries = database.read(RECORDS).await.into_iter();
     let mut all: Vec<Record> = entries
@@ -114,21 +115,21 @@ pub(super) struct Store {
     pub(super) earlier: Vec<Record>,
     /// The record of the open draft; `None` if it has none yet, or another tab has deleted it.
     record: Option<Record>,
-    /// Counts this tab's changes, so that an outdated snapshot is recognized.
+    /// The number of changes that this tab has made, by which an outdated snapshot is recognised.
     revision: u64,
     database: Rc<Database>,
-    /// Is called when saving begins to fail, or succeeds again.
+    /// Called when saving begins to fail, or succeeds again.
     pub(super) on_status: Callback<()>,
     _unload_guard: Option<EventListener>,
 }
 
-/// Calls back whenever another tab saves a draft.
+/// Calls `changed` whenever another tab saves a draft.
 pub(super) fn watch(changed: impl Fn() + 'static) -> Option<EventListener> {
     saving::watch(&[MARKER], changed)
 }
 
 impl Default for Store {
-    /// The template, and no earlier drafts.
+    /// Creates a store that holds the lesson template and no earlier drafts.
     fn default() -> Self {
         let database = Rc::new(Database::default());
         let guarded = Rc::clone(&database);
@@ -162,7 +163,7 @@ impl Store {
         store
     }
 
-    /// Whether the browser has stored all that it was given.
+    /// Returns `false` if the browser has failed to store a change.
     pub(super) fn is_saved(&self) -> bool {
         !self.database.has_failed()
     }
@@ -188,7 +189,9 @@ impl Store {
         }
     }
 
-    /// Takes over other tabs' changes. Returns whether the open draft has changed.
+    /// Adopts the changes that other tabs have made. Returns whether the open draft has changed.
+    ///
+    /// The snapshot is ignored if this tab has saved something since the snapshot was taken.
     pub(super) fn follow(&mut self, snapshot: Snapshot) -> bool {
         if snapshot.revision != self.revision {
             return false;
@@ -220,6 +223,8 @@ impl Store {
         self.save_version(true);
     }
 
+    /// Replaces the open draft's record with a new one. The images are written only if they are
+    /// new, or if the draft had no record.
     fn save_version(&mut self, has_new_images: bool) {
         let mut next = Record::new(self.draft.clone());
         let previous = self.record.take();
@@ -236,9 +241,11 @@ impl Store {
         self.flush();
     }
 
-    /// Opens a new draft. Returns the previous one, unless that had no changes to keep.
+    /// Opens a new draft. Returns the previous draft's record, or `None` if that draft had no
+    /// changes to keep.
     pub(super) fn start(&mut self, mut draft: LessonDraft) -> Option<Record> {
-        // A class keeps its keyword from week to week.
+        // Carry over the keyword for marked work, since a class uses the same one from week to
+        // week.
         if !draft.terms.has_keyword() {
             draft.terms.keyword.clone_from(&self.draft.terms.keyword);
         }
@@ -264,7 +271,8 @@ impl Store {
         previous
     }
 
-    /// Makes the open draft an earlier one if it has changes, and otherwise deletes its record.
+    /// Moves the open draft to the earlier drafts and returns its record. A draft without changes
+    /// is deleted instead.
     fn close(&mut self) -> Option<Record> {
         if !self.draft.modified {
             self.database.delete(&self.record.take()?.key);
@@ -304,6 +312,7 @@ impl Store {
         self.record = Some(record);
     }
 
+    /// Writes the pending changes in the background, and then notifies the other tabs.
     fn flush(&mut self) {
         self.revision += 1;
         let database = Rc::clone(&self.database);

@@ -1,4 +1,8 @@
-//! The grid of cells with the line of the bound, and the movement of the pointer and focus in it.
+//! The grid of the bound map, with a cell for each number of servers (n) and of traitors (f).
+//!
+//! The grid is an HTML table of buttons. The theoretical bound is drawn as a line along the borders
+//! of the cells. Pointing at a cell, or moving to it with the arrow keys, shows its details below
+//! the grid, and a click plays its run.
 
 use super::mark::{legend, sign};
 use super::reading::reading;
@@ -22,14 +26,15 @@ pub(super) struct Props {
     pub(super) play: Callback<Cell>,
 }
 
-/// The map, with the reading of one cell and the legend.
+/// The grid, followed by the details of the selected cell and the legend.
 #[component]
 pub(super) fn Grid(props: &Props) -> Html {
     let Props {
         survey, current, ..
     } = props;
     let pointed = use_state_eq(|| None::<Cell>);
-    // The reading follows the sliders, until the pointer or the focus chooses another cell.
+    // The details show the cell of the run on the stage, until the pointer or the focus chooses
+    // another cell.
     use_effect_with(*current, {
         let pointed = pointed.setter();
         move |_| pointed.set(None)
@@ -38,7 +43,7 @@ pub(super) fn Grid(props: &Props) -> Html {
         n: *survey.map.sizes().start(),
         f: 0,
     };
-    let selected = Some(pointed.unwrap_or(*current)).filter(|it| survey.has(*it));
+    let selected = Some(pointed.unwrap_or(*current)).filter(|cell| survey.has(*cell));
     let selected = selected.unwrap_or(corner);
     let point = Callback::from(move |cell| pointed.set(Some(cell)));
     let mut titles = survey.axis_titles();
@@ -62,7 +67,7 @@ pub(super) fn Grid(props: &Props) -> Html {
     }
 }
 
-/// The rows of cells, and the row of column headers on the side where the axes meet.
+/// Renders the rows of cells, and the row of column headers on the side where the axes meet.
 fn rows(props: &Props, selected: Cell, point: &Callback<Cell>) -> Html {
     let sizes: Vec<u16> = props.survey.map.sizes().collect();
     let traitors = props.survey.map.traitors();
@@ -86,7 +91,7 @@ fn rows(props: &Props, selected: Cell, point: &Callback<Cell>) -> Html {
             }
         };
         let cells = columns.iter().map(place);
-        html! { <tr><th scope="row">{ row }</th>{ for cells.map(|it| square(props, it, selected, point)) }</tr> }
+        html! { <tr><th scope="row">{ row }</th>{ for cells.map(|cell| square(props, cell, selected, point)) }</tr> }
     };
     let header = |column: &u16| html! { <th scope="col">{ column }</th> };
     let headers = html! { <tr><td></td>{ for columns.iter().map(header) }</tr> };
@@ -102,7 +107,7 @@ fn id(cell: Cell) -> String {
     format!("map-{}-{}", cell.n, cell.f)
 }
 
-/// One cell. Those that are just within the bound carry its line on their outer edges.
+/// Renders a cell. Cells that are just within the bound draw the bound's line on their outer edges.
 fn square(props: &Props, cell: Cell, selected: Cell, point: &Callback<Cell>) -> Html {
     let survey = &props.survey;
     let Cell { n, f } = cell;
@@ -144,7 +149,8 @@ fn square(props: &Props, cell: Cell, selected: Cell, point: &Callback<Cell>) -> 
     }
 }
 
-/// The cell that a key leads to, which at the edge is the same one; `None` for any other key.
+/// Returns the cell to which `key` moves the focus, or `None` if `key` is not a navigation key. At
+/// the edge of the map, the focus stays on `from`.
 fn neighbour(survey: &Survey, from: Cell, key: &str, upright: bool) -> Option<Cell> {
     let (right, down, steps) = match key {
         "ArrowLeft" => (-1, 0, 1),
@@ -163,7 +169,7 @@ fn neighbour(survey: &Survey, from: Cell, key: &str, upright: bool) -> Option<Ce
     let next = |cell: &Cell| {
         let n = cell.n.checked_add_signed(more_n)?;
         let f = cell.f.checked_add_signed(more_f)?;
-        Some(Cell { n, f }).filter(|it| survey.has(*it))
+        Some(Cell { n, f }).filter(|cell| survey.has(*cell))
     };
     let way = std::iter::successors(next(&from), next);
     way.take(steps).last().or(Some(from))

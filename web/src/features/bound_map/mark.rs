@@ -9,12 +9,13 @@ pub(super) fn sign(mark: Mark) -> Html {
     html! { <svg viewBox="0 0 24 24" aria-hidden="true"><path d={mark.svg_path()} /></svg> }
 }
 
-/// A sign on its colour, to stand beside a text.
+/// Renders a sign on its background colour, for use beside a text.
 pub(super) fn sample(mark: Mark) -> Html {
     html! { <span class="map-sample" data-mark={mark.name()}>{ sign(mark) }</span> }
 }
 
-/// Explains the marks that the map has, the line, and the frame around the current cell.
+/// Renders the legend, which explains the bound's line, the frame around the current cell, and each
+/// mark that occurs on the map.
 pub(super) fn legend(survey: &Survey, current: Cell) -> Html {
     let entry = |mark: Mark| html! { <li>{ sample(mark) }{ mark.meaning() }</li> };
     let Cell { n, f } = current;

@@ -1,6 +1,11 @@
-//! The view "Which n and f work?", below the stage: for each number of servers and of traitors, the
-//! worst outcome of several real runs, with the bound of the theory drawn over them. A click on a
-//! cell plays its run, and the map stays. In a figure, it is a picture whose rows are the steps.
+//! The view "Which n and f work?", a map that appears below the stage.
+//!
+//! For each number of servers (n) and of traitors (f), the map shows the worst outcome of several
+//! simulated attacks, with the theoretical bound drawn over the results. Clicking a cell plays its
+//! run, while the map stays open. The runs and their results are called a *survey*, and are
+//! computed on workers.
+//!
+//! In an embedded figure, the map is a picture instead, and its rows are the figure's steps.
 
 mod grid;
 mod mark;
@@ -54,6 +59,7 @@ impl Feature for Entry {
     }
 }
 
+/// The interactive map, with its settings, progress bar and export buttons.
 #[component]
 fn Panel(context: &PageContext) -> Html {
     let view = &context.view;
@@ -61,7 +67,7 @@ fn Panel(context: &PageContext) -> Html {
     let cost = view.ui.bottom.cost;
     let cost = cost.filter(|cost| survey.metric(*cost).is_some());
     let play = use_play(context, &survey);
-    // On a phone, the map lies below the first screen. Whoever opens it wants to see it.
+    // On a phone, the map lies below the first screen, so scroll to it when it opens.
     let scroll = context.on(UiAction::ScrollTo(PageRegion::Bottom));
     use_effect_with(view.ui.is_column(), move |is_below| {
         if *is_below {
@@ -82,8 +88,10 @@ fn Panel(context: &PageContext) -> Html {
     }
 }
 
-/// Plays a cell's worst run, as one change that can be undone. The callback stays the same during
-/// playback, so that the grid is not rendered again for every frame.
+/// Returns a callback that plays a cell's worst run, as one change that can be undone.
+///
+/// The callback stays the same during playback, so that the grid is not rendered again for every
+/// frame.
 #[hook]
 fn use_play(context: &PageContext, survey: &Survey) -> Callback<Cell> {
     let act = context.act.clone();
@@ -109,7 +117,8 @@ fn use_play(context: &PageContext, survey: &Survey) -> Callback<Cell> {
     })
 }
 
-/// The buttons that save the map, as those of a sweep do. They wait for the last run.
+/// Renders the buttons that save the map, like those of a sweep. They are disabled until the last
+/// run is done.
 fn exports(survey: &Survey, cost: Option<Cost>) -> Html {
     let button = |label: &'static str, size: Option<Size>| {
         let disabled = !survey.is_complete();
@@ -135,7 +144,7 @@ fn exports(survey: &Survey, cost: Option<Cost>) -> Html {
     }
 }
 
-/// How many of the runs are done.
+/// Renders a progress bar for the survey's runs.
 fn progress(survey: &Survey) -> Html {
     let all = survey.map.attempts().len();
     let (state, status) = if survey.is_complete() {

@@ -1,11 +1,12 @@
-//! The details of one cell: its place, and the outcome and the cost of each attack.
+//! The details of one cell of the bound map: its position, and the outcome and cost of each attack.
 
 use super::mark::sample;
 use quorumscope_model::bound_map::{Mark, Survey};
 use quorumscope_systems::bound_map::{Cell, Cost};
 use yew::prelude::*;
 
-/// The outcome of each attack in a cell. The one that the cell plays is marked.
+/// Renders the outcome of each attack in a cell, and highlights the attack that a click on the cell
+/// plays.
 pub(super) fn reading(survey: &Survey, cell: Cell, cost: Option<Cost>) -> Html {
     let played = survey.worst(cell).map(|run| run.attempt);
     let entry = |number: usize| {

@@ -1,4 +1,5 @@
-//! The settings that move the bound, and the switch that shows a cost.
+//! The controls above the bound map: the settings that move the bound, and the switch between
+//! outcomes and costs.
 
 use crate::widgets::fields::parameters::{Control, ParameterGroup, control};
 use crate::widgets::stepper::Stepper;
@@ -12,7 +13,8 @@ use quorumscope_model::bound_map::Survey;
 use quorumscope_systems::bound_map::Cost;
 use yew::prelude::*;
 
-/// The fields of the settings that move the bound. They edit the scenario on the stage.
+/// Renders a field for each setting that moves the bound. The fields edit the scenario on the
+/// stage.
 pub(super) fn fields(context: &PageContext) -> Html {
     let scenario = &context.view.scenario;
     let field = |parameter: &'static Parameter| {
@@ -37,7 +39,7 @@ pub(super) fn fields(context: &PageContext) -> Html {
     parameters.filter_map(field).collect()
 }
 
-/// What the quorum of the run on the stage means for other cells.
+/// Explains how the quorum setting of the run on the stage applies to the other cells.
 fn quorum_rule(quorum: Option<i64>, n: u16) -> String {
     match quorum {
         Some(quorum) => t!(
@@ -52,7 +54,7 @@ fn quorum_rule(quorum: Option<i64>, n: u16) -> String {
     }
 }
 
-/// A button for each choice, so that one click compares two maps.
+/// Renders a button for each choice, so that a single click switches between two maps.
 fn switch(props: &ChoiceProps) -> Html {
     let button = |(value, title): &(AttrValue, AttrValue)| {
         let chosen = value.to_string();
@@ -62,7 +64,8 @@ fn switch(props: &ChoiceProps) -> Html {
     html! { <div class="map-switch" role="group" aria-label={props.label.clone()}>{ for props.options.iter().map(button) }</div> }
 }
 
-/// The choice between the outcomes alone and each cost that the system measures.
+/// Renders the switch that chooses whether cells show their outcome or one of the costs that the
+/// system measures.
 pub(super) fn cost_switch(context: &PageContext, survey: &Survey, chosen: Option<Cost>) -> Html {
     let button = |cost: Option<Cost>, title: &'static str| {
         html! { <button type="button" class="button" aria-pressed={(cost == chosen).to_string()} onclick={context.on(UiAction::ShowCost(cost))}>{ title }</button> }

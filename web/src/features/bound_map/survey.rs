@@ -1,4 +1,8 @@
-//! Makes the runs of a map on the pool of workers.
+//! Simulates the runs of a bound map on a pool of workers, and collects their results in a
+//! `Survey`.
+//!
+//! The work starts once the settings have stopped changing, and is abandoned when the map is no
+//! longer shown.
 
 use crate::browser::pool::Pool;
 use crate::browser::window::deadline;
@@ -13,14 +17,16 @@ use yew::prelude::*;
 
 /// The least time between two redraws while results arrive, in milliseconds.
 const REDRAW_MS: f64 = 100.0;
-/// How long a setting must rest before its map is started, in milliseconds. A slider that is dragged
-/// would otherwise start new workers for each of its values.
+/// How long a setting must stay unchanged before its map is started, in milliseconds. Dragging a
+/// slider would otherwise start new workers for each of its values.
 const REST_MS: u32 = 150;
 
-/// The map of a scenario. The component renders again as results arrive.
+/// Returns the survey of a scenario's map, with the results so far. The calling component renders
+/// again as more results arrive.
 #[hook]
 pub(super) fn use_survey(scenario: &Rc<Scenario>) -> Survey {
-    // Another n or f gives the same survey, so the work on it goes on.
+    // A scenario that differs only in n or f has the same survey, so the work on that survey
+    // continues.
     let kept = use_memo(Rc::clone(scenario), |scenario| {
         Survey::of(BoundMap::new(scenario))
     });
@@ -46,7 +52,8 @@ pub(super) fn use_survey(scenario: &Rc<Scenario>) -> Survey {
     survey
 }
 
-/// Makes the remaining runs of a map, until it is complete or no longer shown.
+/// Simulates the remaining runs of a map and passes the progress to `report`, until the map is
+/// complete or `is_over` is set.
 async fn measure(
     mut survey: Survey,
     report: UseStateSetter<Option<Survey>>,

@@ -1,5 +1,9 @@
-//! The banner shown when a protocol rule is removed, and the exercise (`Challenge`) in which the
-//! user injects faults to exploit that.
+//! The banner that appears when a rule has been removed from a protocol, and the challenge to
+//! exploit the missing rule.
+//!
+//! In the challenge, the user injects faults until the property that the rule protects is violated.
+//! Each attempt is judged in the background, and counts only if the correct protocol survives the
+//! same script.
 
 use crate::browser::icons::icon;
 use crate::browser::tasks::pause;
@@ -32,7 +36,8 @@ impl Feature for Entry {
 /// The time slice for checking an attempt, in milliseconds.
 const SLICE: f64 = 8.0;
 
-/// The banner, if a protocol rule is removed. It does not name the rule while faults are hidden.
+/// Renders the banner, if a rule of the protocol is removed. The banner does not name the rule
+/// while faults are hidden.
 fn banner(context: &PageContext) -> Html {
     let ui = &context.view.ui;
     let scenario = &context.view.scenario;
@@ -61,8 +66,8 @@ fn banner(context: &PageContext) -> Html {
         if is_compared {
             act.emit(UiAction::Compare(None).into());
         }
-        act.emit(Action::Edit(Edit::standalone(|it| {
-            rules::without(it, None)
+        act.emit(Action::Edit(Edit::standalone(|scenario| {
+            rules::without(scenario, None)
         })));
     });
     html! {
@@ -115,7 +120,8 @@ fn Challenge(Props { context, rule }: &Props) -> Html {
     }
 }
 
-/// Checks the attempt in the background; `None` until that is done.
+/// Judges the scenario in the background, as an attempt to violate `property`. Returns `None` until
+/// the verdict is ready.
 #[hook]
 fn use_verdict(scenario: &Rc<Scenario>, property: &'static str) -> Option<Ending> {
     let checked = use_state(|| None::<(Rc<Scenario>, Ending)>);
@@ -140,7 +146,8 @@ fn use_verdict(scenario: &Rc<Scenario>, property: &'static str) -> Option<Ending
     current.map(|(_, verdict)| *verdict)
 }
 
-/// The CSS class and status text. The verdict appears once playback reaches it.
+/// Returns the CSS class and the text of the challenge's status. The verdict is shown only once
+/// playback has reached it.
 fn challenge_status(
     view: &View,
     rule: &RemovableRule,

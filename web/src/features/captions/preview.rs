@@ -1,4 +1,5 @@
-//! A preview of the instant under the pointer on the scrubber.
+//! Previews the instant under the pointer while it hovers over the scrubber, the slider of the
+//! timeline.
 
 use crate::widgets::PageContext;
 use crate::widgets::timeline::instant;
@@ -14,7 +15,8 @@ const DEPTH: usize = 2_000;
 /// No preview is shown within this fraction of the timeline from the thumb.
 const NEAR: f64 = 0.02;
 
-/// The instant under the pointer: when it is, in which phase the run is there, what happens.
+/// Renders the preview bubble, which gives the time under the pointer, the protocol's phase at that
+/// time, and what happens there.
 pub(crate) fn preview(context: &PageContext) -> Html {
     let view = &context.view;
     let at = |part: f64| view.timeline.time_at(part);
@@ -38,7 +40,8 @@ pub(crate) fn preview(context: &PageContext) -> Html {
     }
 }
 
-/// The last message and the last narrated line at or before `at`.
+/// Returns the phase and the narration at the time `at`. The phase is the kind and round of the
+/// last message that was delivered or dropped.
 fn around(view: &View, at: Time) -> (String, String) {
     view.events(|events| {
         let transit = events

@@ -12,7 +12,7 @@ use quorumscope_scene::text::hundredths;
 use quorumscope_session::target::Target;
 use yew::prelude::*;
 
-/// The hint for the partition tool, or for a drag from a node.
+/// Renders the hint for the partition tool, or for a drag from a node.
 pub(crate) fn hint(context: &PageContext) -> Html {
     let text = stroke_hint(&context.view);
     let cancel = context.view.ui.tools.partitioning.then(|| {
@@ -26,18 +26,24 @@ pub(crate) fn hint(context: &PageContext) -> Html {
     html! { <p class="hint" hidden={text.is_none()}>{ text.unwrap_or_default() }{ cancel }</p> }
 }
 
-/// The hint that nodes can be broken, until the visitor has done that once.
+/// Renders the hint that nodes can be broken, in a free place on the stage, until the visitor has
+/// broken one.
 pub(crate) fn first_hint(context: &PageContext) -> Html {
-    /// Its size in CSS pixels, at the default text size.
+    /// The hint's width and height in CSS pixels, at the default text size.
     const SIZE: (f32, f32) = (120.0, 32.0);
     let view = &context.view;
     let viewport = &context.view.ui.viewport;
     let zoom = viewport.scale / viewport.text_scale;
-    let is_busy = view.clock.playing || view.present.in_flight_by_kind.iter().any(|it| *it > 0);
+    let is_busy = view.clock.playing
+        || view
+            .present
+            .in_flight_by_kind
+            .iter()
+            .any(|count| *count > 0);
     let size = (SIZE.0 / zoom, SIZE.1 / zoom);
     let place = || free_place(size, &view.present, &view.layout(), is_busy);
     let style = view.hints_at_breaking().then(place).flatten().map(|place| {
-        let [x, y] = [place.x, place.y].map(|it| hundredths(it * viewport.scale));
+        let [x, y] = [place.x, place.y].map(|coordinate| hundredths(coordinate * viewport.scale));
         format!("left:{x}px;top:{y}px")
     });
     let text = style
@@ -86,7 +92,8 @@ fn link_drag_hint(view: &View, stroke: Stroke) -> String {
     }
 }
 
-/// The name of the selected or hovered item, with buttons for its menu and to deselect it.
+/// Renders the chip that names the selected or hovered item, with buttons to open its menu, inspect
+/// it and deselect it.
 pub(crate) fn chip(context: &PageContext) -> Html {
     let view = &context.view;
     let hovered = view.ui.selection.hovered;
@@ -97,10 +104,10 @@ pub(crate) fn chip(context: &PageContext) -> Html {
     let named = evidence
         .filter(|evidence| evidence.run == 0)
         .map(|evidence| Target::Event(evidence.event));
-    let chosen = chosen.filter(|it| Some(*it) != named);
+    let chosen = chosen.filter(|target| Some(*target) != named);
     let shown = hovered.or(chosen);
     let selected = chosen.is_some() && shown == chosen;
-    // A node's menu opens with a click on it.
+    // A node needs no button for its menu, because a click on the node opens the menu.
     let has_actions = view.ui.mode.offers_editors()
         && !matches!(view.fault_target(), None | Some(Target::Node(_)));
     let busy = view.ui.tools.partitioning || view.ui.tools.stroke.is_some();

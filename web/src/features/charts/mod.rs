@@ -1,4 +1,7 @@
 //! The charts below the stage, with their captions, controls and tables.
+//!
+//! A chart is painted on a canvas by `painter`. This module renders the HTML around the canvas,
+//! which includes a table of the same data and the keyboard handling for the chart's cursor.
 
 mod painter;
 
@@ -40,7 +43,7 @@ impl Feature for Entry {
 /// The table's row limit; exports have all rows.
 const MAX_ROWS: usize = 300;
 
-/// The caption, controls and data table of the open chart.
+/// Renders the caption, controls and data table of the open chart, or says why the chart is hidden.
 fn chart_text(context: &PageContext) -> Html {
     let Some((chart, plot)) = context.view.chart().zip(context.view.plot.as_ref()) else {
         if context.view.ui.visibility().chart_awaits_answer() {
@@ -77,7 +80,7 @@ fn chart_text(context: &PageContext) -> Html {
     }
 }
 
-/// The toggle that reveals Byzantine nodes in a chart of one node's knowledge.
+/// Renders the toggle that reveals Byzantine nodes in a chart of one node's knowledge.
 fn reveal_toggle(context: &PageContext, chart: &Chart) -> Html {
     let on = context.view.ui.bottom.revealed;
     let picked = matches!(chart.plot, ChartSource::Picked(_));
@@ -87,7 +90,7 @@ fn reveal_toggle(context: &PageContext, chart: &Chart) -> Html {
     }
 }
 
-/// The field for the setting that a sweep chart lets the user adjust.
+/// Renders a field for the setting that a sweep chart lets the user adjust, if there is one.
 fn parameter_field(context: &PageContext, chart: &Chart) -> Html {
     let scenario = &context.view.scenario;
     let control = match chart.plot {
@@ -124,7 +127,7 @@ fn parameter_field(context: &PageContext, chart: &Chart) -> Html {
     }
 }
 
-/// Moves the chart cursor with the arrow keys.
+/// Returns a handler that moves the chart's cursor with the arrow keys, and removes it with Escape.
 fn on_key(context: &PageContext) -> Callback<KeyboardEvent> {
     let act = context.act.clone();
     let reading = context.view.ui.bottom.cursor;
@@ -147,6 +150,8 @@ fn on_key(context: &PageContext) -> Callback<KeyboardEvent> {
         };
         event.prevent_default();
         event.stop_propagation();
+        // The cursor's coordinates are fractions of the plot. Move to the centre of the
+        // neighbouring column or row.
         let next = |current: f64, step: f64, count: usize| {
             let count = count as f64;
             (((current * count).floor() + step).clamp(0.0, count - 1.0) + 0.5) / count
@@ -185,7 +190,7 @@ fn AsTable(props: &AsTableProps) -> Html {
 }
 
 fn table(table: &ChartTable) -> Html {
-    // Localize numbers, which the table holds in export format.
+    // Localise the numbers, which the table holds in the export format.
     let cell = |cell: &String| match number::parse_decimal(cell) {
         Some(_) => numeral(cell),
         None => cell.clone(),
@@ -209,7 +214,7 @@ fn table(table: &ChartTable) -> Html {
     }
 }
 
-/// The open chart with its caption, and the same chart for a lesson's second run.
+/// Renders the open chart with its caption, and the same chart for a lesson's second run.
 fn charts(context: &PageContext) -> Html {
     let view = &context.view;
     let [first, second] = painter::canvases();

@@ -1,4 +1,5 @@
-//! Paints the open chart of each run, when it has changed.
+//! Paints the open chart for the main run and for a lesson's second run. A chart is painted again
+//! only when its inputs have changed.
 
 use crate::browser::surface::Surface;
 use crate::browser::theme::Theme;
@@ -11,7 +12,7 @@ use std::rc::Rc;
 use yew::NodeRef;
 
 thread_local! {
-    /// The chart of the main run, and that of a lesson's second run.
+    /// The painters of the main run's chart and of the second run's chart.
     static CHARTS: RefCell<[ChartPainter; 2]> = RefCell::default();
 }
 
@@ -23,30 +24,33 @@ struct ChartPainter {
     version: u64,
 }
 
-/// What a chart is painted from; it is repainted when any of this changes.
+/// The inputs from which a chart is painted. A change in any of them causes a repaint.
 #[derive(Clone, Default)]
 struct ChartInputs {
-    /// Without a plot, the canvas is empty.
+    /// The data to plot. Without a plot, the canvas is empty.
     plot: Option<Rc<Plot>>,
-    /// The plot that it shares its axes with.
+    /// The other run's plot, with which this chart shares its axes.
     other: Option<Rc<Plot>>,
     cursor: Option<(f64, f64)>,
     has_land: bool,
 }
 
 impl ChartInputs {
-    /// What tells these inputs from others, without comparing their data.
+    /// Returns a value that identifies these inputs cheaply, by comparing plots by address instead
+    /// of by content.
     fn identity(&self) -> impl PartialEq {
-        let plots = [&self.plot, &self.other].map(|it| it.as_ref().map(Rc::as_ptr));
+        let plots = [&self.plot, &self.other].map(|plot| plot.as_ref().map(Rc::as_ptr));
         (plots, self.cursor, self.has_land)
     }
 }
 
-/// The `ref`s of the two canvases.
+/// Returns the `ref`s of the two canvases.
 pub(super) fn canvases() -> [NodeRef; 2] {
-    CHARTS.with_borrow(|all| all.each_ref().map(|it| it.surface.node.clone()))
+    CHARTS.with_borrow(|all| all.each_ref().map(|painter| painter.surface.node.clone()))
 }
 
+/// Paints both charts, and gives `state` the main chart's scene and a function that converts points
+/// to its axes.
 pub(super) fn paint(state: &mut State, theme: &Rc<Theme>) {
     let main = ChartInputs {
         plot: state.view.plot.clone(),
@@ -73,7 +77,8 @@ pub(super) fn paint(state: &mut State, theme: &Rc<Theme>) {
 }
 
 impl ChartPainter {
-    /// Returns the scene and its size, if it was painted anew.
+    /// Paints the chart if necessary. Returns the new scene and its size, or `None` if nothing was
+    /// painted.
     fn paint(
         &mut self,
         inputs: &ChartInputs,

@@ -1,4 +1,5 @@
-//! The aligned diagrams of all runs, and what the bar of the bottom panel says about the runs.
+//! The bottom panel during a comparison: the aligned diagrams of all runs, and the label that says
+//! which runs the panel shows.
 
 use crate::browser::surface::Surface;
 use crate::browser::theme::Theme;
@@ -19,11 +20,12 @@ thread_local! {
     static CANVAS: RefCell<Surface> = RefCell::default();
 }
 
+/// Renders the canvas for the aligned diagrams, or returns `None` if the runs are not aligned.
 pub(super) fn picture(view: &View) -> Option<Html> {
     let description = view
         .is_aligned()
         .then(|| Alignment::of(view).description())?;
-    let canvas = CANVAS.with_borrow(|it| it.node.clone());
+    let canvas = CANVAS.with_borrow(|surface| surface.node.clone());
     Some(
         html! { <canvas ref={canvas} class="aligned" role="img" aria-label={description}></canvas> },
     )
@@ -32,16 +34,21 @@ pub(super) fn picture(view: &View) -> Option<Html> {
 pub(super) fn paint(state: &mut State, theme: &Rc<Theme>) {
     if state.view.is_aligned() {
         let version = pictures::diagram_version(state);
-        CANVAS.with_borrow_mut(|it| it.show(version, theme, &mut |size| scene(state, size)));
+        CANVAS.with_borrow_mut(|surface| {
+            surface.show(version, theme, &mut |size| scene(state, size))
+        });
     }
 }
 
-/// Says which runs the bottom panel shows. A lesson labels its diagrams itself, and neither a
-/// chart that sweeps a setting nor a panel with runs of its own shows a single run.
+/// Renders the label that says which runs the bottom panel shows, with a checkbox to align all
+/// runs.
+///
+/// Returns `None` in a lesson, which labels its diagrams itself. A chart that sweeps a setting and
+/// a panel with runs of its own get no label either, since they do not show a single run.
 pub(super) fn bar(context: &PageContext) -> Option<Html> {
     let view = &context.view;
     view.comparison.as_ref()?;
-    let is_sweep = (view.chart()).is_some_and(|it| matches!(it.plot, ChartSource::Sweep(_)));
+    let is_sweep = (view.chart()).is_some_and(|chart| matches!(chart.plot, ChartSource::Sweep(_)));
     let panel = view.ui.bottom.panel;
     let has_no_run = panel == BottomPanel::Hidden || panel.has_own_runs();
     if view.ui.place.study.is_some() || has_no_run || is_sweep {

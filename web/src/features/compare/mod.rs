@@ -1,4 +1,7 @@
-//! Two or three runs side by side: the stages of the other runs, and the verdict of each.
+//! Shows two or three runs side by side.
+//!
+//! The player draws the main run. This feature adds the stages of the other runs, a footer under
+//! every stage with the run's verdict and totals, the aligned diagrams and a side panel.
 
 mod diagrams;
 mod panel;
@@ -64,7 +67,8 @@ impl Feature for Entry {
     }
 }
 
-/// The stages of the comparison runs. The second run's canvas stays mounted for the renderer.
+/// Renders the stages of the comparison runs. The second run's canvas is only hidden when unused,
+/// so that it stays mounted for the renderer.
 fn stages(context: &PageContext) -> Html {
     let view = &context.view;
     let is_before = view
@@ -85,7 +89,7 @@ fn stages(context: &PageContext) -> Html {
     })
 }
 
-/// The canvas and the footer of a comparison run.
+/// Renders the canvas and the footer of a comparison run.
 fn stage(context: &PageContext, other: Option<&ComparisonRun>, canvas: &NodeRef) -> Html {
     let label = other.map(|other| {
         let title = &other.title;
@@ -103,15 +107,16 @@ fn stage(context: &PageContext, other: Option<&ComparisonRun>, canvas: &NodeRef)
     }
 }
 
-/// The footer under the canvas of a comparison run, or else of the main run: its verdict and totals.
+/// Renders the verdict and totals under the canvas of the run `other`, or of the main run if
+/// `other` is `None`.
 fn footer(context: &PageContext, other: Option<&ComparisonRun>) -> Html {
     let view = &context.view;
     if view.comparison.is_none() {
         return html! { <div class="sums" hidden=true></div> };
     }
-    let present = other.map_or(&view.present, |it| &it.present);
-    // The canvas shows only the system's name, so any other variation needs a title. One of three
-    // canvases may have no room even for that.
+    let present = other.map_or(&view.present, |run| &run.present);
+    // The canvas shows only the system's name, so a run that differs in anything else needs a
+    // title. With three canvases, there may be no room even for the name, so the footer shows it.
     let study = view.ui.place.study.as_ref();
     let title = other.filter(|_| present.spec == view.present.spec && study.is_none());
     let name = view.third_run.as_ref().map(|_| short_title(present.spec));

@@ -1,4 +1,8 @@
-//! The panel *Side by side*: the choice of the other runs, what differs, and the metrics of all.
+//! The side panel *Side by side*, in which the user chooses what to compare the run with.
+//!
+//! The choice is a *variation* of the main scenario, such as another system. The panel then lists
+//! the faults that had to be adapted or left out for the other runs, the properties that each run
+//! violates, and a table of all runs' metrics.
 
 use crate::browser::download::BYTE_ORDER_MARK;
 use crate::browser::window;
@@ -24,7 +28,7 @@ use std::iter::once;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// A metric, with its value in each run.
+/// A metric's name, and its value in each run.
 type MetricRow = (String, Vec<String>);
 
 fn violated_titles(present: &Present) -> Vec<String> {
@@ -37,7 +41,7 @@ fn violated_titles(present: &Present) -> Vec<String> {
         .collect()
 }
 
-/// The comparison panel: the choice of a variation, and the results.
+/// Renders the panel: the menu of variations, and the results of the comparison.
 pub(super) fn panel(context: &PageContext) -> Html {
     let view = &context.view;
     let lead = match view.third_run {
@@ -60,7 +64,7 @@ pub(super) fn panel(context: &PageContext) -> Html {
     }
 }
 
-/// Whether the runs are of different systems of one family.
+/// Returns whether the compared runs use different systems of the same family.
 fn is_one_family(view: &View) -> bool {
     let own = view.scenario.spec.name;
     let is_relative = |name| name != own && family(own).contains(&name);
@@ -70,7 +74,7 @@ fn is_one_family(view: &View) -> bool {
             .all(|run| is_relative(run.scenario.spec.name))
 }
 
-/// Throughput against n. It is a sweep, whose code loads on demand.
+/// Shows throughput against the number of servers. This is a sweep, whose code is loaded on demand.
 #[component]
 fn Throughput(context: &PageContext) -> Html {
     let has_failed = loader::use_feature(Id::Sweep);
@@ -90,7 +94,8 @@ struct VariationSelectProps {
     act: Callback<Action>,
 }
 
-/// The list of variations. A component of its own, so that playback does not revalidate each one.
+/// The menu of variations. This is a separate component so that playback does not validate every
+/// variation again.
 #[component]
 fn VariationSelect(props: &VariationSelectProps) -> Html {
     let scenario = &props.scenario;
@@ -117,7 +122,8 @@ fn VariationSelect(props: &VariationSelectProps) -> Html {
     }
 }
 
-/// The comparison: omitted faults, metrics, and a button to the first difference.
+/// Renders the results of the comparison: adapted and omitted faults, violations, metrics, and a
+/// button that goes to the first difference.
 fn results(context: &PageContext, second: &ComparisonRun) -> Html {
     let view = &context.view;
     let (result, difference) = view.compare_with(second);
@@ -169,7 +175,7 @@ fn results(context: &PageContext, second: &ComparisonRun) -> Html {
     }
 }
 
-/// The button that makes a comparison run the only one.
+/// Renders the button that ends the comparison and keeps only the run `other`.
 fn alone_button(context: &PageContext, other: &ComparisonRun) -> Html {
     let act = context.act.clone();
     let scenario = Rc::clone(&other.scenario);
@@ -192,13 +198,14 @@ fn faults(view: &View) -> Html {
         let remarks: Vec<String> = all.filter_map(|run| remark(view, run, index)).collect();
         if !remarks.is_empty() {
             let text = sentence(&action.unbound(), &view.scenario, None, false).text;
-            items.push(html! { <li key={index.to_string()}>{ text }{ for remarks.iter().map(|it| html! { <>{ " " }<span class="why">{ it }</span></> }) }</li> });
+            items.push(html! { <li key={index.to_string()}>{ text }{ for remarks.iter().map(|remark| html! { <>{ " " }<span class="why">{ remark }</span></> }) }</li> });
         }
     }
     html! { <ul class="counterparts" hidden={items.is_empty()}>{ for items }</ul> }
 }
 
-/// What has become of the main run's action at this index in another run, if that is remarkable.
+/// Describes how the main script's action at `index` was left out, adapted or ineffective in the
+/// run `other`. Returns `None` if there is nothing to say.
 fn remark(view: &View, other: &ComparisonRun, index: usize) -> Option<String> {
     if let Some((_, why)) = other.omitted.iter().find(|(of, _)| *of == index) {
         return Some(match view.third_run {
@@ -212,7 +219,7 @@ fn remark(view: &View, other: &ComparisonRun, index: usize) -> Option<String> {
     let occasion = changed
         .filter(|_| index == 0)
         .and_then(|_| occasion(&other.scenario));
-    let sentences = changed.map(|(_, it)| describe(it)).into_iter();
+    let sentences = changed.map(|(_, action)| describe(action)).into_iter();
     let sentences = sentences.chain(occasion.map(String::from));
     let fault = Vec::from_iter(sentences.chain(without_effect(view, other, index))).join(" ");
     (!fault.is_empty()).then(|| t!("In {system}: {fault}", system = other.title, fault))
@@ -226,7 +233,8 @@ fn violations(run: &str, present: &Present) -> String {
     }
 }
 
-/// Message counts by kind, if the systems differ.
+/// Lists the messages that each run has sent, by kind. Renders no lines if all runs use the same
+/// system.
 fn message_breakdown(runs: &[(&str, &Present)]) -> Html {
     let part = |&(run, present): &(&str, &Present)| {
         let kinds = present.kinds.iter().zip(&present.stats.sent);
@@ -240,13 +248,16 @@ fn message_breakdown(runs: &[(&str, &Present)]) -> Html {
         let overhead = (!overhead.is_empty()).then(|| t(overhead));
         html! { <p>{ sent }{ " " }{ overhead }</p> }
     };
-    let differ = runs.iter().any(|(_, it)| it.spec != runs[0].1.spec);
+    let differ = runs
+        .iter()
+        .any(|(_, present)| present.spec != runs[0].1.spec);
     html! { <div class="counted">{ for runs.iter().filter(|_| differ).map(part) }</div> }
 }
 
-/// The metrics that all runs have. `difference` compares the first two.
+/// Returns a table row for each metric that all runs have. `difference` compares the first two
+/// runs.
 fn rows(view: &View, difference: &Difference, runs: &[(&str, &Present)]) -> Vec<MetricRow> {
-    let third = view.third_run.as_ref().map(|it| view.compare_with(it).1);
+    let third = view.third_run.as_ref().map(|run| view.compare_with(run).1);
     let extended = |(name, values): &(String, [String; 2])| {
         let mut values = values.to_vec();
         if let Some(third) = &third {
@@ -257,7 +268,7 @@ fn rows(view: &View, difference: &Difference, runs: &[(&str, &Present)]) -> Vec<
     };
     let violated = runs
         .iter()
-        .map(|(_, it)| match violated_titles(it).join(", ") {
+        .map(|(_, present)| match violated_titles(present).join(", ") {
             none if none.is_empty() => t!("none violated").into(),
             names => names,
         });
@@ -271,15 +282,18 @@ fn rows(view: &View, difference: &Difference, runs: &[(&str, &Present)]) -> Vec<
         .collect()
 }
 
-/// The row of message delays, if each run has such a number.
+/// Returns the row that counts message delays without faults, or `None` if a run has no such
+/// number.
 fn message_delays(view: &View) -> Option<MetricRow> {
     let others = view.compared_runs().map(|run| run.message_delays[1]);
     let all = once(view.comparison.as_ref()?.message_delays[0]).chain(others);
-    let values = all.map(|it| Some(it?.to_string())).collect::<Option<_>>()?;
+    let values = all
+        .map(|delays| Some(delays?.to_string()))
+        .collect::<Option<_>>()?;
     Some((t!("Message delays without faults").into(), values))
 }
 
-/// The button that seeks to the first difference.
+/// Renders the button that seeks to the first difference between the runs, if there is one.
 fn divergence_button(context: &PageContext, difference: &Difference) -> Html {
     let Some((_, at)) = difference.first else {
         return html! {};
@@ -289,13 +303,13 @@ fn divergence_button(context: &PageContext, difference: &Difference) -> Html {
     html! { <button type="button" class="button" {onclick}>{ t!("Go to the first difference, at {at} ms", at) }</button> }
 }
 
-/// The table as a CSV data URL.
+/// Encodes the table as a CSV file in a `data:` URL.
 fn csv_url(titles: &[&str], rows: &[MetricRow]) -> String {
     let cell = |text: &str| format!("\"{}\"", inert(text).replace('"', "\"\""));
     let head = titles.iter().map(|title| cell(title));
     let mut lines = vec![Vec::from_iter(once(String::new()).chain(head)).join(",")];
     for (name, values) in rows {
-        lines.push(Vec::from_iter(once(name).chain(values).map(|it| cell(it))).join(","));
+        lines.push(Vec::from_iter(once(name).chain(values).map(|text| cell(text))).join(","));
     }
     let text = js_sys::encode_uri_component(&[BYTE_ORDER_MARK, &lines.join("\r\n")].concat());
     format!("data:text/csv;charset=utf-8,{}", String::from(text))

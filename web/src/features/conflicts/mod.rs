@@ -1,5 +1,7 @@
-//! Conflicts on the stage: what a traitor tells whom, the facts of a violation, and the line of a
-//! partition.
+//! Shows conflicts on the stage: what a traitor tells each node, the facts of a violation, and the
+//! line of a partition.
+//!
+//! The feature has no components. It only registers the controller `Conflicts`.
 
 use crate::features::Feature;
 use quorumscope_model::state::Controller;

@@ -1,4 +1,4 @@
-//! The dialog around the search for a counterexample.
+//! The dialog "Break a rule", which wraps the search for a counterexample.
 
 use crate::widgets::dialog::{dismissed, use_dialog};
 use crate::widgets::{PageContext, icon_button};

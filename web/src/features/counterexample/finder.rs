@@ -1,4 +1,8 @@
-//! The search: its form, what it has found, and its buttons.
+//! The tab "Search for a failure", with the search's form, its report and its buttons.
+//!
+//! A `Searcher` runs the search and sends a `SearchReport` as it progresses. The component stays
+//! mounted while its tab is hidden: the search then stops, but its result is kept for as long as
+//! the scenario and the rule stay the same.
 
 use super::report;
 use crate::widgets::PageContext;
@@ -42,6 +46,8 @@ pub(super) fn Finder(
                 return searcher.stop();
             };
             let fresh = SearchForm::new(&search_scenario(&scenario, rule));
+            // Keep the report if it is for this search, or if the run on the stage is the
+            // counterexample that it found.
             let is_on_stage = example.is_some_and(|example| example.scenario == *scenario);
             let is_known = inputs.search.scenario == fresh.search.scenario
                 || is_on_stage && rule == rules::removed(&scenario);
@@ -51,7 +57,8 @@ pub(super) fn Finder(
             }
         }
     });
-    // On a phone the report is below the form.
+    // On a phone the report is below the form, so scroll to it whenever the search enters a new
+    // phase.
     let stage = report
         .as_ref()
         .map(|report| std::mem::discriminant(&report.stage));
@@ -82,7 +89,7 @@ pub(super) fn Finder(
                 <section ref={pane} class="finder-report" aria-label={t!("Result")} tabindex="0">
                     <p class="finder-status" role="status">{ report.as_ref().map(report::status) }</p>
                     if let Some(setup) = inputs.search.describe_setup() { <p class="setup">{ setup }</p> }
-                    { report.as_ref().map_or_else(introduction, |it| report::details(context, it)) }
+                    { report.as_ref().map_or_else(introduction, |report| report::details(context, report)) }
                 </section>
             </div>
             { actions(context, &inputs, report.as_ref(), &searcher) }
@@ -90,20 +97,25 @@ pub(super) fn Finder(
     }
 }
 
-/// The scenario to search from: the current one, with `rule` removed. If the current one is a
-/// stored counterexample, which would fail at once, the system's default scenario is used instead.
+/// Returns the scenario from which the search starts, which is the current one with `rule` removed.
+///
+/// If the current scenario is a stored counterexample, which would fail at once, the system's
+/// default scenario is used instead.
 fn search_scenario(scenario: &Scenario, rule: Option<&RemovableRule>) -> Scenario {
-    let stored = rules::removed(scenario).and_then(|it| Scenario::parse(it.counterexample).ok());
+    let stored =
+        rules::removed(scenario).and_then(|removed| Scenario::parse(removed.counterexample).ok());
     let name = rule.map(|rule| rule.name);
-    if stored.is_some_and(|it| it.unannotated() == scenario.unannotated()) {
+    if stored.is_some_and(|counterexample| counterexample.unannotated() == scenario.unannotated()) {
         rules::without(&Scenario::of(scenario.spec), name)
     } else {
         rules::without(scenario, name)
     }
 }
 
-/// The one button that starts, stops and continues the search, or opens what it found. It keeps
-/// the focus throughout.
+/// Renders the buttons below the report.
+///
+/// A single button starts, stops and continues the search, and opens what it found, so that the
+/// keyboard focus stays in place throughout.
 fn actions(
     context: &PageContext,
     inputs: &SearchForm,
@@ -137,7 +149,7 @@ fn actions(
     let strong = (!report.is_some_and(SearchReport::is_busy)).then_some("strong");
     html! {
         <div class="finder-actions">
-            { report.and_then(SearchReport::example).map(|it| story::compare_button(context, it)) }
+            { report.and_then(SearchReport::example).map(|example| story::compare_button(context, example)) }
             <button type="button" class={classes!("button", strong)} {onclick}>{ label }</button>
         </div>
     }

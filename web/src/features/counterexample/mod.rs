@@ -1,5 +1,8 @@
-//! The contents of the dialog "Break a rule": the choice of a rule, and three ways to see why it is
-//! needed.
+//! The dialog "Break a rule", which shows why each rule of a protocol is needed.
+//!
+//! The user chooses a rule to remove, and then has three tabs: watch a stored counterexample,
+//! search for a new one, or try to break the protocol by hand. If no rule is chosen, only the
+//! search is offered.
 
 mod dialog;
 mod finder;
@@ -59,7 +62,9 @@ struct ChosenRule {
 }
 
 impl ChosenRule {
-    /// Selects the scenario's removed rule; otherwise the first rule, or none for a search.
+    /// Returns the initial choice, which is the rule that the scenario already removes. Without
+    /// such a rule, the choice is the system's first rule, or no rule if the dialog was opened to
+    /// search.
     fn initial(scenario: &Scenario, searches: bool) -> Self {
         let first = registry::system(scenario.spec.name).removable().first();
         Self {
@@ -73,7 +78,7 @@ impl ChosenRule {
     }
 }
 
-/// The dialog's contents.
+/// Renders the dialog's contents.
 fn counterexample(context: &PageContext) -> Html {
     html! { <Contents ..context.clone() /> }
 }
@@ -93,8 +98,8 @@ fn Contents(context: &PageContext) -> Html {
     });
     let first = |searches| ChosenRule::initial(scenario, searches || story::is_found(scenario));
     let chosen = opened.map(|searches| choice.unwrap_or_else(|| first(searches)));
-    let rule = chosen.and_then(|it| it.rule);
-    let tab = chosen.map(|it| rule.map_or(RuleTab::Search, |_| it.tab));
+    let rule = chosen.and_then(|chosen| chosen.rule);
+    let tab = chosen.map(|chosen| rule.map_or(RuleTab::Search, |_| chosen.tab));
     // The search stays mounted while it is not shown, to keep its result.
     html! {
         <div class="finder-contents">
@@ -102,7 +107,7 @@ fn Contents(context: &PageContext) -> Html {
                 { rule_field(scenario.spec, chosen, choose.clone()) }
                 if rule.is_some() { { tabs(context, chosen, choose) } }
             }
-            <div id={PANEL} class="finder-panel" role={rule.map(|_| "tabpanel")} aria-label={rule.and(tab).map(|it| t(it.title()))}>
+            <div id={PANEL} class="finder-panel" role={rule.map(|_| "tabpanel")} aria-label={rule.and(tab).map(|tab| t(tab.title()))}>
                 <Finder context={context.clone()} {rule} is_shown={tab == Some(RuleTab::Search)} />
                 { match rule.zip(tab) {
                     Some((rule, RuleTab::Watch)) => html! { <Stored context={context.clone()} {rule} /> },
@@ -114,6 +119,7 @@ fn Contents(context: &PageContext) -> Html {
     }
 }
 
+/// Renders the menu of removable rules, and the text of the chosen rule.
 fn rule_field(
     spec: &'static Spec,
     chosen: ChosenRule,
@@ -131,7 +137,7 @@ fn rule_field(
     });
     html! {
         <div class="finder-rule">
-            <Choice id="finder-rule" label={t!("Rule to remove")} {options} value={chosen.rule.map_or(NONE, |it| it.name)} {change} />
+            <Choice id="finder-rule" label={t!("Rule to remove")} {options} value={chosen.rule.map_or(NONE, |rule| rule.name)} {change} />
             <div aria-live="polite">
                 if let Some(rule) = chosen.rule { <p>{ t(rule.rule) }</p> }
             </div>
@@ -148,7 +154,7 @@ fn tabs(
     all.extend(offers_challenges(context).then_some(RuleTab::Try));
     let tabs: Vec<_> = all
         .iter()
-        .map(|it| (it.title(), *it == chosen.tab))
+        .map(|tab| (tab.title(), *tab == chosen.tab))
         .collect();
     let choose = Callback::from(move |index: usize| {
         choose.set(all.get(index).map(|&tab| ChosenRule { tab, ..chosen }));
@@ -168,7 +174,7 @@ fn challenge_intro(context: &PageContext, rule: &'static RemovableRule) -> Html 
         <>
             <div class="finder-report" tabindex="0">
                 <p class="finder-status">{ t!("Goal: violate {some}", some = spec.property_title(rule.property)) }</p>
-                <p>{ property.map(|it| t(it.description)) }</p>
+                <p>{ property.map(|property| t(property.description)) }</p>
                 <p>{ t!("Inject faults, and play the run. It counts only if the correct protocol survives the same faults.") }</p>
                 <div>{ sources(rule) }</div>
             </div>

@@ -8,7 +8,8 @@ use quorumscope_engine::text::language::decimal;
 use quorumscope_model::edit::rules;
 use yew::prelude::*;
 
-/// The search's status line. It has no live counter, because screen readers announce each change.
+/// Returns the search's status line. The line has no live counter, because screen readers announce
+/// each change.
 pub(super) fn status(report: &SearchReport) -> String {
     let runs = report.coverage.runs;
     match &report.stage {
@@ -33,7 +34,7 @@ pub(super) fn status(report: &SearchReport) -> String {
     }
 }
 
-/// The details below the status line.
+/// Renders the details below the status line.
 pub(super) fn details(context: &PageContext, report: &SearchReport) -> Html {
     match &report.stage {
         SearchPhase::Searching(part) => html! {
@@ -51,6 +52,7 @@ pub(super) fn details(context: &PageContext, report: &SearchReport) -> Html {
     }
 }
 
+/// Renders the number of runs so far, and the runs per second.
 fn rate(report: &SearchReport) -> Html {
     let runs = report.coverage.runs;
     let workers = report.workers as u64;
@@ -58,7 +60,7 @@ fn rate(report: &SearchReport) -> Html {
     if runs == 0 {
         return html! { <p class="hint rate">{ t!("The first runs have not finished.") }</p> };
     }
-    // A slow program gets two significant digits.
+    // Use enough decimals to give even a very low rate two significant digits.
     let rate = decimal(rate, (1.0 - rate.log10().floor()).max(0.0) as usize);
     let text = match workers {
         0 => t!(
@@ -76,6 +78,7 @@ fn rate(report: &SearchReport) -> Html {
     html! { <p class="hint rate">{ text }</p> }
 }
 
+/// Describes what the runs of an unsuccessful search covered.
 fn not_found(report: &SearchReport) -> Html {
     let lines = report.coverage.describe(&report.search);
     html! {

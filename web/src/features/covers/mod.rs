@@ -1,5 +1,7 @@
-//! The pictures of the lessons on a course's front page. They are drawn in advance, so that the
-//! page loads no system for them.
+//! The pictures of the lessons on a course's front page.
+//!
+//! The pictures are drawn in advance, so that the page does not have to load any system to show
+//! them.
 
 use crate::features::{Feature, Inset};
 use quorumscope_course::curriculum;
@@ -8,8 +10,8 @@ use quorumscope_systems::Absent;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// A picture for each chapter and lab, below a line with its identifier and its system;
-/// `page/stills/covers.rs` generates them.
+/// A picture for each chapter and lab, each preceded by a line with the lesson's identifier and
+/// system. `page/stills/covers.rs` generates the file.
 const PICTURES: &str = include_str!("pictures.html");
 
 pub(super) struct Entry;
@@ -39,7 +41,8 @@ fn Cover(props: &Props) -> Html {
     Html::from_html_unchecked(picture(&props.entry).unwrap_or_default().into())
 }
 
-/// A built-in lesson's picture. An instructor's own lesson has the first one of its system.
+/// Returns the HTML of a lesson's picture. An instructor's own lesson has no picture, and borrows
+/// the first one that shows the same system.
 fn picture(entry: &curriculum::Entry) -> Option<&'static str> {
     let key = match entry.file {
         None => format!("<!-- {}:", entry.lesson.id),
@@ -51,7 +54,7 @@ fn picture(entry: &curriculum::Entry) -> Option<&'static str> {
     Some(pictures.find(|(label, _)| label.contains(&key))?.1)
 }
 
-/// The system of a lesson's first run, whether it is loaded or not.
+/// Returns the name of the system in a lesson's first run, whether or not that system is loaded.
 fn system(lesson: &Lesson) -> Option<&'static str> {
     let run = lesson.steps.iter().find_map(|step| step.runs.first())?;
     match run.scenario() {

@@ -1,4 +1,10 @@
-//! "Where the time goes": the critical path of a response, as a bar and in words.
+//! The view "Where the time goes", which shows the critical path of a response as a bar and in
+//! words.
+//!
+//! The critical path is the chain of messages and waits that determined the response's latency.
+//! Each link of the chain is a segment of the bar, and pointing at a segment highlights its message
+//! or node. A run with regions also gets a table of what moving the leader or losing a region would
+//! cost.
 
 mod regions;
 
@@ -38,7 +44,8 @@ impl Feature for Entry {
     }
 }
 
-/// The response's latency, and the buttons that lead to other responses.
+/// Renders the response's latency, and the buttons that go to the previous, the next and the
+/// slowest response.
 fn chooser(context: &PageContext, panel: &PathPanel) -> Html {
     let show = |response: Option<Response>| {
         response.map_or_else(Callback::noop, |(at, request)| {
@@ -49,7 +56,9 @@ fn chooser(context: &PageContext, panel: &PathPanel) -> Html {
         })
     };
     let title = panel.path.as_ref().ok().map(|path| {
-        let name = context.view.operations(|it| it.name(path.op));
+        let name = context
+            .view
+            .operations(|operations| operations.name(path.op));
         capital(&t!(
             "{name} takes {time}",
             name,
@@ -77,7 +86,7 @@ fn contents(context: &PageContext, panel: &PathPanel) -> Html {
             { path }
             <div class="path-more">
                 if count > 0 { <p>{ t!("{count:One request has|# requests have} no response, and so no path.", count) }</p> }
-                { panel.placement.as_ref().map(|it| regions::table(context, it, panel.is_measuring)) }
+                { panel.placement.as_ref().map(|placement| regions::table(context, placement, panel.is_measuring)) }
             </div>
         </div>
     }
@@ -89,8 +98,10 @@ struct BreakdownProps {
     path: Rc<CriticalPath>,
 }
 
-/// The bar, the sum of each kind, and a sentence. Segments can be too narrow to hit, so the bar is
-/// one slider over them.
+/// Shows the bar, the total time of each kind of segment, and a sentence about the chosen segment
+/// or the whole path.
+///
+/// Segments can be too narrow to hit, so the whole bar is a single slider that steps through them.
 #[function_component]
 fn Breakdown(BreakdownProps { context, path }: &BreakdownProps) -> Html {
     let state = use_state_eq(|| None::<usize>);
@@ -104,9 +115,9 @@ fn Breakdown(BreakdownProps { context, path }: &BreakdownProps) -> Html {
     let choose = Callback::from(move |index: Option<usize>| {
         let target = index
             .and_then(|index| shown.segments.get(index))
-            .map(|it| match it.subject {
+            .map(|segment| match segment.subject {
                 SegmentSubject::Message(transit, _) => Target::Message(transit.message, transit.to),
-                _ => Target::Node(it.nodes[0]),
+                _ => Target::Node(segment.nodes[0]),
             });
         state.set(index);
         act.emit(UiAction::Hover(target).into());
@@ -121,7 +132,7 @@ fn Breakdown(BreakdownProps { context, path }: &BreakdownProps) -> Html {
             on_tab.emit(Some(index));
         }
     });
-    // What a finger has chosen stays until the bar loses the focus.
+    // A segment that was chosen by touch stays chosen until the bar loses the focus.
     let onpointerleave = choose
         .reform(move |event: PointerEvent| chosen.filter(|_| event.pointer_type() == "touch"));
     let described = path
@@ -130,7 +141,7 @@ fn Breakdown(BreakdownProps { context, path }: &BreakdownProps) -> Html {
         .map(|segment| words.describe(segment));
     let kinds = SegmentKind::ALL
         .into_iter()
-        .filter(|it| path.total(*it).0 > 0);
+        .filter(|kind| path.total(*kind).0 > 0);
     let totals = kinds.map(|kind| html! {
         <li><i data-kind={kind.name()}></i>{ kind_title(kind) }{ " " }<b>{ duration(path.total(kind)) }</b></li>
     });
@@ -164,6 +175,7 @@ fn arrow_keys(
     })
 }
 
+/// Renders the segments of the bar, each as wide as its duration. Network hops are numbered.
 fn segments(
     path: &CriticalPath,
     words: PathWords<'_>,

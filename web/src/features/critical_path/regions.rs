@@ -1,4 +1,4 @@
-//! The table of what it costs to move the leader to each region, or to lose that region.
+//! A table of the mean latency after moving the leader to each region, or after losing that region.
 
 use crate::widgets::PageContext;
 use quorumscope_engine::base::time::Span;
@@ -8,6 +8,8 @@ use quorumscope_model::edit::placement::{Measured, Placement, Trial};
 use quorumscope_model::narration::critical_path::duration;
 use yew::prelude::*;
 
+/// Formats a measured latency for a cell. If the change causes an `outage` first, the text gives
+/// both times.
 fn figure(measured: Measured, outage: Option<Span>) -> String {
     match (measured, outage) {
         (Measured::Of { mean, .. }, Some(first)) => t!(
@@ -21,7 +23,8 @@ fn figure(measured: Measured, outage: Option<Span>) -> String {
     }
 }
 
-/// The table. Each figure is a button that makes its change.
+/// Renders the table. Each number is a button that applies its change to the scenario, unless the
+/// numbers are stale or the page is locked.
 pub(super) fn table(context: &PageContext, placement: &Placement, is_stale: bool) -> Html {
     let cell = |trial: Option<&Trial>, is_current: bool, label: &dyn Fn(String) -> String| {
         let Some((scenario, measured)) = trial.cloned() else {
@@ -41,16 +44,16 @@ pub(super) fn table(context: &PageContext, placement: &Placement, is_stale: bool
     let regions = || placement.regions.iter();
     let moves = placement.leader.map(|(leader, home)| {
         let node = context.view.scenario.membership.short(leader);
-        let cells = regions().enumerate().map(|(index, it)| {
+        let cells = regions().enumerate().map(|(index, region)| {
             let label = |time| {
                 t!(
                     "Swap {node} with a server in {name}: {time}",
                     node,
-                    name = it.title,
+                    name = region.title,
                     time
                 )
             };
-            cell(it.with_leader.as_ref(), index == home, &label)
+            cell(region.with_leader.as_ref(), index == home, &label)
         });
         let title = if placement.leader_changes {
             t!("Move the first leader")
@@ -79,7 +82,7 @@ pub(super) fn table(context: &PageContext, placement: &Placement, is_stale: bool
             <table>
                 <thead><tr>
                     <th scope="col">{ current }</th>
-                    { for regions().map(|it| html! { <th scope="col">{ &it.title }</th> }) }
+                    { for regions().map(|region| html! { <th scope="col">{ &region.title }</th> }) }
                 </tr></thead>
                 <tbody>{ moves }<tr><th scope="row">{ t!("Crash the region") }</th>{ for crashes }</tr></tbody>
             </table>

@@ -1,5 +1,6 @@
-//! A button on each lane of a figure's diagram. It takes the keyboard to the node's menu, which
-//! lists the node's messages.
+//! Buttons over the lanes of a figure's space-time diagram, for keyboard users.
+//!
+//! Each node has a lane. The lane's button opens the node's menu, which lists the node's messages.
 
 use crate::widgets::PageContext;
 use quorumscope_engine::model::protocol::NodeId;
@@ -8,10 +9,11 @@ use quorumscope_model::action::{Action, Pointer};
 use quorumscope_scene::spacetime::{FOOTER, HEADER};
 use yew::prelude::*;
 
-/// More lanes would be too narrow to show which one has the focus.
+/// The most lanes that get buttons. More lanes would be too narrow to show which one has the focus.
 const MAX_LANES: usize = 128;
 
-/// The buttons, unless the stage has them or the run cannot be changed.
+/// Renders the buttons. Returns `None` if the stage already has such buttons, the run cannot be
+/// changed, or there are too many lanes.
 pub(super) fn buttons(context: &PageContext) -> Option<Html> {
     let view = &context.view;
     let membership = view.present.membership;
@@ -20,7 +22,7 @@ pub(super) fn buttons(context: &PageContext) -> Option<Html> {
         return None;
     }
     let button = |node: NodeId| {
-        // A service has a lane, but no faults.
+        // A service has a lane but no faults, so it gets a placeholder instead of a button.
         if node.0 >= membership.total() {
             return html! { <span></span> };
         }

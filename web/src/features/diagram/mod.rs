@@ -1,4 +1,7 @@
-//! The space-time diagram.
+//! The space-time diagram, which has a line for each node and an arrow for each message.
+//!
+//! The scene crate draws the diagram. This module owns the canvases for the main run and for a
+//! lesson's second run, paints them, and turns the mouse wheel into zooming and panning.
 
 mod lanes;
 
@@ -29,7 +32,8 @@ impl Feature for Entry {
     }
 
     fn paint(&self, state: &mut State, theme: &Rc<Theme>) {
-        // The page measures its scale on the stage. Without one, presses would miss in large type.
+        // The page normally measures its scale on the stage. A figure without a stage must set the
+        // scale here, or presses would miss their targets when the text is enlarged.
         if state.ui.mode.is_figure_without_stage() {
             state.ui.viewport.text_scale = theme.scale;
             state.ui.viewport.scale = theme.scale;
@@ -59,13 +63,14 @@ thread_local! {
 }
 
 fn diagrams(context: &PageContext) -> Html {
-    let [first, second] = CANVASES.with_borrow(|all| all.each_ref().map(|it| it.node.clone()));
+    let [first, second] =
+        CANVASES.with_borrow(|all| all.each_ref().map(|surface| surface.node.clone()));
     let other = first_label(context).and(context.view.comparison.as_ref());
     let second = other.map(|run| second_run::picture(run, second, t!("Space-time diagram").into()));
     second_run::after(diagram(context, &first), second)
 }
 
-/// The caption of the first run, while the diagrams of a lesson's two runs are shown.
+/// Returns the caption of the first run, if the diagrams of a lesson's two runs are shown.
 fn first_label(context: &PageContext) -> Option<String> {
     let ui = &context.view.ui;
     let both = context.view.comparison.is_some() && ui.bottom.panel == BottomPanel::SpaceTime;
@@ -73,7 +78,7 @@ fn first_label(context: &PageContext) -> Option<String> {
     Some(study.runs.labels[0].to_string())
 }
 
-/// The space-time diagram.
+/// Renders the main run's canvas, with a description for screen readers.
 fn diagram(context: &PageContext, canvas: &NodeRef) -> Html {
     let [from, to] = context.view.diagram_range();
     let act = context.act.clone();
@@ -101,7 +106,8 @@ fn diagram(context: &PageContext, canvas: &NodeRef) -> Html {
     }
 }
 
-/// The vertical wheel zooms around the pointer; the horizontal wheel, or Shift, pans.
+/// Converts a wheel event to an action. The vertical wheel zooms around the pointer, and the
+/// horizontal wheel or Shift pans.
 fn wheel_action(event: &WheelEvent, width: f64) -> Action {
     event.prevent_default();
     let across = event.delta_x();

@@ -1,4 +1,9 @@
-//! The files of a SCORM package: a copy of this page, an instructor's lessons, and a manifest.
+//! Collects the files of a SCORM package, which an instructor uploads to a learning management
+//! system.
+//!
+//! A package holds a copy of this page, the instructor's lessons, a script that reports to the
+//! learning management system, and a manifest. The page copies itself by downloading its own files,
+//! whose names it reads from its service worker.
 
 use super::package;
 use crate::browser::archive::ArchiveEntry;
@@ -20,12 +25,13 @@ const LESSONS: &str = "lessons";
 /// The download limit for one of the site's files.
 const MAX_FILE_BYTES: usize = 100_000_000;
 
-/// Whether the page can download its own files: the single-file version has none.
+/// Returns whether the page can download its own files. The single-file version cannot, since it
+/// has no separate files.
 pub(super) fn is_possible() -> bool {
     site::is_served() && crate::browser::loader::parts_folder().is_some()
 }
 
-/// All files of the package.
+/// Returns all files of the package. `query` is appended to the query that opens the lessons.
 pub(super) async fn files(
     version: &Version,
     bundle: &Bundle,
@@ -61,7 +67,8 @@ pub(super) async fn files(
     Ok(all)
 }
 
-/// Whether a lesson runs the system `own`, loaded or not.
+/// Returns whether any lesson runs the system `own`, which needs the sandbox's files. The system
+/// does not have to be loaded.
 fn runs_code(course: &Curriculum) -> bool {
     let steps = course.lessons.iter().flat_map(|entry| &entry.lesson.steps);
     steps
@@ -80,7 +87,8 @@ async fn download(name: &str) -> Result<Vec<u8>, String> {
     bytes.map_err(|why| format!("{name}: {why}"))
 }
 
-/// The paths of the site's files, from the two lists in a built service worker.
+/// Extracts the paths of the site's files from the two lists in the source of a built service
+/// worker.
 fn site_files(worker: &str) -> Option<Vec<String>> {
     let list = |start: &str| {
         let line = worker.lines().find_map(|line| line.strip_prefix(start))?;
@@ -109,7 +117,7 @@ async fn page(names: &[String], element: &str) -> Result<String, String> {
     Err(t!("the site has changed, so reload the page").into())
 }
 
-/// The SCORM manifest; `start` is the escaped query that opens the lessons.
+/// Returns the SCORM manifest. `start` is the escaped query that opens the lessons.
 fn manifest(version: &Version, course: &Curriculum, start: &str, urls: &[String]) -> String {
     let title = escape(&course.title.chars().take(MAX_TITLE).collect::<String>());
     let id = course

@@ -14,7 +14,8 @@ fn read(key: &str) -> Value {
     serde_json::from_str(&window::stored(key).unwrap_or_default()).unwrap_or_default()
 }
 
-/// Moves the drafts. They leave local storage only once the database has stored them.
+/// Moves any old drafts into the database. They are removed from local storage only once the
+/// database has stored them.
 pub(super) async fn migrate(database: &Database) {
     let open = LessonDraft::restored(&read(TEXTS), &read(IMAGES));
     let list = read(EARLIER);
@@ -27,7 +28,7 @@ pub(super) async fn migrate(database: &Database) {
     let now = js_sys::Date::now();
     for (age, draft) in drafts.into_iter().enumerate() {
         let mut record = Record::new(draft);
-        // The list had no dates, so these only keep its order.
+        // The old list had no dates, so these timestamps only preserve its order.
         record.saved_ms = now - age as f64;
         record.put_images(database);
         record.put_texts(database);
