@@ -7,7 +7,7 @@ use quorumscope_model::narration::comparison::{names, short_names};
 use quorumscope_model::ui::{PageRegion, Panel};
 use yew::prelude::*;
 
-/// A toggle between the runs with and without the last change, at the same simulated time.
+/// Renders a toggle between the runs with and without the last change, at the same simulated time.
 pub(crate) fn comparison_toggle(context: &PageContext) -> Html {
     let view = &context.view;
     let shown = view.ui.mode.offers_editors();
@@ -17,6 +17,7 @@ pub(crate) fn comparison_toggle(context: &PageContext) -> Html {
         None
     };
     let labels = previous.map(|theirs| {
+        // After an undo, the run on the stage is the older of the two.
         let (older, newer) = if view.can_redo {
             (&*view.scenario, &theirs)
         } else {

@@ -1,4 +1,8 @@
-//! The menu of the selection, with all its faults.
+//! The context menu of the selected node, link or message, which offers every fault that applies to
+//! it.
+//!
+//! The menu has several pages, which `pages` and `messages` render. This module opens and closes
+//! the menu, places it and tracks the current page, while `focus` handles the keyboard.
 
 mod focus;
 mod messages;
@@ -25,7 +29,7 @@ use yew::prelude::*;
 const COMPACT_WIDTH: f32 = 228.0;
 const COMPACT_ROW: f32 = 36.0;
 
-/// The menu, while it is open.
+/// Shows the menu while it is open.
 #[component]
 pub(crate) fn Menu(context: &PageContext) -> Html {
     html! { if context.view.ui.tools.menu.is_some() { <OpenMenu ..context.clone() /> } }
@@ -38,7 +42,8 @@ fn OpenMenu(context: &PageContext) -> Html {
     // The page that is shown, and the one before it.
     let pages = use_state(|| (FIRST, FIRST));
     let (page, from) = *pages;
-    // A menu that a click has opened may be asked for from another element.
+    // A menu that a click has opened can be requested again from another element, so the element
+    // that gets the focus back is recorded again when the cause changes.
     use_effect_with(view.ui.tools.menu_cause == MenuCause::Click, {
         let close = context.on(UiAction::Menu(None));
         move |_| {
@@ -82,7 +87,7 @@ fn OpenMenu(context: &PageContext) -> Html {
         turn,
         lies: &lies,
     };
-    // The first page of a node is small, and leaves the node and its card to be seen.
+    // A node's first page is compact, and is placed so that the node and its card stay visible.
     let (items, beside) = match view.fault_target() {
         Some(Target::Node(node)) if page == FIRST => {
             let items = pages.of_node(node);
@@ -108,7 +113,7 @@ fn OpenMenu(context: &PageContext) -> Html {
     }
 }
 
-/// Moves through the items, and closes the menu on Tab.
+/// Returns a key handler that moves through the items, and closes the menu on Tab.
 fn on_key(context: &PageContext, menu: NodeRef) -> Callback<KeyboardEvent> {
     let close = context.on(UiAction::Menu(None));
     Callback::from(move |event: KeyboardEvent| {
@@ -137,12 +142,13 @@ fn press_outside(close: Callback<()>) -> Option<EventListener> {
     }))
 }
 
-/// The corner of a node's first page with this many items.
+/// Returns the top left corner for a node's first page with `count` items, in scene units.
 fn beside(view: &View, node: NodeId, count: usize) -> Option<Point> {
     if view.ui.mode.is_figure_without_stage() {
         return view.ui.tools.menu;
     }
-    // The items grow with the text, and their place is found in scene units.
+    // The items grow with the text size, so convert their size to the scene units in which a place
+    // is found.
     let zoom = view.ui.viewport.scale / view.ui.viewport.text_scale;
     let height = count.div_ceil(2) as f32 * COMPACT_ROW + 4.0;
     let size = (COMPACT_WIDTH / zoom, height / zoom);
@@ -150,13 +156,13 @@ fn beside(view: &View, node: NodeId, count: usize) -> Option<Point> {
     Some(at(place.x, place.y))
 }
 
-/// Where the menu opens, in CSS pixels of the stage.
+/// Returns the CSS that positions the menu at `point`, which is in scene units.
 fn anchored(view: &View, point: Point) -> String {
     let scale = view.ui.viewport.scale;
     format!("left:{:.0}px;top:{:.0}px", point.x * scale, point.y * scale)
 }
 
-/// The name of the menu's target.
+/// Returns the name of the menu's target.
 fn subject(view: &View) -> String {
     let aim = view.fault_target();
     aim.map_or_else(

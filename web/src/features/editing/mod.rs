@@ -1,4 +1,7 @@
-//! Changes of the run, and the tools for them around the stage.
+//! The tools around the stage with which the user changes a run.
+//!
+//! They are the context menu, the handles that move the script's actions along the timeline, the
+//! button that heals a partition, and the comparison with the run before the last change.
 
 mod last_change;
 mod menu;
@@ -21,9 +24,10 @@ impl Feature for Entry {
     fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
         Some(match slot {
             Slot::Overlay => {
-                // Yew inserts before an empty component at its former next sibling, which the same
-                // render may have removed. An element around the menu is a position that lasts.
-                // Yew 0.23.0 lacks the fix, https://github.com/yewstack/yew/pull/4093.
+                // The `div` works around a bug. Yew inserts before an empty component at its former
+                // next sibling, which the same render may have removed. An element around the menu
+                // gives it a stable position. Yew 0.23.0 lacks the fix,
+                // https://github.com/yewstack/yew/pull/4093.
                 html! { <>{ stage_controls::heal(context) }<div><menu::Menu ..context.clone() /></div></> }
             }
             Slot::Timeline => html! { <script_actions::ScriptActions ..context.clone() /> },

@@ -1,4 +1,8 @@
-//! The script's actions on the scrubber; each can be moved in time by dragging or with arrow keys.
+//! Shows each action of the script as a handle on the timeline, which can be moved in time by
+//! dragging or with the arrow keys.
+//!
+//! While a handle is dragged, only the handle moves. The scenario is edited when the handle is
+//! released.
 
 use crate::widgets::PageContext;
 use crate::widgets::timeline::{THUMB, instant, x};
@@ -11,7 +15,7 @@ use quorumscope_session::visibility::Fact;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// A longer script gets no handles: they would be too dense to grab.
+/// The most actions that get handles. The handles of a longer script would be too dense to grab.
 const MAX_HANDLES: usize = 40;
 /// How far an arrow key and a page key move an action.
 const STEP: Span = Span::from_ms(10);
@@ -27,7 +31,7 @@ pub(crate) fn ScriptActions(context: &PageContext) -> Html {
     let view = &context.view;
     let read_only = !view.ui.mode.offers_editors() || !view.ui.allows(Fact::GlobalState);
     let script = &view.scenario.script;
-    // A preset's own script can be moved while the Faults panel is open.
+    // The script of an unchanged preset has handles only while the Faults panel is open.
     let is_given = view.preset.is_some() && view.ui.side.panel != Panel::Faults;
     let shown = if read_only || is_given || script.len() > MAX_HANDLES {
         &[][..]
@@ -63,6 +67,7 @@ fn capture_pointer() -> Callback<PointerEvent> {
     })
 }
 
+/// Returns a handler that moves the dragged handle with the pointer, in whole milliseconds.
 fn on_drag(
     context: &PageContext,
     index: usize,

@@ -1,4 +1,5 @@
-//! The control on a partition's line, which heals it.
+//! The control that heals a partition: a click on the partition's line on the stage, or on the
+//! button that sits on the line.
 
 use crate::widgets::PageContext;
 use quorumscope_engine::fault::{FaultInjection, names};
@@ -19,7 +20,8 @@ use yew::prelude::*;
 /// Half the width of the band along the line that takes clicks, in scene units.
 const REACH: f32 = 7.0;
 
-/// Whether the run can be changed, its faults are shown, and the pointer has no other job.
+/// Returns whether the run can be changed, its faults are shown, and the pointer is not being used
+/// to draw.
 fn is_editable(view: &View) -> bool {
     let tools = &view.ui.tools;
     let is_drawing =
@@ -27,7 +29,7 @@ fn is_editable(view: &View) -> bool {
     view.ui.can_break() && !is_drawing
 }
 
-/// Centres an element on an area of the stage.
+/// Returns the CSS that centres an element on an area of the stage.
 fn centred(area: Rect, view: &View) -> String {
     let scale = view.ui.viewport.scale;
     let x = hundredths(area.center().x * scale);
@@ -35,7 +37,7 @@ fn centred(area: Rect, view: &View) -> String {
     format!("left:{x}px;top:{y}px")
 }
 
-/// The open card of the selected node, which a control must not cover.
+/// Returns the area of the selected node's open card, which a control must not cover.
 fn selected_card(view: &View, layout: &Layout) -> Option<Rect> {
     let selection = &view.ui.selection;
     let Some(Target::Node(node)) = selection.current else {
@@ -45,10 +47,12 @@ fn selected_card(view: &View, layout: &Layout) -> Option<Rect> {
     card.filter(|_| selection.collapsed != selection.current)
 }
 
-/// The line of a partition as a target for the pointer, and a button on it.
+/// Renders a clickable band along the partition's line, and a button on the line. Returns `None` if
+/// there is no partition that may be healed.
 pub(super) fn heal(context: &PageContext) -> Option<Html> {
     let view = &context.view;
-    // In a figure it would be a second control, over the label that the still has.
+    // In a figure, the button would be a second control, and would cover the label of the figure's
+    // still picture.
     let is_offered = is_editable(view) && view.ui.mode.appearance != Appearance::Figure;
     let layout = (is_offered && view.present.is_partitioned()).then(|| view.layout())?;
     let border = Border::of(&view.present, &layout)?;
@@ -82,7 +86,8 @@ pub(super) fn heal(context: &PageContext) -> Option<Html> {
     })
 }
 
-/// The pieces of the line as SVG, without those that would take a click from a node or its card.
+/// Returns the SVG path of the line, without the pieces that would take clicks away from a node or
+/// its card.
 fn path(border: &Border, layout: &Layout, card: Option<Rect>) -> String {
     let is_clear = |point: Point| {
         let nodes = layout.nodes.iter().map(|shape| shape.bounds());

@@ -1,4 +1,5 @@
-//! The editor's first tab: fields for the title, description, notes and node names.
+//! The scenario editor's first tab, with fields for the title, description, notes and node names.
+//! These texts annotate a run without affecting it.
 
 use super::{EditorDialog, Message};
 use crate::browser::icons::icon;
@@ -13,10 +14,10 @@ use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::html::Scope;
 use yew::prelude::*;
 
-/// A larger cluster's names are split into pages of this many.
+/// The number of node names on a page. The names of a larger cluster are split into several pages.
 pub(super) const NAMES_PER_PAGE: usize = 12;
 
-/// The id of a field's element.
+/// Returns the id of a field's element.
 pub(super) fn id(field: AnnotationField) -> String {
     match field {
         AnnotationField::Title => "editor-title".into(),
@@ -33,7 +34,7 @@ struct Fields<'a> {
     link: &'a Scope<EditorDialog>,
 }
 
-/// The form; `now` is the time of a new note, in milliseconds.
+/// Renders the form. `now` is the time that a new note gets, in milliseconds.
 pub(super) fn form(editor: &EditorDialog, now: u64, link: &Scope<EditorDialog>) -> Html {
     let fields = Fields { editor, link };
     let form = &editor.draft.form;
@@ -73,13 +74,14 @@ impl Fields<'_> {
         found.map(|error| error.message.as_str())
     }
 
-    /// The error of a field, or of the whole form.
+    /// Renders the error of a field, or of the whole form if `field` is `None`.
     fn error(&self, field: Option<AnnotationField>) -> Html {
         let id = field.map(|field| id(field) + "-error");
         let message = self.message(field).map(capital);
         html! { <p class="error" {id} aria-live="polite">{ message.unwrap_or_default() }</p> }
     }
 
+    /// Renders a single-line text field. `empty` is its placeholder.
     fn line(
         &self,
         field: AnnotationField,
@@ -128,6 +130,8 @@ impl Fields<'_> {
         }
     }
 
+    /// Renders the fields for the current page of node names, with a menu of pages if there are
+    /// several.
     fn names(&self) -> Html {
         let form = &self.editor.draft.form;
         let membership = &form.base.membership;

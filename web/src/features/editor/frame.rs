@@ -1,4 +1,5 @@
-//! The editor's dialog element: its heading, tabs and buttons, and where the focus goes.
+//! Renders the scenario editor's dialog, with its heading, tabs and buttons, and moves the focus
+//! within it.
 
 use super::{EditorDialog, EditorTab, Focus, Message, form, source_text, start};
 use crate::widgets::PageContext;
@@ -14,7 +15,7 @@ use yew::prelude::*;
 
 const TABS: [&str; 2] = [text!("Title and notes"), text!("Source")];
 
-/// The current moment of the run, in whole milliseconds.
+/// Returns the current time of the run, in whole milliseconds.
 pub(super) fn now(context: &PageContext) -> u64 {
     context.view.present.now.0 / 1000
 }
@@ -68,7 +69,8 @@ fn contents(editor: &EditorDialog, context: &PageContext, link: &Scope<EditorDia
     }
 }
 
-/// The open tab, or why it cannot be shown while the other has an error.
+/// Renders the open tab. While the other tab has an error, renders a button that goes to the error
+/// instead.
 fn panel(editor: &EditorDialog, context: &PageContext, link: &Scope<EditorDialog>) -> Html {
     let blocked = |why: &str| {
         html! {
@@ -95,6 +97,8 @@ fn panel(editor: &EditorDialog, context: &PageContext, link: &Scope<EditorDialog
     }
 }
 
+/// Moves the keyboard focus to `focus`. In the source text, also moves the caret to the error, if
+/// there is one.
 pub(super) fn focus(editor: &EditorDialog, focus: Focus) -> Option<()> {
     let id = match focus {
         Focus::Field(field) => form::id(field),

@@ -1,7 +1,11 @@
-//! The scenario editor: a form for title, description, notes and names, and the source as text.
+//! The scenario editor, a dialog with two views of the same draft: a form for the title,
+//! description, notes and node names, and the whole scenario as source text.
 //!
-//! The draft outlives the dialog. It is replaced only when the run has been changed elsewhere, and
-//! can be restored then if it had changes that were not applied, or comments.
+//! An edit in either tab is carried over to the other. The source is checked in the background
+//! whenever typing pauses, and the run changes only when the user applies the draft.
+//!
+//! The draft survives closing the dialog, and is replaced only when the run has been changed
+//! elsewhere. If the replaced draft had comments or unapplied changes, the user can restore it.
 
 mod form;
 mod frame;
@@ -36,7 +40,7 @@ impl Feature for Entry {
 /// The source is checked after this many milliseconds without typing.
 const CHECK_AFTER: u32 = 300;
 
-/// A draft of more bytes does not outlast a reload.
+/// The size of the largest draft that is kept across a reload, in bytes.
 const MAX_SAVED: usize = 100_000;
 
 /// The editor's tabs.
@@ -74,7 +78,7 @@ enum Message {
     Typed(String),
     /// Typing has paused.
     Idle,
-    /// The source of this revision was checked.
+    /// Carries the result of checking the source of the given revision.
     Checked(u32, Box<Result<Scenario, SourceProblem>>),
     ShowError,
     Apply,
@@ -103,7 +107,7 @@ struct EditorDialog {
     report: String,
 }
 
-/// How the editor was opened, if it is open.
+/// Returns how the editor was opened, or `None` if it is closed.
 fn start(context: &PageContext) -> Option<EditorStart> {
     match context.view.ui.place.dialog {
         Some(Dialog::Editor(start)) => Some(start),
@@ -245,12 +249,13 @@ impl EditorDialog {
         self.synchronize(ctx.link());
     }
 
-    /// Hands the text that the run lacks to the model, so that it can be restored after a reload.
+    /// Gives the model any text that the run lacks, so that the text can be restored after a
+    /// reload.
     fn save_draft(&self, context: &PageContext) {
         let draft = Some(&self.draft)
             .filter(|draft| draft.has_own_text())
             .or(self.previous.as_ref());
-        let text = match draft.map(|it| (it.state, &it.scenario, &it.source)) {
+        let text = match draft.map(|draft| (draft.state, &draft.scenario, &draft.source)) {
             Some((SourceState::Outdated, Ok(scenario), source)) => yaml::update(source, scenario),
             Some((SourceState::Outdated, Err(_), _)) => return,
             Some((.., source)) if source.len() <= MAX_SAVED => source.clone(),
@@ -284,8 +289,8 @@ impl EditorDialog {
         self.synchronize(link);
     }
 
-    /// Syncs the two tabs: parses the source text if it was edited, or regenerates it from the form
-    /// if it is outdated and its tab is open.
+    /// Synchronises the two tabs. An edited source is parsed, and an outdated source is regenerated
+    /// from the form if its tab is open.
     fn synchronize(&mut self, link: &Scope<Self>) {
         self.timer = None;
         self.revision += 1;
@@ -307,6 +312,7 @@ impl EditorDialog {
         }
     }
 
+    /// Appends an empty note at the current time, and focuses its text.
     fn add_note(&mut self, context: &PageContext) {
         let note = NoteRow {
             time: frame::now(context).to_string(),

@@ -1,4 +1,5 @@
-//! The editor's reference: the script actions and settings of a system, by their names in the source.
+//! The scenario editor's reference, which lists a system's script actions and settings under the
+//! names that they have in the source.
 
 use quorumscope_engine::fault::{Fault, actions};
 use quorumscope_engine::model::parameter::Parameter;

@@ -1,4 +1,5 @@
-//! The editor's second tab: the source in a text area with line numbers, and the result of its check.
+//! The scenario editor's second tab, which shows the source in a text area with line numbers, and
+//! the result of checking it.
 
 use super::{EditorDialog, Message, reference};
 use crate::browser::icons::icon;
@@ -41,6 +42,7 @@ pub(super) fn source_text(draft: &EditorDraft, link: &Scope<EditorDialog>) -> Ht
     }
 }
 
+/// Renders the column of line numbers, with the line `marked` highlighted.
 fn numbers(lines: usize, marked: Option<usize>) -> Html {
     let list = |from: usize, to: usize| -> String {
         (from..=to).map(|line| line.to_string() + "\n").collect()
@@ -55,6 +57,7 @@ fn numbers(lines: usize, marked: Option<usize>) -> Html {
     }
 }
 
+/// Renders a problem in the source as a button that moves the caret to it.
 fn error(problem: &SourceProblem, link: &Scope<EditorDialog>) -> Html {
     let location = problem
         .position
@@ -63,7 +66,7 @@ fn error(problem: &SourceProblem, link: &Scope<EditorDialog>) -> Html {
         <button type="button" class="invalid" onclick={link.callback(|_| Message::ShowError)}>
             { icon("broken") }
             <span><b hidden={location.is_none()}>{ location.unwrap_or_default() }</b>{ " " }{ problem.message.clone() }
-                { for problem.further.iter().map(|it| html! { <><br />{ it }</> }) }</span>
+                { for problem.further.iter().map(|detail| html! { <><br />{ detail }</> }) }</span>
         </button>
     }
 }

@@ -1,4 +1,4 @@
-//! One line of the log.
+//! Renders a single line of the event log. A line can stand for a group of events.
 
 use crate::browser::icons::{icon, message_icon};
 use quorumscope_engine::text::language::decimal;
@@ -9,7 +9,10 @@ use quorumscope_session::present::Present;
 use quorumscope_session::target::Target;
 use yew::prelude::*;
 
-/// One line. Clicks are delegated to the list, so that an unchanged line is cheap to diff.
+/// Renders a line of the log. `newest` identifies the most recent line, and `ahead` says that this
+/// line lies in the future.
+///
+/// Clicks are delegated to the list, so that an unchanged line is cheap to diff.
 pub(super) fn entry(view: &View, line: &Line, newest: Option<EventId>, ahead: bool) -> Html {
     let class = classes!(
         "entry",
@@ -30,7 +33,7 @@ pub(super) fn entry(view: &View, line: &Line, newest: Option<EventId>, ahead: bo
     }
 }
 
-/// The line's time; a range for a group that links to its last event.
+/// Formats the line's time. A group that links to its last event gets a range of times.
 fn when(line: &Line) -> String {
     let [from, to] = [line.at, line.last.1].map(|at| decimal(at.ms(), 1));
     if line.target == line.last.0 && from != to {
@@ -45,7 +48,7 @@ fn selected(view: &View, line: &Line) -> bool {
     line.members.iter().any(|member| selected(member.id))
 }
 
-/// Whether a line concerns the selected event, message or node.
+/// Returns whether a line concerns the selected event, message or node.
 fn is_highlighted(view: &View, line: &Line) -> bool {
     let focus = &view.focus;
     let within = |id: EventId| line.members.iter().any(|member| member.id == id);

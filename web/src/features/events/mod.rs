@@ -1,4 +1,10 @@
-//! The event log: past events with their causes, and future ones dimmed. It can be filtered and searched.
+//! The event log, a side panel that lists past events with their causes.
+//!
+//! While playback is paused, the next few events follow in a dimmed style. The log can be filtered
+//! by type of event and by node, and searched for text. Clicking a line goes to its event.
+//!
+//! A run can be very long, so only a limited number of lines around the present is built. The
+//! button "Earlier" raises that limit.
 
 mod entry;
 
@@ -58,7 +64,7 @@ struct VisibleLines {
     since: Option<Time>,
 }
 
-/// The log.
+/// The log panel, with its controls and its list of lines.
 #[component]
 fn Log(context: &PageContext) -> Html {
     let filter = use_state(LogFilter::default);
@@ -117,7 +123,7 @@ fn Log(context: &PageContext) -> Html {
     }
 }
 
-/// Why there are no earlier lines, in a run that is too long to be held whole.
+/// Explains why there are no earlier lines, in a run that is too long to be kept whole.
 fn truncation_notice(since: Time) -> String {
     t!(
         "The event log of this long run begins at {since} ms. Go back in time to see earlier events.",
@@ -125,7 +131,7 @@ fn truncation_notice(since: Time) -> String {
     )
 }
 
-/// The buttons for the level of detail.
+/// Renders the buttons for the level of detail.
 fn levels(context: &PageContext) -> Html {
     let level = context.view.ui.level();
     let choose = |which: Level, title: &'static str, tooltip: &'static str| {
@@ -142,7 +148,7 @@ fn levels(context: &PageContext) -> Html {
     }
 }
 
-/// The filter controls.
+/// Renders the menus for the type of event and the node, and the search field.
 fn filters(view: &View, filter: &UseStateHandle<LogFilter>) -> Html {
     let oninput = change(filter, |filter, event: InputEvent| {
         filter.query = event.target_unchecked_into::<HtmlInputElement>().value();
@@ -181,7 +187,8 @@ fn filters(view: &View, filter: &UseStateHandle<LogFilter>) -> Html {
     }
 }
 
-/// The search placeholder: an example node and message kind.
+/// Returns the placeholder of the search field, with a node and a message kind of this system as an
+/// example.
 fn example(view: &View) -> String {
     let node = NodeId(view.scenario.servers().min(3).saturating_sub(1));
     let is_notable = |kind: &&Kind| {
@@ -198,13 +205,14 @@ fn example(view: &View) -> String {
 /// An event of the browser, not of the run.
 type DomEvent = web_sys::Event;
 
-/// The index of the selected option, not counting the leading "All".
+/// Returns the index of the selected option, not counting the leading "All". Returns `None` if
+/// "All" is selected.
 fn selected_index(event: &DomEvent) -> Option<usize> {
     let select: HtmlSelectElement = event.target()?.dyn_into().ok()?;
     usize::try_from(select.selected_index() - 1).ok()
 }
 
-/// A callback that edits the filter.
+/// Returns a callback that edits the filter with the function `how`.
 fn change<E: 'static>(
     filter: &UseStateHandle<LogFilter>,
     how: impl Fn(&mut LogFilter, E) + 'static,
@@ -217,7 +225,7 @@ fn change<E: 'static>(
     })
 }
 
-/// The past lines that match the filter and, while paused, the future ones.
+/// Returns the past lines that match the filter and, while playback is paused, the future ones.
 fn visible_lines(view: &View, filter: &LogFilter) -> VisibleLines {
     let search = Search::new(&filter.query, view.scenario.membership);
     let wanted = |event: &Event| {
@@ -284,7 +292,7 @@ fn scroll_into_view(list: &HtmlElement, now: &HtmlElement) {
     }
 }
 
-/// The event of the entry that was clicked.
+/// Returns the ID of the event whose line was clicked.
 fn clicked(event: &MouseEvent) -> Option<EventId> {
     let target = event.target()?.dyn_into::<Element>().ok()?;
     let entry = target.closest("[data-event]").ok()??;

@@ -1,4 +1,5 @@
-//! The one-click experiments below the main settings.
+//! The section "Try this" below the main settings, whose buttons each change the run in one click
+//! to show something of interest.
 
 use crate::browser::icons::icon;
 use crate::features::{Feature, Slot};
@@ -45,12 +46,13 @@ fn Experiments(context: &PageContext) -> Html {
         };
         html! { <button key={experiment.title} type="button" class="button" {onclick}>{ t(experiment.title) }</button> }
     };
-    // The game follows the first experiment, so that the first screen does not grow.
+    // The game is offered only once there is a change to undo, so that the first screen does not
+    // grow.
     let game = Some(commands::game(view));
     let game = game.filter(|game| {
         game.enabled && view.can_undo && registry::system(view.scenario.spec.name).has_cases()
     });
-    let game = game.map(|it| html! { <button key="game" type="button" class="button" onclick={context.on_all(it.actions)}>{ t(it.title) }</button> });
+    let game = game.map(|game| html! { <button key="game" type="button" class="button" onclick={context.on_all(game.actions)}>{ t(game.title) }</button> });
     html! {
         <section class="experiments" aria-labelledby="experiments" hidden={offered.is_empty() && !view.can_undo_experiment()}>
             <h2 id="experiments">{ t!("Try this") }</h2>
@@ -62,8 +64,8 @@ fn Experiments(context: &PageContext) -> Html {
     }
 }
 
-/// The button that plays the run without its faults beside the related systems. Like the game, it is
-/// not on the first screen.
+/// Renders the button that plays the run, without its faults, beside the related systems. Like the
+/// game, the button is left off the first screen.
 fn compare_costs(context: &PageContext) -> Option<Html> {
     let view = &context.view;
     let is_due = view.can_undo_experiment() || view.comparison.is_some();

@@ -1,4 +1,8 @@
-//! The run over time: as an animation, or as a strip of stills.
+//! Exports the run over time, as a GIF, a video or a strip of still pictures.
+//!
+//! An animation is recorded from the stage on the page, by seeking to the time of each frame. Its
+//! frames either cover a time range at an even speed, or are paced like the page's own playback,
+//! with its captions.
 
 use super::save::{ExportOptions, ProgressFn, main_title};
 use crate::browser::film::{self, Clip, Frame};
@@ -16,26 +20,28 @@ use quorumscope_session::visibility::Fact;
 use wasm_bindgen::JsCast;
 use web_sys::{Blob, HtmlCanvasElement};
 
-/// The least and the greatest length of a time range's film. A longer one is sped up to fit.
+/// The minimum and maximum length of an animation of a time range, in seconds. A longer range is
+/// sped up to fit.
 const SECONDS: (f64, f64) = (1.0, 30.0);
-/// The frames per second of such a film: as a GIF, and as a video.
+/// The frames per second of an animation of a time range, as a GIF and as a video.
 const RATES: (f64, f64) = (10.0, 30.0);
-/// How long its last frame stays, so that its verdict can be read, in milliseconds.
+/// How long the last frame stays, so that its verdict can be read, in milliseconds.
 const HOLD_MS: u32 = 1_500;
 
-/// Does a computation between frames, unless the export is cancelled.
+/// Runs `work` in time slices between the browser's frames. Fails if the export is cancelled.
 async fn compute<T>(work: impl Future<Output = T>, progress: &ProgressFn) -> Result<T, String> {
     let done = tasks::in_slices(Box::pin(work), &|| progress(0.0)).await;
     done.ok_or_else(|| t!("export cancelled").into())
 }
 
-/// The speed and the viewpoint of the page, and whether it hides the faults.
+/// Returns the page's speed and viewpoint, and whether the page hides the faults.
 fn view_settings(view: &View) -> (LinkView, bool) {
     let shown = LinkView::of(&view.ui, &view.scenario, &view.clock, Time::ZERO);
     (shown, !view.ui.allows(Fact::Script))
 }
 
-/// The strip of stills, as SVG.
+/// Draws the strip of still pictures as SVG. Fails while a lesson's question hides the future of
+/// the run.
 pub(super) async fn strip(
     view: &View,
     size: Option<Size>,
@@ -53,7 +59,8 @@ pub(super) async fn strip(
     compute(draw, progress).await
 }
 
-/// A time range at an even speed, with the captions of the page.
+/// Returns evenly spaced frames for a time range, at `rate` frames per second. The frames keep the
+/// captions that the page shows.
 fn even(Stretch { from, to }: Stretch, speed: f64, rate: f64) -> Result<Vec<Frame>, String> {
     if from >= to {
         return Err(t!("the time range must end after it begins").into());
@@ -125,7 +132,8 @@ pub(super) async fn record(
     filmed.map_err(js::message)
 }
 
-/// The canvas and title of each displayed run. A single run has only the title of its scenario.
+/// Returns the canvas and title of each displayed run. A single run has only the title of its
+/// scenario.
 fn stages(view: &View) -> Option<Vec<(HtmlCanvasElement, String)>> {
     let stage = |selector: &str, title: &str| {
         let canvas = window::document()?.query_selector(selector).ok()??;
@@ -143,7 +151,8 @@ fn stages(view: &View) -> Option<Vec<(HtmlCanvasElement, String)>> {
         .collect()
 }
 
-/// The action that returns to the current position: to the last event if it is at this instant.
+/// Returns the action that goes back to the current position. The position is the last event, if
+/// that is at this instant, and otherwise the time.
 fn restore_position(view: &View) -> Action {
     let now = view.present.now;
     let last = view.position_in_instant();

@@ -1,4 +1,5 @@
-//! The kinds of file that the dialog offers.
+//! The table of export formats that the files dialog offers, with the title and description of
+//! each.
 
 use quorumscope_engine::text;
 
@@ -18,7 +19,7 @@ impl ExportFormat {
         FEATURED.contains(&self.name)
     }
 
-    /// Whether the format captures the screen, and so includes both runs of a comparison.
+    /// Returns whether the format captures the screen, and so includes both runs of a comparison.
     pub(super) fn is_on_screen(&self) -> bool {
         matches!(
             self.name,

@@ -1,4 +1,4 @@
-//! Recognizes lessons among imported files and texts, and passes them on to the course.
+//! Recognises lessons among imported files and texts, and passes them on to the course.
 
 use crate::widgets::PageContext;
 use crate::widgets::encoding::Decoder;
@@ -10,7 +10,7 @@ use quorumscope_model::study::{CourseAction, DroppedFile};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::File;
 
-/// Opens a pasted lesson, or a link that contains one; false if the text is neither.
+/// Opens a pasted lesson, or a link that contains one. Returns `false` if the text is neither.
 pub(super) fn open_text(context: &PageContext, text: &str) -> bool {
     let link = text.trim();
     let action = if link.contains(MARK)
@@ -29,8 +29,10 @@ pub(super) fn open_text(context: &PageContext, text: &str) -> bool {
     true
 }
 
-/// Opens these files if one of them is a lesson or course; false if none is. The error names a
-/// text that needs an encoding, and says so.
+/// Opens the files if any of them is a lesson or a course, and returns whether it did.
+///
+/// If a text file needs an encoding to be chosen, the error holds the file's name and a message
+/// that says so.
 pub(super) async fn open_files(
     context: &PageContext,
     files: &[File],
@@ -39,7 +41,7 @@ pub(super) async fn open_files(
     let mut read = Vec::new();
     let mut found = false;
     for file in files.iter().filter(|file| file.size() <= MAX_BUNDLE as f64) {
-        // A folder cannot be read.
+        // Skip what cannot be read, such as a folder.
         let Ok(buffer) = JsFuture::from(file.array_buffer()).await else {
             continue;
         };
@@ -69,7 +71,8 @@ pub(super) async fn open_files(
 
 fn open(context: &PageContext, action: CourseAction) {
     context.act.emit(UiAction::ShowDialog(None).into());
-    // Whoever brings a lesson may not be the student who left this tab open.
+    // The person who opens a lesson may not be the student who left this tab open, so ask again who
+    // they are.
     context
         .act
         .emit(Change::Study(CourseAction::AskAgain).into());

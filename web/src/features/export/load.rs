@@ -1,4 +1,8 @@
-//! Imports a chosen, dropped or pasted file or link. The current run stays until that has succeeded.
+//! Imports a file, text or link that the user has chosen, dropped or pasted.
+//!
+//! The input may be a lesson, a link, a scenario or a recorded run, and is tried in that order.
+//! Scenarios and recordings are read by a worker, which also replays a recording to check that the
+//! run is the same. The current run stays on the page until the import has succeeded.
 
 use super::lesson_import;
 use crate::browser::source::{self, load_and_parse};
@@ -31,24 +35,26 @@ impl Controller for Importer {
             return false;
         }
         // While the checker is open, dropped or pasted data must not replace the run.
-        if let Some(it) =
+        if let Some(received) =
             transfer::take().filter(|_| state.ui.place.dialog != Some(Dialog::Checker))
         {
-            if it.files.is_empty() {
-                text(PageContext::of(state), it.name.into(), it.text)
+            if received.files.is_empty() {
+                text(PageContext::of(state), received.name.into(), received.text)
             } else {
-                files(PageContext::of(state), it.files)
+                files(PageContext::of(state), received.files)
             }
         }
         true
     }
 }
 
-/// Opens the lesson or course among these files, or else the first of them.
+/// Opens the lesson or course among the files, or else the first file.
 pub(super) fn files(context: PageContext, all: Vec<File>) {
     files_as(context, all, None);
 }
 
+/// Opens files in the given text encoding. If a file cannot be decoded, the error notice lets the
+/// user retry with another encoding.
 fn files_as(context: PageContext, all: Vec<File>, encoding: Option<&'static str>) {
     tasks::spawn(async move {
         let decoder = Decoder::new(encoding);
@@ -64,7 +70,7 @@ fn files_as(context: PageContext, all: Vec<File>, encoding: Option<&'static str>
     });
 }
 
-/// The error has the name of a file, and why it cannot be read.
+/// Opens the files. An error holds the name of a file, and the reason why it cannot be read.
 async fn open_files(
     context: &PageContext,
     all: &[File],
@@ -141,7 +147,7 @@ fn open_link(context: PageContext, name: String, link: String) {
     }
 }
 
-/// Whether a text is a report or trace whose replay needs the JavaScript engine.
+/// Returns whether a text is a report or trace whose replay needs the JavaScript engine.
 fn is_recording_of_code(text: &str) -> bool {
     let mut values = text.split("\"protocol\":").skip(1);
     values.any(|value| value.split('"').nth(1) == Some(sandbox::SYSTEM))
@@ -151,8 +157,8 @@ fn is_recording_of_code(text: &str) -> bool {
 /// A decoded link.
 type Opened = (Scenario, LinkExtras);
 
-/// Opens a link. One with an encoded scenario (`#s=…`) is opened by setting the page's URL
-/// fragment.
+/// Opens a link, or reports why it could not be decoded. A link with an encoded scenario (`#s=…`)
+/// is opened by setting the page's URL fragment.
 fn follow(context: &PageContext, name: &str, text: &str, opened: Result<Opened, Problem>) {
     match (opened, link::find_in(text), web_sys::window()) {
         (Err(problem), ..) => report_error(context, name, &problem.to_string()),
@@ -172,7 +178,8 @@ fn follow(context: &PageContext, name: &str, text: &str, opened: Result<Opened, 
             if location.hash().is_ok_and(|current| current == hash) {
                 context.act.emit(External::Address.into());
             } else if window::parent().is_some() {
-                // A frame shares the history of its host page.
+                // Replace the entry instead of adding one, because a frame shares the history of
+                // its host page.
                 _ = location.replace(&hash);
             } else {
                 _ = location.set_hash(&hash);
@@ -204,7 +211,7 @@ async fn open(context: &PageContext, name: &str, imported: Imported) -> Result<(
     context
         .act
         .emit(Action::Change(Change::Propose(scenario.into())));
-    if let Some(event) = replay.as_ref().and_then(|it| it.first_difference) {
+    if let Some(event) = replay.as_ref().and_then(|replay| replay.first_difference) {
         context
             .act
             .emit(Action::Navigation(Navigation::GoTo(event)));
@@ -235,7 +242,7 @@ fn report_error(context: &PageContext, name: &str, why: &str) {
     reject(context, name, why, |_| ());
 }
 
-/// Reports an error, with the remedy that `offer` adds.
+/// Reports that `name` cannot be opened. `offer` can add a remedy to the notice.
 fn reject(context: &PageContext, name: &str, why: &str, offer: impl FnOnce(&mut Notice)) {
     let mut notice = Notice::error(t!(
         "{name} cannot be opened: {why}. The run below is unchanged.",

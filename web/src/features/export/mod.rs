@@ -1,4 +1,10 @@
-//! The files dialog: export and import of runs.
+//! The files dialog, which exports and imports runs.
+//!
+//! The dialog shows a card for each format in `formats`, with options for the time range, the size
+//! of figures and compression. One export runs at a time, in the background, and can be cancelled.
+//! `save` makes the files, and `load` opens what the user brings.
+//!
+//! The feature also lends its pictures, snippets and printouts to other features, as insets.
 
 mod animation;
 mod formats;
@@ -54,7 +60,8 @@ impl Feature for Entry {
             | Inset::Printout(context, link, on_written) => {
                 let figure = &context.view.figure;
                 let mut scenario = context.view.whole_scenario();
-                // The author's words hold only for the author's run.
+                // The author's commentary is true only of the author's run, so drop it once the
+                // figure has been changed.
                 if figure.as_ref().is_some_and(|own| own.original.is_some()) {
                     scenario = Rc::new(scenario.without_commentary());
                 }
@@ -114,7 +121,8 @@ fn Files(context: &PageContext) -> Html {
     let size = use_state(|| None);
     let saved = &saved(context, *other);
     let whole = full_range(saved);
-    // Playback may have gone on into the repeats, which would make up most of a diagram.
+    // Playback may have continued into the part of the run that only repeats. By default the range
+    // ends before that part, which would fill most of a diagram.
     let repeats = saved.view.clock.repeats_from.filter(|_| other.is_none());
     let (from, to) = chosen.unwrap_or((0.0, repeats.map_or(whole.1, Time::ms)));
     let options = options(from, to, *size, *compress);
@@ -125,7 +133,7 @@ fn Files(context: &PageContext) -> Html {
         let on_screen = format.is_on_screen();
         let of = if on_screen { context } else { saved };
         let make = start_export(of, format, options, &job, &stop);
-        // A disabled button would lose the keyboard's focus.
+        // Use `aria-disabled`, because a button that is really disabled loses the keyboard focus.
         let onclick = (!busy).then(|| if_valid(&dialog, refuse, make));
         html! {
             <button key={format.name} type="button" class="card" aria-disabled={busy.to_string()} {onclick}><b>{ t(format.title) }</b><span>{ t(format.description) }</span></button>
@@ -149,7 +157,8 @@ fn Files(context: &PageContext) -> Html {
     }
 }
 
-/// The cards of the most useful formats, and those of the others by group, behind *More formats*.
+/// Renders the cards of the most useful formats, followed by the others in groups behind *More
+/// formats*.
 fn offers(
     context: &PageContext,
     saved: &PageContext,
@@ -193,7 +202,7 @@ fn options(from: f64, to: f64, size: Option<Size>, compress: bool) -> ExportOpti
     }
 }
 
-/// Whether the run to export has what a format shows.
+/// Returns whether `format` can be offered for the run to export, which is `saved`.
 fn is_offered(format: &ExportFormat, context: &PageContext, saved: &PageContext) -> bool {
     // The open chart belongs to the main run, so the comparison run cannot export it.
     let is_main = Rc::ptr_eq(&saved.view, &context.view);
@@ -208,7 +217,7 @@ fn is_offered(format: &ExportFormat, context: &PageContext, saved: &PageContext)
     }
 }
 
-/// Selects the target size of figures.
+/// Renders the menu for the target size of figures.
 fn size_selector(size: &UseStateHandle<Option<Size>>) -> Html {
     let options: [(AttrValue, AttrValue); 3] = [
         ("any".into(), t!("As large as needed").into()),
@@ -222,7 +231,8 @@ fn size_selector(size: &UseStateHandle<Option<Size>>) -> Html {
     html! { <Choice id="figure-size" label={t!("Size of figures")} options={Rc::from(options.as_slice())} {value} {hint} {change} /> }
 }
 
-/// The context of the run to export: the main run, or the comparison run with this index.
+/// Returns the context of the run to export: the comparison run with the index `other`, or else the
+/// main run.
 fn saved(context: &PageContext, other: Option<usize>) -> PageContext {
     let other = other.and_then(|index| context.view.comparison_view(index));
     PageContext {
@@ -231,7 +241,7 @@ fn saved(context: &PageContext, other: Option<usize>) -> PageContext {
     }
 }
 
-/// Selects the run to export, if there is a comparison run.
+/// Renders the menu that chooses which run to export, if there is a comparison run.
 fn run_selector(context: &PageContext, other: &UseStateHandle<Option<usize>>) -> Option<Html> {
     const OTHERS: [&str; 2] = ["other", "third"];
     context.view.comparison.as_ref()?;
@@ -242,15 +252,16 @@ fn run_selector(context: &PageContext, other: &UseStateHandle<Option<usize>>) ->
     let chosen = other.and_then(|index| options.get(index + 1));
     let value = chosen.unwrap_or(&options[0]).0.clone();
     let other = other.clone();
-    let change =
-        Callback::from(move |chosen: String| other.set(OTHERS.iter().position(|it| *it == chosen)));
+    let change = Callback::from(move |chosen: String| {
+        other.set(OTHERS.iter().position(|name| *name == chosen))
+    });
     let hint = t!("The stage and its animation show every run; the story shows the first.");
     Some(
         html! { <Choice id="saved-run" label={t!("Diagrams and data of")} options={Rc::from(options.as_slice())} {value} {hint} {change} /> },
     )
 }
 
-/// The time range of the whole run, in milliseconds.
+/// Returns the time range of the whole run, in milliseconds.
 fn full_range(context: &PageContext) -> (f64, f64) {
     let clock = &context.view.clock;
     let end = if clock.complete {
@@ -265,7 +276,8 @@ fn instant(ms: f64) -> Time {
     Time::ZERO + Span::try_from_ms(ms).unwrap_or(Span::ZERO)
 }
 
-/// The name and time range of the selected request, or else of the latest.
+/// Returns the name and time range of the selected request, or else of the latest one. A request
+/// that is still open lasts until `end`.
 fn this_request(context: &PageContext, end: f64) -> Option<(String, (f64, f64))> {
     let request = context.view.focused_request()?;
     let answered = request.response.map(|(at, _)| at);
@@ -275,7 +287,7 @@ fn this_request(context: &PageContext, end: f64) -> Option<(String, (f64, f64))>
     Some((name, (request.at.ms(), to)))
 }
 
-/// The time range fields and their three shortcut buttons.
+/// Renders the fields for the time range, and three buttons for common ranges.
 fn range_fields(
     context: &PageContext,
     from: f64,
@@ -312,7 +324,7 @@ fn range_fields(
     }
 }
 
-/// A callback that exports a file, downloads it and reports the result.
+/// Returns a callback that exports a file, downloads it and reports the result in `job`.
 fn start_export(
     context: &PageContext,
     format: &'static ExportFormat,
@@ -340,7 +352,7 @@ fn start_export(
             });
             let made = save::export_file(&context, format, options, progress).await;
             if own.get() {
-                // Cancelled: `job` may already belong to a newer export.
+                // The export was cancelled, so `job` may already belong to a newer export.
                 return;
             }
             job.set(match made {
@@ -351,7 +363,8 @@ fn start_export(
     })
 }
 
-/// The export's status, and the file inline if the download may have been blocked.
+/// Renders the export's status. If the download may have been blocked, also shows the file in the
+/// page.
 fn outcome(job: &UseStateHandle<ExportJob>, stop: &CancelToken) -> Html {
     let message = match &**job {
         ExportJob::Idle => String::new(),
@@ -411,7 +424,7 @@ fn Inline(props: &InlineProps) -> Html {
     }
 }
 
-/// The import controls: a file picker and a paste field.
+/// Renders the import controls: a file picker and a field to paste into.
 fn import_section(context: &PageContext) -> Html {
     let field = NodeRef::default();
     let onchange = {

@@ -6,7 +6,7 @@ use quorumscope_export::Stretch;
 use quorumscope_model::edit::setup::byzantine_nodes;
 use quorumscope_model::view::View;
 
-/// The file name for this format and time range, without extension.
+/// Returns the file name, without an extension, for the format `kind` and a time range.
 pub(super) fn file_name(view: &View, kind: &str, range: Stretch) -> String {
     let title = view
         .given_title()
@@ -27,7 +27,8 @@ pub(super) fn file_name(view: &View, kind: &str, range: Stretch) -> String {
     format!("quorumscope-{run}-{what}{when}{}", name.unwrap_or_default())
 }
 
-/// The node counts by role, always in English so that file names do not depend on the language.
+/// Describes the number of nodes in each role. The text is always in English, so that file names do
+/// not depend on the language.
 fn membership(scenario: &Scenario) -> String {
     let serving = scenario
         .membership
@@ -45,7 +46,7 @@ fn membership(scenario: &Scenario) -> String {
     counted.collect::<Vec<_>>().join(" ")
 }
 
-/// The word for a format in file names.
+/// Returns the word that stands for a format in file names.
 fn content_label(kind: &str) -> &str {
     match kind.split('-').next().unwrap_or_default() {
         "diagram" | "svg" | "tikz" => "space-time",
@@ -56,7 +57,8 @@ fn content_label(kind: &str) -> &str {
     }
 }
 
-/// The suffix for the instant or time range; empty for a whole run.
+/// Returns the part of the name that gives the instant or the time range. The part is empty for a
+/// whole run.
 fn when(view: &View, what: &str, range: Stretch) -> String {
     let end = if view.clock.complete {
         view.clock.horizon

@@ -6,7 +6,8 @@ use quorumscope_engine::t;
 use quorumscope_engine::text::language::decimal;
 use yew::prelude::*;
 
-/// The button with the state of the cache; nothing where the page has no offline cache.
+/// Shows the button and the state of the offline cache. Renders nothing if the page has no such
+/// cache.
 #[component]
 pub(super) fn Offline() -> Html {
     let status = use_state(|| None);

@@ -1,4 +1,4 @@
-//! The picture and the animations that the share dialog offers.
+//! The buttons with which the share dialog saves the run as a picture or an animation.
 
 use super::formats::{EXPORT_FORMATS, ExportFormat};
 use super::save::ExportOptions;
@@ -31,7 +31,8 @@ pub(super) fn Pictures(Props { context, on_image }: &Props) -> Html {
     use_effect_with(image, move |image| on_image.emit(image.clone()));
     let (from, to) = full_range(context);
     let options = ExportOptions {
-        // Runs side by side have no one deciding event.
+        // A paced animation leads up to the deciding event, and runs side by side have no single
+        // such event.
         is_paced: context.view.comparison.is_none(),
         ..options(from, to, None, false)
     };
@@ -43,7 +44,7 @@ pub(super) fn Pictures(Props { context, on_image }: &Props) -> Html {
     let all = || EXPORT_FORMATS.iter().flat_map(|(_, formats)| *formats);
     let offered = OFFERED
         .iter()
-        .filter_map(|name| all().find(|it| it.name == *name));
+        .filter_map(|name| all().find(|format| format.name == *name));
     html! {
         <>
             <div class="menu">{ for offered.map(button) }</div>

@@ -1,4 +1,9 @@
-//! Exports the run in each file format.
+//! Makes the file for each export format, and downloads it.
+//!
+//! `export_file` is the entry point. Pictures of what is on the screen, such as the stage or the
+//! open chart, are drawn here as SVG, and converted to PNG if necessary. Animations come from
+//! `animation`. All other formats, including the space-time diagram, are made by a worker from the
+//! scenario.
 
 use super::formats::ExportFormat;
 use super::{animation, names};
@@ -23,17 +28,17 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, Url};
 
-/// Pixels of a picture for each CSS pixel of the page.
+/// The number of pixels in an exported picture for each CSS pixel of the page.
 const PIXEL_RATIO: f64 = 2.0;
 
 /// Browsers' limits on canvas width and area. The area is that of WebKit on older iOS.
 const MAX_IMAGE_WIDTH: f64 = 16_000.0;
 const MAX_PIXELS: f64 = 4096.0 * 4096.0;
 
-/// The size of a chart in a file.
+/// The width and height of an exported chart.
 const CHART: (f32, f32) = (960.0, 360.0);
 
-/// A wider diagram is printed in rows.
+/// A printed diagram that is wider than this is split into rows, up to `MAX_ROWS` of them.
 const MAX_ROW_WIDTH: f64 = 1_400.0;
 const MAX_ROWS: f64 = 24.0;
 
@@ -45,19 +50,20 @@ pub(super) struct ExportedFile {
     pub(super) bytes: f64,
     /// The contents of a short text file, to show inline if its download may have been blocked.
     pub(super) text: Option<String>,
-    /// Its object URL, revoked on drop.
+    /// The file's object URL, which is revoked when this struct is dropped.
     pub(super) url: String,
-    /// Whether the download cannot have been blocked.
+    /// Whether the file was certainly downloaded. An embedded page cannot tell whether its download
+    /// was blocked.
     pub(super) downloaded: bool,
-    /// Whether it was printed, not saved.
+    /// Whether the export was printed instead of saved.
     pub(super) printed: bool,
     /// False if the file is too large to import again.
     pub(super) can_reopen: bool,
-    /// What its author should know, in sentences; often empty.
+    /// Warnings about the file for its author, as sentences. Often empty.
     warnings: String,
 }
 
-/// A longer text is not shown in the page.
+/// The size, in bytes, from which a text file is too long to show in the page.
 const MAX_SHOWN: f64 = 1e6;
 
 /// A generated file: its blob, its extension and whether it can be imported again.
@@ -77,7 +83,7 @@ impl ExportBlob {
 }
 
 impl ExportedFile {
-    /// The status message.
+    /// Returns the status message that tells the user what was saved.
     pub(super) fn description(&self) -> String {
         if self.printed {
             return t!(
@@ -123,11 +129,12 @@ impl Drop for ExportedFile {
     }
 }
 
-/// Receives the completed fraction; returns false to cancel.
+/// A callback that receives the fraction of the export that is done. It returns `false` to cancel
+/// the export.
 pub(super) type ProgressFn = dyn Fn(f64) -> bool;
 pub(super) type Progress = Rc<ProgressFn>;
 
-/// What the user has chosen for all files.
+/// The options that the user has chosen, which apply to all formats.
 #[derive(Clone, Copy)]
 pub(super) struct ExportOptions {
     pub(super) range: Stretch,
@@ -135,11 +142,12 @@ pub(super) struct ExportOptions {
     pub(super) size: Option<Size>,
     /// Whether text files are gzipped.
     pub(super) compress: bool,
-    /// Whether an animation is what the page plays, and not the time range at an even speed.
+    /// Whether an animation is paced like the page's playback. Otherwise it covers the time range
+    /// at an even speed.
     pub(super) is_paced: bool,
 }
 
-/// Exports a time range of the run, without its faults if those are hidden.
+/// Has a worker export a time range of the run, without the run's faults if those are hidden.
 async fn export_run(
     view: &View,
     format: &'static str,
@@ -228,7 +236,7 @@ pub(super) async fn export_file(
     })
 }
 
-/// The width and height attributes of an SVG.
+/// Reads the width and height attributes of an SVG.
 fn size_of(svg: &str) -> (f64, f64) {
     let attribute = |name: &str| {
         let (_, rest) = svg.split_once(name)?;
@@ -238,19 +246,21 @@ fn size_of(svg: &str) -> (f64, f64) {
     (size.0.unwrap_or(1.0), size.1.unwrap_or(1.0))
 }
 
-/// The scale factor for an image of this size, within browsers' canvas limits.
+/// Returns the scale factor for an image of this size, reduced if necessary to fit the browsers'
+/// canvas limits.
 fn pixel_ratio(w: f64, h: f64) -> f64 {
     PIXEL_RATIO
         .min(MAX_IMAGE_WIDTH / w)
         .min((MAX_PIXELS / (w * h)).sqrt())
 }
 
-/// How much finer a PNG of a target size is: a column is for print.
+/// Returns the extra zoom for a PNG of a target size. A column is meant for print, so it gets twice
+/// the resolution.
 fn png_zoom(size: Size) -> f64 {
     if size == Size::Column { 2.0 } else { 1.0 }
 }
 
-/// The reason for the run's outcome as SVG; for a slide unless a size is chosen.
+/// Draws the reason for the run's outcome as SVG, sized for a slide unless another size is chosen.
 fn reason(view: &View, size: Option<Size>) -> Result<String, String> {
     let explanation = view.explanation.as_ref();
     let explanation = explanation.ok_or_else(|| t!("the run has no outcome yet"))?;
@@ -258,7 +268,8 @@ fn reason(view: &View, size: Option<Size>) -> Result<String, String> {
     reason_figure::named_svg(&explanation.outcome, view.present.names(), size)
 }
 
-/// The title of the main run alone. Beside others, it has its label in the lesson, or names its system.
+/// Returns the title of the main run. When other runs are shown too, the title is the run's label
+/// in the lesson, or names its system.
 pub(super) fn main_title(view: &View) -> String {
     if let Some(study) = view
         .ui
@@ -276,7 +287,7 @@ pub(super) fn main_title(view: &View) -> String {
     }
 }
 
-/// The current stage as SVG, with those of the comparison runs.
+/// Draws the current stage as SVG, beside the stages of any comparison runs.
 fn picture(view: &View, size: Option<Size>) -> Result<String, String> {
     let others = (0..).map_while(|index| view.comparison_view(index));
     let others: Vec<_> = others.zip(view.compared_runs()).collect();
@@ -284,7 +295,7 @@ fn picture(view: &View, size: Option<Size>) -> Result<String, String> {
     runs.extend(
         others
             .iter()
-            .map(|(other, it)| (other, it.title.clone(), Focus::default())),
+            .map(|(other, run)| (other, run.title.clone(), Focus::default())),
     );
     let bars = view.phase_bars();
     let stages = Vec::from_iter(runs.iter().map(|(view, title, focus)| Stage {
@@ -302,14 +313,16 @@ fn picture(view: &View, size: Option<Size>) -> Result<String, String> {
         .iter()
         .zip(&stages)
         .enumerate()
-        .map(|(index, ((view, ..), it))| stage(view, it, bars.get(index), (w, h), &theme));
+        .map(|(index, ((view, ..), run_stage))| {
+            stage(view, run_stage, bars.get(index), (w, h), &theme)
+        });
     Ok(match &Vec::from_iter(drawn)[..] {
         [only] => only.clone(),
         all => svg::side_by_side(all, w, h + svg::CAPTION_HEIGHT),
     })
 }
 
-/// The stage as the user sees it, but still.
+/// Returns the settings that draw the stage as the user sees it, but without animation.
 fn stage_view(view: &View, focus: Focus) -> StageView<'_> {
     let viewpoint = view.ui.visibility().viewpoint();
     StageView {
@@ -320,7 +333,7 @@ fn stage_view(view: &View, focus: Focus) -> StageView<'_> {
     }
 }
 
-/// The stage of one run as SVG, at its size on the screen.
+/// Draws the stage of one run as SVG, at its size on the screen.
 fn stage(
     view: &View,
     stage: &Stage<'_>,
@@ -348,7 +361,7 @@ fn stage(
     svg(&scene, &style)
 }
 
-/// The chart that is open, as SVG.
+/// Draws the open chart as SVG.
 fn open_chart(view: &View) -> Result<String, String> {
     let (chart, plot) = view
         .chart()
@@ -367,6 +380,7 @@ fn open_chart(view: &View) -> Result<String, String> {
     Ok(svg(&scene, &style))
 }
 
+/// Sends the space-time diagram to the print dialog, with a caption and a link to the run.
 async fn print(view: &View, range: Stretch, progress: &ProgressFn) -> Result<ExportedFile, String> {
     let svg = rows(view, range, progress).await?;
     let to = range.to;
@@ -391,7 +405,7 @@ async fn print(view: &View, range: Stretch, progress: &ProgressFn) -> Result<Exp
     })
 }
 
-/// The space-time diagram as SVG.
+/// Exports the space-time diagram as SVG.
 async fn diagram(
     view: &View,
     range: Stretch,
@@ -402,7 +416,7 @@ async fn diagram(
     Ok(file.text().await?.as_string().unwrap_or_default())
 }
 
-/// The space-time diagram as SVG, split into rows that are narrow enough to print legibly.
+/// Exports the space-time diagram as SVG, split into rows that are narrow enough to print legibly.
 async fn rows(view: &View, range: Stretch, progress: &ProgressFn) -> Result<String, String> {
     let full = diagram(view, range, None, progress).await?;
     let (width, _) = size_of(&full);

@@ -1,4 +1,7 @@
-//! Draws a figure for the share dialog, between the page's frames.
+//! Draws the still picture of a figure, for the share dialog's snippets and for printing.
+//!
+//! The drawing is done in time slices between the page's frames, and the result is passed to a
+//! callback.
 
 use crate::browser::{app, language, parts, tasks, window};
 use crate::features::{Id, loader};
@@ -17,13 +20,14 @@ pub(super) struct Props {
     pub(super) scenario: Rc<Scenario>,
     /// The address of the live figure.
     pub(super) link: AttrValue,
-    /// The page whose changed figure is drawn as it stands, for print.
+    /// The page's view, if the figure is to be drawn as the reader has changed it, for printing.
     pub(super) shown: Option<Rc<View>>,
-    /// Receives that address with its forms, or with the reason why there are none.
+    /// Receives the address together with the drawn figure, or with the reason why it could not be
+    /// drawn.
     pub(super) on_written: Callback<(String, Result<Drawn, String>)>,
 }
 
-/// A figure, once the code of its picture is here.
+/// Builds the snippet of a figure, and loads any code that its picture needs.
 async fn prepared(scenario: &Scenario, link: &str) -> Result<Snippet, String> {
     let snippet = Snippet::of(scenario, link)?;
     if let Some(kind) = snippet.table()
@@ -37,7 +41,7 @@ async fn prepared(scenario: &Scenario, link: &str) -> Result<Snippet, String> {
     Ok(snippet)
 }
 
-/// Loads the code that draws a table; false if that fails.
+/// Loads the code that draws a kind of table. Returns whether that succeeded.
 async fn load_table(kind: TableKind) -> bool {
     let (feature, absent) = match kind {
         TableKind::Failures => (Id::FailureTable, None),
@@ -53,7 +57,8 @@ async fn load_table(kind: TableKind) -> bool {
     parts::fetch_all(Vec::from_iter(absent)).await
 }
 
-/// Shows nothing. Its work ends when the link changes or the dialog closes.
+/// A component that renders nothing, and draws the figure in the background. The work is cancelled
+/// when the link changes or the component is removed.
 #[component]
 pub(super) fn SnippetWriter(props: &Props) -> Html {
     let scenario = Rc::clone(&props.scenario);

@@ -1,4 +1,7 @@
-//! The rows of the table, each with the picture of what the witness hears.
+//! The rows of the table of failure models.
+//!
+//! Each row has a picture of what the witness, an observing node, hears under that failure: a time
+//! axis with a tick for each message.
 
 use quorumscope_engine::t;
 use quorumscope_model::action::{Action, Change, Navigation, UiAction};
@@ -20,7 +23,8 @@ pub(super) struct GridProps {
     pub(super) act: Callback<Action>,
 }
 
-// Playback renders the page ten times a second, and the table changes with none of that.
+// Playback renders the page ten times a second without changing the table, so these props are
+// compared cheaply.
 impl PartialEq for GridProps {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.table, &other.table)
@@ -28,7 +32,8 @@ impl PartialEq for GridProps {
     }
 }
 
-/// The roles are stated, because a narrow panel lays the rows out as grids, which would drop them.
+/// The table. ARIA roles are given explicitly, because a narrow panel lays the rows out as CSS
+/// grids, which would drop the implicit roles.
 #[component]
 pub(super) fn Grid(props: &GridProps) -> Html {
     let table = &props.table;
@@ -46,20 +51,21 @@ pub(super) fn Grid(props: &GridProps) -> Html {
             <thead role="rowgroup"><tr role="row">
                 <th role="columnheader" scope="col" class="model">{ table.subject() }</th>
                 <th role="columnheader" scope="col" class="heard">{ table.hearing() }{ " " }<small>{ format!("{from} – {to}") }</small></th>
-                { for table.columns.iter().map(|it| html! { <th role="columnheader" scope="col">{ it }</th> }) }
+                { for table.columns.iter().map(|column| html! { <th role="columnheader" scope="col">{ column }</th> }) }
             </tr></thead>
             { for groups.map(|lines| html! { <tbody role="rowgroup">{ for lines.iter().map(line) }</tbody> }) }
         </table>
     }
 }
 
+/// Renders the row of a failure model. A click anywhere on the row plays its run.
 fn row(props: &GridProps, row: &Row) -> Html {
     let table = &props.table;
     let is_playing = props
         .playing
         .is_some_and(|index| table.rows[index].class == row.class);
     let act = props.act.clone();
-    // The click of the row's button arrives here too.
+    // A click on the row's button bubbles up to this handler too.
     let onclick = row
         .scenario
         .clone()
@@ -92,11 +98,13 @@ fn result(cell: &Cell) -> Html {
     html! {
         <td role="cell" class="result" data-tone={look.class} title={cell.story.clone()}>
             <i role="img" aria-label={cell.meaning()}>{ look.icon }</i>
-            { for cell.words.split_inclusive("; ").map(|it| html! { <>{ " " }<span>{ it.trim_end() }</span></> }) }
+            { for cell.words.split_inclusive("; ").map(|clause| html! { <>{ " " }<span>{ clause.trim_end() }</span></> }) }
         </td>
     }
 }
 
+/// Draws what the witness hears in a row's run. Messages from a traitor get longer ticks, and a
+/// band marks the stretch in which the failure looks like a crash.
 fn picture(table: &FailureTable, row: &Row) -> Html {
     let x = |at| (table.place(at) * WIDTH) as u32;
     let ticks = |is_from_traitor: bool, stroke: &str| {
@@ -104,14 +112,21 @@ fn picture(table: &FailureTable, row: &Row) -> Html {
         for heard in row
             .heard
             .iter()
-            .filter(|it| it.is_from_traitor == is_from_traitor)
+            .filter(|heard| heard.is_from_traitor == is_from_traitor)
         {
             let _ = write!(path, "M{} {stroke}", x(heard.at));
         }
         path
     };
     let same = table.same.as_ref().filter(|_| row.is_like_crash);
-    let band = same.map(|it| format!("M{} 0H{}V24H{}z", x(it.start), x(it.end), x(it.start)));
+    let band = same.map(|stretch| {
+        format!(
+            "M{} 0H{}V24H{}z",
+            x(stretch.start),
+            x(stretch.end),
+            x(stretch.start)
+        )
+    });
     let line = row
         .scenario
         .as_ref()

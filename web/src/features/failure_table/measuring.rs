@@ -1,4 +1,5 @@
-//! Makes the runs of the table between frames.
+//! Computes the table of failure models, by simulating its runs in time slices between the page's
+//! frames.
 
 use crate::browser::tasks;
 use quorumscope_model::failure_table::{FailureTable, Question};
@@ -10,8 +11,10 @@ use yew::prelude::*;
 /// A table, or the sentence that says why there is none.
 type TableResult = Result<Rc<FailureTable>, String>;
 
-/// The latest answer, and whether it is that of the run on the stage. An earlier one of the same
-/// system stays meanwhile, so that nothing jumps while a slider moves.
+/// Returns the most recent table, and whether it belongs to the run on the stage.
+///
+/// While a new table is computed, an earlier table of the same system is still returned, so that
+/// nothing jumps while a slider moves.
 #[hook]
 pub(super) fn use_table(view: &View) -> (Option<TableResult>, bool) {
     let ui = &view.ui;
@@ -37,15 +40,20 @@ pub(super) fn use_table(view: &View) -> (Option<TableResult>, bool) {
         });
         move || is_dropped.set(true)
     });
-    let is_current = latest.as_ref().is_some_and(|it| it.0 == question);
-    let fits = |it: &TableResult| {
+    let is_current = latest
+        .as_ref()
+        .is_some_and(|answered| answered.0 == question);
+    let fits = |result: &TableResult| {
         is_current
-            || it
+            || result
                 .as_ref()
-                .is_ok_and(|it| it.base.spec == view.scenario.spec)
+                .is_ok_and(|table| table.base.spec == view.scenario.spec)
     };
     (
-        latest.as_ref().map(|it| it.1.clone()).filter(fits),
+        latest
+            .as_ref()
+            .map(|answered| answered.1.clone())
+            .filter(fits),
         is_current,
     )
 }

@@ -1,5 +1,8 @@
-//! The table of failure models, below the stage. A click on a row plays its run, and the table stays.
-//! In a figure, it is a picture whose rows are the steps.
+//! The table of failure models, which appears below the stage.
+//!
+//! The table lets one node fail in each way in turn, and compares the results. Clicking a row plays
+//! its run, while the table stays open. In an embedded figure, the table is a picture instead, and
+//! its rows are the figure's steps.
 
 mod grid;
 mod measuring;
@@ -50,7 +53,7 @@ impl Feature for Entry {
 #[component]
 fn Panel(context: &PageContext) -> Html {
     let (answer, is_current) = use_table(&context.view);
-    // On a phone, the table lies below the first screen. Whoever opens it wants to see it.
+    // On a phone, the table lies below the first screen, so scroll to it once it is ready.
     let ui = &context.view.ui;
     let scroll = context.on(UiAction::ScrollTo(PageRegion::Bottom));
     let is_below = ui.is_column();
@@ -75,14 +78,14 @@ fn Panel(context: &PageContext) -> Html {
     html! { <div class="failure-table" aria-busy={(!is_current).to_string()}>{ contents }</div> }
 }
 
-/// The choice of the node, and the exports.
+/// Renders the menu that chooses the failing node, and the export buttons.
 fn tools(context: &PageContext, table: &Rc<FailureTable>) -> Html {
     let chosen = context
         .view
         .ui
         .bottom
         .failing
-        .filter(|it| it.0 < table.base.servers());
+        .filter(|node| node.0 < table.base.servers());
     let chosen = chosen.unwrap_or(table.node);
     let option = |node: NodeId| {
         html! { <option key={format!("{}{}", node.0, node == chosen)} selected={node == chosen}>{ capital(&table.name(node)) }</option> }
@@ -114,14 +117,18 @@ fn tools(context: &PageContext, table: &Rc<FailureTable>) -> Html {
     }
 }
 
+/// Renders the explanations below the table, including the definition of the failure model that is
+/// playing.
 fn notes(context: &PageContext, table: &FailureTable) -> Html {
     let scenario = &context.view.scenario;
-    let playing = table.row_of(scenario).map(|it| table.rows[it].class);
-    let definition = playing.map(Class::definition).filter(|it| !it.is_empty());
+    let playing = table.row_of(scenario).map(|row| table.rows[row].class);
+    let definition = playing
+        .map(Class::definition)
+        .filter(|text| !text.is_empty());
     html! {
         <div class="failure-notes">
             <p class="same">{ table.marked_stretch_note() }</p>
-            <p class="definition">{ playing.zip(definition).map(|(class, it)| format!("{}: {it}", class.title())) }</p>
+            <p class="definition">{ playing.zip(definition).map(|(class, text)| format!("{}: {text}", class.title())) }</p>
             <p>{ table.reasons().join(" ") }</p>
             <p>{ table.caveat() }{ " " }{ table.traitor_note() }</p>
         </div>

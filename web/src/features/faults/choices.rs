@@ -1,4 +1,7 @@
-//! The options of a fault form's dropdowns: nodes, names and messages in flight.
+//! Builds the options for the dropdowns in a fault's form.
+//!
+//! The options depend on the parameter's type. They may be nodes, named choices, Byzantine
+//! behaviours, message kinds, or the messages that are in flight or held back.
 
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::fault::{Family, Fault};
@@ -15,11 +18,11 @@ use quorumscope_session::intercepted::Awaited;
 /// The maximum number of options in a dropdown.
 const MAX_OPTIONS: usize = 200;
 
-/// One option of a dropdown.
+/// An option of a dropdown.
 pub(super) struct SelectOption {
     pub(super) key: String,
     pub(super) title: String,
-    /// The form values that selecting it sets.
+    /// The form values that are set when this option is selected.
     pub(super) writes: Vec<(&'static str, String)>,
 }
 
@@ -29,7 +32,7 @@ pub(super) struct DropdownOptions {
     pub(super) selected: usize,
 }
 
-/// The options for a parameter; `None` if it needs a text field.
+/// Returns the options for a parameter, or `None` if the parameter needs a text field.
 pub(super) fn options_for(
     view: &View,
     fault: &'static Fault,
@@ -65,7 +68,8 @@ pub(super) fn options_for(
     Some(DropdownOptions { all, selected })
 }
 
-/// Values and titles, without the default option.
+/// Returns the value and title of each option, without the default option. Returns `None` if the
+/// parameter's type has no list of options.
 fn names(
     view: &View,
     fault: &'static Fault,
@@ -117,13 +121,13 @@ fn names(
     })
 }
 
-/// Whether a fault sets the contents of a message that a Byzantine node holds back.
+/// Returns whether a fault sets the contents of a message that a Byzantine node holds back.
 pub(super) fn sets_held_message(fault: &Fault) -> bool {
     fault.targets_message() && fault.family == Family::Byzantine
 }
 
-/// The messages that a fault can target: those in flight, or those that a Byzantine node holds
-/// back.
+/// Returns an option for each message that a fault can target: those in flight, or those that a
+/// Byzantine node holds back.
 fn messages(view: &View, fault: &Fault) -> Vec<SelectOption> {
     let one = |transit: &Transit, title: String| SelectOption {
         key: key(transit.message.0, transit.to.0),
@@ -161,12 +165,12 @@ fn key(message: u64, to: u16) -> String {
     format!("{message} to {to}")
 }
 
-/// The key of the message selected in the form.
+/// Returns the key of the message that is selected in the form.
 fn message_key(draft: &FormDraft) -> String {
     format!("{} to {}", draft.get("message"), draft.get("to"))
 }
 
-/// The selected message, if it is still in flight or held back.
+/// Returns the selected message, if it is still in flight or held back.
 pub(super) fn selected_message(view: &View, fault: &Fault, draft: &FormDraft) -> Option<Transit> {
     let wanted = message_key(draft);
     let flights = view.present.flights.iter().map(|flight| flight.transit);
@@ -179,7 +183,7 @@ pub(super) fn selected_message(view: &View, fault: &Fault, draft: &FormDraft) ->
     all.find(|transit| key(transit.message.0, transit.to.0) == wanted)
 }
 
-/// The held message that the form targets, if any.
+/// Returns the held message that the form targets, if any.
 fn held<'a>(view: &'a View, fault: &Fault, draft: &FormDraft) -> Option<&'a Awaited> {
     let transit = selected_message(view, fault, draft).filter(|_| sets_held_message(fault))?;
     let mut held = view.present.awaited.iter();

@@ -1,4 +1,7 @@
-//! The form of one fault, made from the fault's own description.
+//! The form with which the user sets up a fault and applies it.
+//!
+//! No fault has a form written for it. The fields are generated from the parameters that the fault
+//! declares, and submitting the form inserts a script action at the current time.
 
 use super::choices::{DropdownOptions, options_for, selected_message};
 use crate::widgets::wrapping;
@@ -93,7 +96,7 @@ pub(super) fn FaultForm(props: &FormProps) -> Html {
     let how = instruction(picking.is_some(), view.ui.tools.partitioning);
     let field = |parameter: &'static Parameter| {
         let error = error(parameter.name);
-        let is_active = picking.is_some_and(|it| it.name == parameter.name);
+        let is_active = picking.is_some_and(|list| list.name == parameter.name);
         node_list(props, parameter, &draft, &error, is_active)
             .unwrap_or_else(|| field(view, fault, parameter, &draft, &error, &set))
     };
@@ -108,8 +111,8 @@ pub(super) fn FaultForm(props: &FormProps) -> Html {
     }
 }
 
-/// Scrolls the panel until the form, which lies below all buttons, is in sight. The page does not
-/// scroll, because the stage must stay in sight too.
+/// Scrolls the panel until the form, which lies below all the buttons, is visible. The page itself
+/// does not scroll, because the stage must stay visible too.
 fn scroll_into_panel(form: &NodeRef) -> Option<()> {
     /// The room that is left around the form, in pixels.
     const MARGIN: f64 = 8.0;
@@ -117,14 +120,14 @@ fn scroll_into_panel(form: &NodeRef) -> Option<()> {
     let panel = form.closest(".pane").ok()??;
     let inner = form.get_bounding_client_rect();
     let outer = panel.get_bounding_client_rect();
-    // Of a form that is taller than the panel, the top is shown.
+    // If the form is taller than the panel, show its top.
     let distance =
         (inner.bottom() + MARGIN - outer.bottom()).min(inner.top() - MARGIN - outer.top());
     panel.set_scroll_top(panel.scroll_top() + distance.max(0.0) as i32);
     Some(())
 }
 
-/// How the stage helps to fill in the form.
+/// Returns the instruction that says how the stage can be used to fill in the form.
 fn instruction(is_picking: bool, is_drawing: bool) -> &'static str {
     if is_picking {
         t!("Pick the nodes here or on the stage.")
@@ -135,7 +138,7 @@ fn instruction(is_picking: bool, is_drawing: bool) -> &'static str {
     }
 }
 
-/// Replaces values of the form.
+/// Returns a callback that replaces the given values of the form.
 fn setter(act: &Callback<Action>, draft: FormDraft) -> Callback<Vec<(&'static str, String)>> {
     act.reform(move |typed: Vec<(&'static str, String)>| {
         let mut changed = draft.clone();
@@ -146,7 +149,8 @@ fn setter(act: &Callback<Action>, draft: FormDraft) -> Callback<Vec<(&'static st
     })
 }
 
-/// A list of nodes as toggle buttons; clicks on the stage add to the active one.
+/// Renders a list of nodes as toggle buttons, or returns `None` if the parameter is not such a
+/// list. Clicks on the stage add nodes to the list that `is_active`.
 fn node_list(
     props: &FormProps,
     parameter: &'static Parameter,
@@ -216,7 +220,8 @@ static DURATION: [Parameter; 1] = [Parameter::optional(
     text!("How long it lasts from now. Default: to the end of the run."),
 )];
 
-/// The field that an error path refers to; empty for the whole form.
+/// Returns the name of the field that an error's path refers to, or an empty string for the whole
+/// form.
 fn field_of_path(
     fault: &'static Fault,
     draft: &FormDraft,
@@ -230,6 +235,7 @@ fn field_of_path(
     names.find(|name| path.starts_with(name)).unwrap_or("")
 }
 
+/// Renders a parameter as a dropdown or a text field, with its label, error and description.
 fn field(
     view: &View,
     fault: &'static Fault,
@@ -269,7 +275,7 @@ fn field(
     }
 }
 
-/// A dropdown.
+/// Renders a dropdown. `describes` holds the ids of the elements that describe it.
 fn list(
     id: &str,
     options: &DropdownOptions,
@@ -295,7 +301,7 @@ fn list(
     wrapping(chosen.map_or("", |one| &one.title), select)
 }
 
-/// The placeholder of a text field.
+/// Returns the placeholder of a text field, which gives an example of a list of nodes.
 fn example(parameter: &Parameter, spec: &Spec) -> String {
     let letter = labels::prefix(spec);
     let nodes = match parameter.value_type {

@@ -1,4 +1,7 @@
-//! The faults panel: injects any fault, with a form generated from its parameters.
+//! The Faults panel, from which the user can inject any fault that the system accepts.
+//!
+//! The panel has a button for each fault, a form for the chosen one, a list of the faults already
+//! in the script, and a summary of what the last change did to the run.
 
 mod choices;
 mod form;
@@ -23,7 +26,8 @@ impl Feature for Entry {
     }
 }
 
-/// The way to the table of failure models. In the course it would leave the step.
+/// Renders the button that opens the table of failure models. The course does not offer it, since
+/// it would leave the step.
 fn failure_models(context: &PageContext) -> Html {
     let command = commands::failure_table(&context.view);
     html! {
@@ -33,7 +37,7 @@ fn failure_models(context: &PageContext) -> Html {
     }
 }
 
-/// The panel: the fault buttons, the selected fault's form, and the script.
+/// Renders the fault buttons, the selected fault's form, and the script.
 fn faults(context: &PageContext) -> Html {
     let view = &context.view;
     let selected = view.ui.tools.fault.and_then(actions::find);
@@ -47,8 +51,9 @@ fn faults(context: &PageContext) -> Html {
     });
     // In a lesson or on a phone, the other buttons are hidden to save space.
     let alone = selected.filter(|_| view.ui.place.study.is_some() || view.ui.viewport.narrow);
-    let offered =
-        Vec::from_iter(offered.filter(|fault| alone.is_none_or(|it| it.name == fault.name)));
+    let offered = Vec::from_iter(
+        offered.filter(|fault| alone.is_none_or(|chosen| chosen.name == fault.name)),
+    );
     let button = |fault: &'static Fault| {
         let open = view.ui.tools.fault == Some(fault.name);
         let action = Action::Ui(UiAction::ChooseFault((!open).then_some(fault.name)));
@@ -88,7 +93,7 @@ fn faults(context: &PageContext) -> Html {
     }
 }
 
-/// The label that follows the pointer while a fault is dragged.
+/// Renders the label that follows the pointer while a fault is dragged.
 fn drag_preview(dragged: Option<(&'static Fault, quorumscope_scene::geometry::Point)>) -> Html {
     let (title, style) = dragged.map_or_else(Default::default, |(fault, at)| {
         (

@@ -1,4 +1,5 @@
-//! The script's actions in order of time; each can be visited or removed.
+//! Lists the script's actions in order of time, each with buttons to go to its moment and to remove
+//! it.
 
 use crate::browser::icons::icon;
 use crate::widgets::PageContext;
@@ -18,7 +19,7 @@ use yew::prelude::*;
 #[component]
 pub(super) fn Script(context: &PageContext) -> Html {
     let list = use_node_ref();
-    // The row just removed; its successor gets the focus.
+    // The position of the row that was just removed. The row that takes its place gets the focus.
     let removed_row = use_mut_ref(|| None::<usize>);
     // The script is not part of any node's local knowledge.
     let rows = if context.view.ui.allows(Fact::OtherNodes) {
@@ -49,7 +50,8 @@ pub(super) fn Script(context: &PageContext) -> Html {
     }
 }
 
-/// The indices of the script's actions by time, each with a key that is stable across removals.
+/// Returns the indices of the script's actions in order of time, each with a key that stays the
+/// same when other actions are removed.
 fn rows(view: &View) -> Vec<(usize, String)> {
     let script = &view.scenario.script;
     let mut indices: Vec<usize> = (0..script.len()).collect();
@@ -78,7 +80,7 @@ fn is_future(view: &View, index: usize) -> bool {
     view.scenario.script[index].at > view.present.now
 }
 
-/// One action: its time, description and remove button.
+/// Renders an action's time and description, and its remove button.
 fn entry(context: &PageContext, index: usize, remove: Callback<MouseEvent>) -> Html {
     let view = &context.view;
     let action = &view.scenario.script[index];
@@ -109,7 +111,7 @@ fn entry(context: &PageContext, index: usize, remove: Callback<MouseEvent>) -> H
     }
 }
 
-/// Focuses the remove button now at this index, or the list if it is empty.
+/// Focuses the remove button that is now at `position`, or the list itself if it is empty.
 fn focus(list: &NodeRef, position: usize) {
     let Some(element) = list.cast::<Element>() else {
         return;

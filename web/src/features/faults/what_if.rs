@@ -1,4 +1,4 @@
-//! The effect of the last change: the run without it and with it, side by side.
+//! Shows the effect of the last change, by comparing the run without the change to the run with it.
 
 use crate::widgets::PageContext;
 use quorumscope_engine::t;
@@ -8,7 +8,8 @@ use quorumscope_model::narration::comparison::Difference;
 use quorumscope_session::target::Target;
 use yew::prelude::*;
 
-/// The effect of the last change, as a sentence and a table; hidden if there is no previous run.
+/// Renders the effect of the last change as a sentence and a table. The section is hidden if there
+/// is no previous run.
 pub(crate) fn what_if(context: &PageContext) -> Html {
     let view = &context.view;
     let Some((names, difference)) = view.effect_of_last_change() else {
@@ -29,7 +30,7 @@ pub(crate) fn what_if(context: &PageContext) -> Html {
     }
 }
 
-/// The button that goes to the first difference, if this run is the newer one.
+/// Renders the button that goes to the first difference, if the run on the stage is the newer one.
 fn divergence_button(context: &PageContext, difference: &Difference) -> Html {
     let Some((event, at)) = difference.first.filter(|_| !context.view.can_redo) else {
         return html! {};

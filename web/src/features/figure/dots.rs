@@ -1,4 +1,4 @@
-//! The row of dots: one control that shows and chooses a figure's step.
+//! The row of dots that shows a figure's current step, and lets the reader choose another.
 
 use crate::widgets::PageContext;
 use quorumscope_engine::t;
@@ -8,7 +8,8 @@ use quorumscope_session::step::StepDirection;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// A transparent slider lies over the dots, and so takes the pointer, touch and the arrow keys.
+/// Renders the dots. A transparent slider lies over them, and handles the pointer, touch and the
+/// arrow keys.
 pub(super) fn dots(context: &PageContext, figure: &FigureView) -> Html {
     let dots = figure.dots();
     let last = dots.count - 1;
@@ -19,7 +20,8 @@ pub(super) fn dots(context: &PageContext, figure: &FigureView) -> Html {
             .value_as_number();
         UiAction::ShowStep(StepChoice::At(index as usize)).into()
     });
-    // A presenter's remote sends these keys. A slider would take them the other way round.
+    // A presenter's remote control sends Page Down and Page Up, which a slider would by default
+    // treat the other way round.
     let act = context.act.clone();
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
         let direction = match &*event.key() {
@@ -30,7 +32,8 @@ pub(super) fn dots(context: &PageContext, figure: &FigureView) -> Html {
         event.prevent_default();
         act.emit(UiAction::ShowStep(StepChoice::Beside(direction)).into());
     });
-    // At either end, the key goes on to the host page, which turns its slide.
+    // List the keys that the figure keeps. At the first or last step, the key passes to the host
+    // page instead, which turns its slide.
     let kept_keys = [(step > 0, "PageUp"), (step < last, "PageDown")];
     let kept_keys = Vec::from_iter(kept_keys.iter().filter(|key| key.0).map(|key| key.1));
     let position = t!("{some} of {all}", some = step + 1, all = last + 1);

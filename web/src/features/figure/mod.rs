@@ -1,5 +1,11 @@
-//! The lower part of a figure: its sentence, *Play*, its steps, its controls and the link to the
-//! full page.
+//! The lower part of a figure, which is a small simulation embedded in another page.
+//!
+//! This feature renders what lies below the figure's picture: the sentence for the current step,
+//! the *Play* button, the step dots, the few settings and buttons that the author chose, and a link
+//! to the full page.
+//!
+//! A figure can also move its own controls, to show further positions after the steps of the
+//! author's run. The control that was moved is then highlighted.
 
 mod dots;
 mod presenting;
@@ -59,7 +65,7 @@ impl Feature for Entry {
     }
 }
 
-/// The sentence of the step on show.
+/// Renders the sentence of the current step.
 fn sentence(view: &View, figure: &FigureView) -> Html {
     let text = figure.sentence();
     let change = figure.change.as_deref();
@@ -70,7 +76,8 @@ fn sentence(view: &View, figure: &FigureView) -> Html {
         (text.chars().count() + change.chars().count() > LONG_SENTENCE).then_some("long"),
         (!figure.is_current).then_some("pending")
     );
-    // A page of twenty figures must not read out twenty sentences as it loads.
+    // Announce changes only after the reader has used the figure. A page of twenty figures must not
+    // read out twenty sentences as it loads.
     let is_used = view.can_undo || figure.was_stepped;
     let live = if is_used { "polite" } else { "off" };
     html! {
@@ -80,12 +87,14 @@ fn sentence(view: &View, figure: &FigureView) -> Html {
     }
 }
 
+/// Renders the control for a setting, as a switch if the setting has only two values.
 fn setting(context: &PageContext, figure: &FigureView, field: Field) -> Option<Html> {
     let spec = context.view.scenario.spec;
     let bound = context.view.bound();
     let bound = bound.filter(|own| own.setting == field.name(spec));
     let control = main_setting::fitted(context, field, bound.as_ref())?;
-    // The limits of a number may follow another control, and it must not change its kind then.
+    // A number's limits may depend on another control. Such a number is never a switch, so that it
+    // does not change its appearance when the limits move.
     let is_fixed = figure.fields.len() == 1 || figure.range(field).is_some();
     let is_number = matches!(control, Control::Number(_));
     let switch = switch::two_way_switch(&control).filter(|_| is_fixed || !is_number);
@@ -97,8 +106,11 @@ fn setting(context: &PageContext, figure: &FigureView, field: Field) -> Option<H
     )
 }
 
-/// A button. Once it has nothing left to do, it resets the figure, and so keeps the focus. If the
-/// figure has pressed the button itself, the title stays and tells the reader what has changed.
+/// Renders a button that runs an experiment.
+///
+/// Once the button has nothing left to do, it resets the figure instead, which lets it keep the
+/// focus. If the figure has pressed the button itself, the title stays, to tell the reader what has
+/// changed.
 fn button(
     context: &PageContext,
     figure: &FigureView,
@@ -125,7 +137,8 @@ fn button(
     }
 }
 
-/// Fetches what a change needs, while the reader reaches for a control.
+/// Starts to download the code that a change will need, as soon as the reader reaches for a
+/// control.
 fn prepare(has_buttons: bool) {
     for id in [Some(Id::Replays), has_buttons.then_some(Id::Editing)] {
         if let Some(id) = id.filter(|id| loader::get(*id).is_none()) {
@@ -136,13 +149,15 @@ fn prepare(has_buttons: bool) {
     }
 }
 
-/// The address of the run in the full page, at the reader's step. Its *Share* then starts from this figure.
+/// Returns the address that opens the run in the full page, at the reader's step. The page's
+/// *Share* dialog then starts from this figure.
 fn full_page(view: &View, figure: &FigureView) -> String {
     let link = &*view.place_link;
     let (query, fragment) = link.split_at(link.find('#').unwrap_or(link.len()));
     let mut address = window::base_url() + query;
     let mut parameters = query_of(&window::address());
-    // The further positions start from the author's run.
+    // The further positions (`then`) start from the author's run, so drop them if the run has been
+    // changed.
     parameters.retain(|(name, _)| figure.original.is_none() || !name.eq_ignore_ascii_case("then"));
     let handed = handover(view.scenario.spec.name, &parameters);
     let moment = figure
@@ -156,7 +171,8 @@ fn full_page(view: &View, figure: &FigureView) -> String {
     address + fragment
 }
 
-/// *Reset* hides itself, which would lose the focus.
+/// Moves the focus to *Play*, and passes the click on. *Reset* hides itself when clicked, and would
+/// otherwise lose the focus.
 fn leave_for_play(click: MouseEvent) -> MouseEvent {
     let play =
         window::document().and_then(|page| page.query_selector(".figure-controls .play").ok()?);
@@ -166,6 +182,8 @@ fn leave_for_play(click: MouseEvent) -> MouseEvent {
     click
 }
 
+/// Renders the row of controls: *Play*, the dots, the settings and buttons, *Reset* and the link to
+/// the full page.
 fn controls(context: &PageContext, figure: &FigureView) -> Html {
     let view = &context.view;
     let (sign, label) = if view.clock.playing {

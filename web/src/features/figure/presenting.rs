@@ -1,4 +1,5 @@
-//! Tells the host page where a figure that is presented stands.
+//! Reports the current step of a figure to its host page, while the figure is used in a
+//! presentation.
 
 use super::prepare;
 use crate::browser::loader::post_event;
@@ -21,11 +22,14 @@ fn post_step(fields: &[(&str, JsValue)]) {
     post_event("step", &data);
 }
 
+/// A component that renders nothing, and posts a `step` event whenever the figure's position
+/// changes.
 #[component]
 pub(super) fn Reports(Props { figure }: &Props) -> Html {
     let dots = figure.dots();
     let steps = figure.is_current.then_some(dots.count);
-    // The host has no use for the instants of any run but the author's.
+    // Report the time only for the author's run. The host page has no use for times in any other
+    // run.
     let at = figure.chosen_moment().filter(|_| figure.original.is_none());
     let position = (dots.now, steps, at, figure.is_changed_by_reader());
     use_effect_with(position, |&(step, steps, at, is_changed)| {
@@ -38,7 +42,8 @@ pub(super) fn Reports(Props { figure }: &Props) -> Html {
             ]);
         }
     });
-    // A question from the class must not wait for the network, or need one.
+    // Download the code for changes in advance, so that answering a question from the class needs
+    // no network.
     use_effect_with(figure.instant.is_some(), |is_drawn| {
         if *is_drawn {
             prepare(true);

@@ -1,5 +1,8 @@
-//! Draws the still of a figure that the reader has changed, for `embed.js` to print. A frame
-//! cannot be printed well: it has the theme and the layout of the screen.
+//! Draws a still picture of a figure that the reader has changed, for `embed.js` to print.
+//!
+//! The live figure's frame does not print well, because it has the theme and layout of the screen.
+//! The host page therefore prints a still, which this module replaces once the reader's changes
+//! have settled.
 
 use crate::browser::loader::post_event;
 use crate::browser::window;
@@ -14,10 +17,11 @@ use quorumscope_model::view::figure::FigureView;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// How long a setting must rest before its still is drawn, in milliseconds.
+/// How long a setting must stay unchanged before its still is drawn, in milliseconds.
 const REST_MS: u32 = 1000;
 
-/// Shows nothing. `None` while the still in the host page is right, or there is none.
+/// Returns an invisible component that draws and posts the still. Returns `None` while the still in
+/// the host page is correct, or if the host page has none.
 pub(super) fn still(context: &PageContext, figure: &FigureView) -> Option<Html> {
     figure.original.as_ref()?;
     window::document()?.query_selector(".in-element").ok()??;
@@ -34,17 +38,18 @@ pub(super) fn still(context: &PageContext, figure: &FigureView) -> Option<Html> 
 #[derive(Clone, PartialEq, Properties)]
 struct Props {
     context: PageContext,
-    /// The sentence at which the live figure rests.
+    /// The sentence that the live figure shows when its playback pauses.
     sentence: String,
 }
 
-/// Posts the picture of a still; none stands for the author's.
+/// Posts a still's picture to the host page. `None` restores the author's picture.
 fn post(picture: Option<&str>) {
     let data = Object::new();
     let _ = Reflect::set(&data, &"picture".into(), &picture.into());
     post_event("still", &data);
 }
 
+/// Starts the drawing after `REST_MS`, and restores the author's picture when it is removed.
 #[component]
 fn AfterRest(props: &Props) -> Html {
     let has_rested = use_state(|| false);
@@ -59,6 +64,8 @@ fn AfterRest(props: &Props) -> Html {
     html! { if *has_rested { <Drawing ..props.clone() /> } }
 }
 
+/// Has the export feature draw the still, and posts the result if its sentence matches the live
+/// figure's.
 #[component]
 fn Drawing(props: &Props) -> Html {
     loader::use_feature(Id::Export);
@@ -69,7 +76,8 @@ fn Drawing(props: &Props) -> Html {
             post(drawn.as_ref().map(|drawn| &*drawn.svg));
         },
     );
-    // The author's instant and sentence belong to the author's run.
+    // Copy only the parameters that choose the picture. The author's instant and sentence apply
+    // only to the author's run.
     let mut link = String::from("?theme=light");
     for (name, value) in query_of(&window::address()) {
         if ["figure", "view", "chart", "cost", "twin"].contains(&&*name.to_ascii_lowercase()) {

@@ -1,4 +1,5 @@
-//! Downloads the steps that the build has stored for the presets of a system, and for the primer.
+//! Downloads the precomputed steps of figures, which the build stores for each system's presets and
+//! for the primer.
 
 use crate::browser::{app, language, loader, tasks};
 use js_sys::Uint8Array;
@@ -12,12 +13,13 @@ use wasm_bindgen_futures::JsFuture;
 type StepsFile = Poll<Option<Rc<Value>>>;
 
 thread_local! {
-    /// The file, once it has been asked for. An entry's name holds its system, so a host page that
-    /// loads another system finds no entry here, and no wrong one.
+    /// The file, once it has been requested. The name of each entry includes its system, so a host
+    /// page that loads another system finds no entry here, instead of a wrong one.
     static FILE: RefCell<Option<StepsFile>> = const { RefCell::new(None) };
 }
 
-/// The file of a system. Only the shipped page has them.
+/// Returns the file of stored steps for a system, and starts its download on the first call. Only
+/// the shipped page has such files.
 pub(super) fn file(system: &'static str) -> StepsFile {
     if !cfg!(feature = "split") {
         return Poll::Ready(None);

@@ -1,4 +1,4 @@
-//! A setting with two values, as a switch between them.
+//! Shows a setting that has only two values as a switch between them.
 
 use crate::widgets::fields::parameters::Control;
 use yew::prelude::*;
@@ -12,7 +12,8 @@ struct Switch {
     toggle: Callback<Event>,
 }
 
-/// The switch for a control, if that has two values.
+/// Renders a control as a switch, or returns `None` if the control does not have exactly two
+/// values.
 pub(super) fn two_way_switch(control: &Control) -> Option<Html> {
     let Switch {
         id,
@@ -34,6 +35,8 @@ pub(super) fn two_way_switch(control: &Control) -> Option<Html> {
     .into()
 }
 
+/// Describes a control as a switch, if it is a choice of two options or a number with two adjacent
+/// values.
 fn read(control: &Control) -> Option<Switch> {
     match control {
         Control::Number(props) => {

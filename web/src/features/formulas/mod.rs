@@ -1,4 +1,5 @@
-//! Typesets LaTeX as MathML.
+//! Typesets the LaTeX formulas of lessons as MathML. A formula that cannot be typeset is shown as
+//! its source, with the error as a tooltip.
 
 use crate::features::{Feature, Inset};
 use quorumscope_course::lesson::formula::{Element, typeset};
@@ -14,7 +15,8 @@ impl Feature for Entry {
         };
         Some(match typeset(latex, display) {
             Ok(mut math) => {
-                // The accessible name of an option or a button omits MathML content.
+                // The accessible name of an option or a button omits MathML content, so supply the
+                // LaTeX as a label.
                 math.attributes.push(("aria-label", latex.into()));
                 element(math)
             }

@@ -5,7 +5,8 @@ use quorumscope_engine::declarations::preset::Preset;
 /// The largest number of a system's presets that are listed before *More scenarios*.
 const MAX_FEATURED: usize = 12;
 
-/// The names of the most useful presets of the systems that have too many to list.
+/// Returns the preset names in `featured.txt`, which lists the most useful presets of the systems
+/// that have too many to show at once.
 fn chosen() -> impl Iterator<Item = &'static str> {
     let lines = include_str!("featured.txt").lines();
     lines
@@ -13,8 +14,8 @@ fn chosen() -> impl Iterator<Item = &'static str> {
         .flat_map(str::split_whitespace)
 }
 
-/// Splits a system's presets into those to list first and the rest. Where `featured.txt` names fewer
-/// than twelve, the earliest of the others fill the places.
+/// Splits a system's presets into those to list first and the rest. If `featured.txt` names fewer
+/// than twelve, the earliest of the others fill the remaining places.
 pub(super) fn split(presets: &[&'static Preset]) -> (Vec<&'static Preset>, Vec<&'static Preset>) {
     if presets.len() <= MAX_FEATURED {
         return (presets.to_vec(), Vec::new());

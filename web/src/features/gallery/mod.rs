@@ -1,4 +1,7 @@
-//! The searchable gallery of presets, each with what it shows.
+//! The gallery of presets, a side panel with a card for each ready-made scenario.
+//!
+//! The gallery lists the presets of one system, grouped by chapter, or the results of a search
+//! across all systems. A system's presets are downloaded when they are first needed.
 
 mod featured;
 mod picture;
@@ -80,8 +83,8 @@ fn Gallery(context: &PageContext) -> Html {
     }
 }
 
-/// The presets that are not listed at first. Their cards are made only once they are shown, because
-/// each thumbnail needs a run.
+/// Renders the section *More scenarios*. Its cards are made only once it is open, because each
+/// thumbnail needs a run.
 fn more(context: &PageContext, rest: &[ListedPreset]) -> Html {
     let is_open = context.view.ui.side.expanded.contains(&MORE);
     let cards = chapters(context, if is_open { rest } else { &[] });
@@ -89,7 +92,7 @@ fn more(context: &PageContext, rest: &[ListedPreset]) -> Html {
     collapsible(context, MORE, label, cards)
 }
 
-/// The cards of some presets, with a heading wherever the system or the chapter changes.
+/// Renders the cards of some presets, with a heading wherever the system or the chapter changes.
 fn chapters(context: &PageContext, runs: &[ListedPreset]) -> Html {
     let chapters = runs.chunk_by(|one, next| (one.0, one.1.chapter) == (next.0, next.1.chapter));
     let mut position = 0;
@@ -100,7 +103,7 @@ fn chapters(context: &PageContext, runs: &[ListedPreset]) -> Html {
     chapters.collect()
 }
 
-/// Why nothing is shown.
+/// Returns the message that explains why no preset is listed.
 fn empty_message(filter: &PresetFilter, system: &str) -> String {
     let unavailable = sandbox::unavailable().filter(|_| system == sandbox::SYSTEM);
     if let ("", Some(reason)) = (filter.query.trim(), unavailable) {
@@ -113,7 +116,8 @@ fn empty_message(filter: &PresetFilter, system: &str) -> String {
     }
 }
 
-/// The presets to list first, and those behind *More scenarios*. A search lists all its matches first.
+/// Returns the presets to list first, and those behind *More scenarios*. A search puts all its
+/// matches in the first list.
 fn listed_presets(query: &str, system: &str) -> (Vec<ListedPreset>, Vec<ListedPreset>) {
     let query = query.trim();
     if !query.is_empty() {
@@ -130,7 +134,7 @@ fn listed_presets(query: &str, system: &str) -> (Vec<ListedPreset>, Vec<ListedPr
     (titled(first), titled(rest))
 }
 
-/// The presets of all systems that match a query.
+/// Returns the presets of all systems that match a query.
 fn matching_presets(query: &str) -> Vec<ListedPreset> {
     let hits = search::find(query);
     let fits = |preset: &Preset| {
@@ -144,7 +148,8 @@ fn matching_presets(query: &str) -> Vec<ListedPreset> {
     runs.filter(|(_, preset)| fits(preset)).collect()
 }
 
-/// Loads the chosen system, or for a search all that need no JavaScript engine, then rerenders.
+/// Loads the `chosen` system, and then renders the gallery again. With `all`, which a search sets,
+/// loads every system that needs no JavaScript engine.
 fn fetch(chosen: Option<&'static str>, all: bool, rerender: UseForceUpdateHandle) {
     let wanted = |name: &&'static str| (all && *name != sandbox::SYSTEM) || chosen == Some(*name);
     let names = systems::names().into_iter().filter(wanted);
@@ -162,7 +167,7 @@ fn fetch(chosen: Option<&'static str>, all: bool, rerender: UseForceUpdateHandle
     });
 }
 
-/// The dropdown that filters by system; absent during a search.
+/// Renders the dropdown that chooses the system, except during a search.
 fn system_choice(filter: &UseStateHandle<PresetFilter>, system: &'static str) -> Html {
     let titles = systems::titles();
     if titles.len() < 2 || !filter.query.trim().is_empty() {
@@ -182,6 +187,8 @@ fn system_choice(filter: &UseStateHandle<PresetFilter>, system: &'static str) ->
     html! { <Choice id="gallery-system" label={t!("Scenarios of")} {options} value={system} {change} /> }
 }
 
+/// Renders a chapter's heading and cards. `position` is the number of cards before it, which
+/// staggers the drawing of thumbnails.
 fn chapter(context: &PageContext, index: usize, runs: &[ListedPreset], position: usize) -> Html {
     let (system, first) = runs[0];
     let own = context.view.scenario.spec.title == system;

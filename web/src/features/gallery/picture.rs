@@ -1,4 +1,7 @@
-//! A preset's thumbnail, rendered lazily from its run.
+//! The thumbnail of a preset, which shows the stage at a key moment of its run.
+//!
+//! Each thumbnail needs a simulation, so thumbnails are drawn one after another with a delay, and
+//! are cached.
 
 use crate::browser::image;
 use gloo_timers::callback::Timeout;
@@ -29,7 +32,7 @@ thread_local! {
 pub(super) struct PictureProps {
     pub(super) preset: &'static Preset,
     pub(super) theme: Theme,
-    /// Its position in the rendering queue.
+    /// The thumbnail's position in the queue for drawing.
     pub(super) position: usize,
 }
 
@@ -39,7 +42,7 @@ impl PartialEq for PictureProps {
     }
 }
 
-/// The thumbnail; blank until it is rendered.
+/// The thumbnail, which is blank until it has been drawn.
 #[component]
 pub(super) fn Picture(props: &PictureProps) -> Html {
     let PictureProps {

@@ -1,4 +1,5 @@
-//! The buttons at the foot of a case: to accuse, and then to go on.
+//! The buttons at the foot of a case in the game. Before the answer, they accuse the nodes whose
+//! messages are picked; afterwards, they show the truth or open another case.
 
 use super::Answer;
 use quorumscope_engine::audit::{Servers, Statement};
@@ -42,7 +43,7 @@ pub(super) fn Controls(
         };
     }
     let membership = &file.run.scenario.membership;
-    let accused: Servers = picked.iter().map(|it| it.signer).collect();
+    let accused: Servers = picked.iter().map(|statement| statement.signer).collect();
     let give = |accused: Servers| {
         let unproved = file.unproved(picked) & accused;
         let file = Rc::clone(file);

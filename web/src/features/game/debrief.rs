@@ -1,4 +1,8 @@
-//! What follows an answer: its ruling, the two runs that the logs cannot tell apart, and the truth.
+//! The debriefing that follows the player's answer to a case.
+//!
+//! It gives the ruling on the answer. If the case has a *lookalike*, another run that the logs
+//! cannot tell from the real one, both runs are shown. The truth about the traitors is revealed
+//! last, when the player asks for it.
 
 use super::Answer;
 use crate::browser::icons::icon;
@@ -23,6 +27,7 @@ pub(super) fn debrief(context: &PageContext, file: &File, answer: Answer) -> Htm
     }
 }
 
+/// Renders whether the answer solved the case, and why.
 fn ruling(file: &File, answer: Answer) -> Html {
     let named = |nodes| names(&file.run.scenario.membership, nodes);
     let reason = match answer.ruling {
@@ -49,7 +54,8 @@ fn ruling(file: &File, answer: Answer) -> Html {
     html! { <p id="case-ruling" class={classes!("ruling", class)} tabindex="-1">{ icon(sign) }<span><strong>{ title }</strong>{ " " }{ reason }</span></p> }
 }
 
-/// Both runs, in an order that does not tell which is real.
+/// Renders the real run and its lookalike, in an order that does not reveal which is real.
+/// `differing` holds the witnesses whose logs differ between the two.
 fn two_runs(context: &PageContext, file: &File, other: &CaseRun, differing: Servers) -> Html {
     let mut runs = [&file.run, other];
     if runs[0].traitors.iter().gt(runs[1].traitors.iter()) {
@@ -84,6 +90,7 @@ fn two_runs(context: &PageContext, file: &File, other: &CaseRun, differing: Serv
     html! { <div class="lookalike"><p>{ comparison }</p><div class="possible-runs">{ for runs.map(card) }</div></div> }
 }
 
+/// Reveals the traitors, and points out if the player accused them without a proof.
 fn truth(context: &PageContext, file: &File, answer: Answer) -> Html {
     let is_lucky = matches!(answer.ruling, Ruling::Unfounded(nodes) if nodes.without(file.run.traitors).is_empty());
     html! {
@@ -105,7 +112,8 @@ fn culprits(run: &CaseRun) -> String {
     }
 }
 
-/// A run's faults, and a button that plays it on the stage.
+/// Renders a run's faults, or the text `without_faults` if it has none, and a button that plays the
+/// run on the stage.
 fn story(context: &PageContext, run: &CaseRun, without_faults: &str) -> Html {
     let watch = context.on_all(vec![
         UiAction::ShowDialog(None).into(),

@@ -1,5 +1,10 @@
-//! The game "Find the traitor". A case is never on the stage, so nothing on the page knows its
-//! roles before the player has answered.
+//! The game "Find the traitor".
+//!
+//! In each numbered *case*, the player reads the logs of some witnesses and picks the messages that
+//! prove a node faulty, or answers that the logs prove nothing. The audit feature draws the logs.
+//!
+//! A case's run is kept off the stage, so that nothing on the page knows its traitors before the
+//! player has answered.
 
 mod answer;
 mod debrief;
@@ -41,7 +46,7 @@ struct Answer {
     case: CaseId,
     accused: Servers,
     ruling: Ruling,
-    /// The accused against whom the picked messages prove nothing.
+    /// The accused nodes against which the picked messages prove nothing.
     unproved: Servers,
     shows_truth: bool,
 }
@@ -52,7 +57,7 @@ impl Answer {
     }
 }
 
-/// The dialog. It stays mounted while it is closed, to keep the answers.
+/// The game's dialog, which stays mounted while it is closed so that the answers are kept.
 #[component]
 fn Game(context: &PageContext) -> Html {
     let view = &context.view;
@@ -105,7 +110,7 @@ fn Game(context: &PageContext) -> Html {
                     <div class="brief">
                         { heading(context, key) }
                         { other_system_note(view.scenario.spec, file) }
-                        { answer.map_or_else(|| brief(file), |it| debrief::debrief(context, file, it)) }
+                        { answer.map_or_else(|| brief(file), |answer| debrief::debrief(context, file, answer)) }
                     </div>
                     { evidence(file) }
                 </div>
@@ -115,7 +120,7 @@ fn Game(context: &PageContext) -> Html {
     }
 }
 
-/// Opens another case, and moves the focus to its title.
+/// Returns a callback that opens the case `number`, and moves the focus to its title.
 fn go_to(context: &PageContext, number: u32) -> Callback<MouseEvent> {
     let act = context.act.clone();
     Callback::from(move |_| {
@@ -124,12 +129,12 @@ fn go_to(context: &PageContext, number: u32) -> Callback<MouseEvent> {
     })
 }
 
-/// The case's number, which is also its link, and a button for the next case of each level.
+/// Renders the case's number as a link to the case, and a button for the next case of each level.
 fn heading(context: &PageContext, case: CaseId) -> Html {
     let (system, number) = case;
     let button = |(level, name): (usize, &'static str)| {
         let mut later = (number + 1..=MAX_CASE).chain(1..=number);
-        let next = later.find(|it| cases::level(system, *it) == level)?;
+        let next = later.find(|candidate| cases::level(system, *candidate) == level)?;
         let is_current = cases::level(system, number) == level;
         Some(
             html! { <button type="button" class="button" aria-pressed={is_current.to_string()} onclick={go_to(context, next)}>{ t(name) }</button> },
@@ -146,7 +151,7 @@ fn heading(context: &PageContext, case: CaseId) -> Html {
     }
 }
 
-/// Says whose case it is, if the system on the stage has none.
+/// Says which system the case comes from, if the system on the stage has no cases of its own.
 fn other_system_note(shown: &Spec, file: &File) -> Option<Html> {
     let [system, host] = [shown, file.run.scenario.spec].map(short_title);
     (system != host).then(|| {
@@ -154,7 +159,7 @@ fn other_system_note(shown: &Spec, file: &File) -> Option<Html> {
     })
 }
 
-/// What the player is told beforehand. It depends only on the system.
+/// Renders the instructions that the player gets before answering. They depend only on the system.
 fn brief(file: &File) -> Html {
     let rules = registry::system(file.run.scenario.spec.name)
         .cases()
@@ -166,7 +171,7 @@ fn brief(file: &File) -> Html {
             <details class="rules">
                 <summary>{ t!("What you need to know") }</summary>
                 <ul>
-                    { for rules.map(|it| html! { <li>{ t(it) }</li> }) }
+                    { for rules.map(|rule| html! { <li>{ t(rule) }</li> }) }
                     <li>{ t!("A dot means no message, which proves nothing: messages get lost. A node without a log may be correct.") }</li>
                 </ul>
             </details>

@@ -6,12 +6,13 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, FocusOptions, HtmlElement, KeyboardEvent};
 use yew::NodeRef;
 
-/// The element that has the focus.
+/// Returns the element that has the focus.
 pub(super) fn focused() -> Option<HtmlElement> {
     document()?.active_element()?.dyn_into().ok()
 }
 
-/// Gives the focus back to where it was before the menu opened, unless it has gone elsewhere.
+/// Returns the focus to the element that had it before the menu opened, unless the user has since
+/// moved it elsewhere.
 pub(super) fn restore(before: Option<HtmlElement>) {
     let lost = focused().is_none_or(|now| now.matches("body, [data-parked], .deeds *") == Ok(true));
     if let Some(before) = before.filter(|_| lost) {
@@ -60,7 +61,7 @@ pub(super) fn enter(menu: &NodeRef, from: &str) {
     }
 }
 
-/// Handles a key in the menu; false if it is not handled.
+/// Handles a key press in the menu. Returns whether the key was handled.
 pub(super) fn key(menu: &NodeRef, event: &KeyboardEvent) -> bool {
     let items = items(menu);
     let now = focused();
@@ -78,10 +79,11 @@ pub(super) fn key(menu: &NodeRef, event: &KeyboardEvent) -> bool {
         "ArrowUp" => go_to(menu, &items[(at.unwrap_or(0) + count - 1) % count]),
         "Home" | "PageUp" => go_to(menu, &items[0]),
         "End" | "PageDown" => go_to(menu, &items[count - 1]),
-        "ArrowRight" => _ = press(now.as_ref().filter(|it| it.has_attribute("data-opens"))),
+        "ArrowRight" => _ = press(now.as_ref().filter(|item| item.has_attribute("data-opens"))),
         "ArrowLeft" => _ = press(back),
         "Escape" => return press(back),
         " " => _ = press(at.map(|at| &items[at])),
+        // A letter moves to the next item that begins with it.
         letter if letter.chars().count() == 1 => {
             let begins = |item: &&HtmlElement| {
                 let text = item.text_content().unwrap_or_default();
@@ -97,11 +99,12 @@ pub(super) fn key(menu: &NodeRef, event: &KeyboardEvent) -> bool {
     true
 }
 
-/// Moves the menu until all of it is in the window, and none of it is over the point that has
-/// opened it. A second tap there would otherwise apply a fault. `pressed` is in the same CSS pixels
-/// as the menu's position.
+/// Moves the menu so that all of it is inside the window, and none of it covers the point
+/// `pressed`, where it was opened. A second tap there would otherwise apply a fault.
+///
+/// `pressed` is in the same CSS pixels as the menu's position.
 pub(super) fn fit_to_viewport(menu: &NodeRef, pressed: Point) {
-    /// The menu's minimum distance from the window's edges, and from that point, in pixels.
+    /// The menu's minimum distances from the window's edges and from the pressed point, in pixels.
     const EDGE: f32 = 8.0;
     const FINGER: f32 = 14.0;
     let root = document().and_then(|document| document.document_element());

@@ -1,4 +1,5 @@
-//! The menu's pages about messages: the faults of one, and the list of those that a node has sent.
+//! The context menu's two pages about messages: the faults for a single message, and the list of
+//! messages that a node has sent.
 
 use super::pages::{FIRST, Pages, group, item};
 use crate::widgets::inspect;
@@ -14,23 +15,23 @@ use quorumscope_session::target::Target;
 use quorumscope_session::visibility::Fact;
 use yew::prelude::*;
 
-/// The page with the messages that a node has sent.
+/// The name of the page that lists the messages that a node has sent.
 pub(super) const MESSAGES: &str = "messages";
 
-/// The message that the menu is about, if any.
+/// Returns the message that the menu is about, if any.
 pub(super) fn selected(view: &View) -> Option<Transit> {
     let is_message = matches!(view.fault_target(), Some(Target::Message(..)));
     is_message.then(|| view.selection().transit)?
 }
 
-/// The lies that the menu offers for a message. They take a replay.
+/// Returns the lies that the menu offers for a message. Finding them takes a replay of the run.
 pub(super) fn offered_lies(view: &View, transit: Option<Transit>) -> Vec<Offer> {
     let transit = transit.filter(|_| view.ui.is_own_run());
     transit.map_or_else(Vec::new, |transit| lies(transit, &view.scenario))
 }
 
 impl Pages<'_> {
-    /// The faults of one message.
+    /// Renders the page with the faults for a single message.
     pub(super) fn message(&self, transit: Transit) -> Html {
         let view = &self.context.view;
         let has_editors = view.ui.mode.offers_editors();
@@ -41,7 +42,8 @@ impl Pages<'_> {
             in_flight.then_some(view.present.now),
             &view.scenario,
         );
-        // A lesson's run does not go back.
+        // A fault for a message that has already arrived changes the past, which a lesson's run
+        // does not allow.
         faults.retain(|_| in_flight || view.ui.is_own_run());
         let mut faults = Vec::from_iter(faults.iter().map(|offer| {
             let description = if has_editors { &*offer.description } else { "" };
@@ -58,12 +60,16 @@ impl Pages<'_> {
         html! { <>{ group("", "", faults) }{ group(title, "", several) }{ group("", "", Vec::from_iter(details)) }</> }
     }
 
-    /// The way to a node's messages, which a keyboard cannot point at, and a table does not draw.
+    /// Renders the item that opens the list of a node's messages, if the node has sent any.
+    ///
+    /// The list is needed because a keyboard cannot point at a message, and a table does not draw
+    /// messages.
     pub(super) fn to_messages(&self, node: NodeId) -> Option<Html> {
         let has_sent = !self.sent(node).is_empty();
         has_sent.then(|| self.opens(MESSAGES, t!("Messages")))
     }
 
+    /// Renders the list of the messages that `node` has sent. Choosing a message opens its menu.
     pub(super) fn messages(&self, node: NodeId) -> Html {
         let items = self.sent(node).into_iter().map(|transit| {
             let choose = vec![
@@ -71,7 +77,7 @@ impl Pages<'_> {
                 UiAction::MenuHere(None).into(),
             ];
             let label = self.context.view.message_label(&transit);
-            // A repeated message has the same label.
+            // A repeated message has the same label, so the label cannot serve as the key.
             html! { <key={format!("{} {}", transit.message.0, transit.to)}>{ item(&label, "", self.context.on_all(choose)) }</> }
         });
         html! { <>{ self.back(FIRST) }{ group(t!("Messages"), "", items.collect()) }</> }

@@ -1,5 +1,8 @@
-//! The context menu's pages: common faults, all other faults by family, and the variants of one
-//! fault.
+//! Renders the pages of the context menu.
+//!
+//! The first page offers the most common faults for the selection. "More actions" leads to all
+//! applicable faults, grouped by family, and a fault with several variants has a page of its own. A
+//! page is identified by a string: one of the constants below, or the name of a fault.
 
 use super::messages::{self, MESSAGES};
 use crate::browser::icons::icon;
@@ -39,7 +42,7 @@ pub(super) struct Pages<'a> {
     pub(super) lies: &'a [Offer],
 }
 
-/// One menu item, with an optional second line that describes it.
+/// Renders a menu item, with an optional second line that describes it.
 pub(super) fn item(title: &str, description: &str, onclick: Callback<MouseEvent>) -> Html {
     html! {
         <button key={title.to_string()} type="button" role="menuitem" tabindex="-1" title={(!description.is_empty()).then(|| description.to_owned())} {onclick}>
@@ -48,7 +51,8 @@ pub(super) fn item(title: &str, description: &str, onclick: Callback<MouseEvent>
     }
 }
 
-/// Items under a heading, or under a line if there is none; nothing without items.
+/// Renders a group of items under a heading, or under a line if the heading is empty. An empty
+/// group renders nothing.
 pub(super) fn group(heading: &str, description: &str, items: Vec<Html>) -> Html {
     if items.is_empty() {
         return Html::default();
@@ -64,7 +68,7 @@ pub(super) fn group(heading: &str, description: &str, items: Vec<Html>) -> Html 
 }
 
 impl Pages<'_> {
-    /// The items of a page.
+    /// Renders the items of the page with the given name.
     pub(super) fn page(&self, page: &str) -> Html {
         let view = &self.context.view;
         if let Some(transit) = messages::selected(view) {
@@ -86,7 +90,7 @@ impl Pages<'_> {
         }
     }
 
-    /// The items of a node's first page.
+    /// Returns the items of a node's first page.
     pub(super) fn of_node(&self, node: NodeId) -> Vec<Html> {
         let own = self.offers();
         let mut items = self.frequent(&own);
@@ -98,7 +102,8 @@ impl Pages<'_> {
         items
     }
 
-    /// The faults and repairs that need no further choice.
+    /// Returns the items for the faults and repairs that need no further choice, beginning with the
+    /// node's `own` offers.
     fn frequent(&self, own: &[Offer]) -> Vec<Html> {
         let view = &self.context.view;
         let line = |offer: &Offer| item(offer.title, &offer.description, self.choose(offer));
@@ -119,7 +124,8 @@ impl Pages<'_> {
         items
     }
 
-    /// The system's typical actions, and the ways to all others and to the inspector.
+    /// Returns the items for the system's typical actions, followed by those that open all other
+    /// actions and the inspector.
     fn others(&self, own: &[Offer]) -> Vec<Html> {
         let view = &self.context.view;
         let all = applicable(view.fault_target(), &view.scenario);
@@ -129,7 +135,11 @@ impl Pages<'_> {
             names::REQUEST | names::EVENT | names::SURGE => true,
             _ => view.scenario.spec.owns(offer.fault),
         };
-        let mut others: Vec<Html> = all.iter().filter(typical).map(|it| self.line(it)).collect();
+        let mut others: Vec<Html> = all
+            .iter()
+            .filter(typical)
+            .map(|offer| self.line(offer))
+            .collect();
         others.push(match &all[..] {
             [only] => self.options(only),
             _ => self.opens(MORE, t!("More actions")),
@@ -140,19 +150,19 @@ impl Pages<'_> {
         others
     }
 
-    /// Applies an offer.
+    /// Returns a callback that applies an offer.
     pub(super) fn choose(&self, offer: &Offer) -> Callback<MouseEvent> {
         self.context.on(Change::ByHand(offer.intervention.clone()))
     }
 
-    /// The common faults of the selected node.
+    /// Returns the common faults of the selected node.
     fn offers(&self) -> Vec<Offer> {
         let view = &self.context.view;
         let Some(Target::Node(node) | Target::Cell(node, _)) = view.fault_target() else {
             return Vec::new();
         };
-        let known = view.world_for(Fact::GlobalState, |it| {
-            offers(node, &view.scenario, Some(it))
+        let known = view.world_for(Fact::GlobalState, |world| {
+            offers(node, &view.scenario, Some(world))
         });
         let mut all = known.unwrap_or_else(|| offers(node, &view.scenario, None));
         if let Some(figure) = &view.figure {
@@ -164,7 +174,8 @@ impl Pages<'_> {
         }
     }
 
-    /// The selected node, and the regions of the run.
+    /// Returns the selected node and the run's regions, if a node is selected in a run with
+    /// regions.
     fn placed(&self) -> Option<(NodeId, &Regions)> {
         let view = &self.context.view;
         match view.fault_target()? {
@@ -175,7 +186,8 @@ impl Pages<'_> {
         }
     }
 
-    /// Moves the selected node, or lets its whole region fail or return.
+    /// Returns the items that move the selected node to another region, and that crash or restart
+    /// its whole region.
     fn region(&self) -> Vec<Html> {
         let view = &self.context.view;
         let Some((node, regions)) = self.placed() else {
@@ -201,15 +213,16 @@ impl Pages<'_> {
         items
     }
 
+    /// Renders the page with the regions to which the selected node can move.
     fn destinations(&self) -> Option<Html> {
         let (node, regions) = self.placed()?;
         let others = regions
             .names
             .iter()
             .enumerate()
-            .filter(|it| it.0 != regions.region_of(node));
+            .filter(|candidate| candidate.0 != regions.region_of(node));
         let items = others.map(|(region, name)| {
-            let edit = Edit::standalone(move |it| moved(it, node, region));
+            let edit = Edit::standalone(move |scenario| moved(scenario, node, region));
             item(&title(name), "", self.context.on(Action::Edit(edit)))
         });
         Some(
@@ -217,10 +230,12 @@ impl Pages<'_> {
         )
     }
 
+    /// Renders the page with all applicable faults, grouped by family.
     fn more(&self, all: &[ApplicableFault]) -> Html {
         let line = |fault: &'static Fault| {
             let offer = all.iter().find(|offer| offer.fault.name == fault.name)?;
-            // The first page applies a system's own action at once, so this one offers its options.
+            // The first page applies a system's own action at once, so this page opens its form
+            // instead.
             Some(
                 if self.context.view.scenario.spec.owns(fault) && fault.parameters.len() > 1 {
                     item(&format!("{}…", t(fault.title)), "", self.form(offer))
@@ -236,6 +251,7 @@ impl Pages<'_> {
         html! { <>{ self.back(FIRST) }{ for groups }</> }
     }
 
+    /// Renders the page with the variants of a fault.
     fn variants(&self, offer: &ApplicableFault) -> Html {
         let fault = offer.fault;
         let spec = self.context.view.scenario.spec;
@@ -259,7 +275,8 @@ impl Pages<'_> {
         }
     }
 
-    /// One fault: it is applied at once, or leads to its variants, or to its form.
+    /// Renders the item for a fault. The item applies the fault at once, or opens its variants or
+    /// its form.
     fn line(&self, offer: &ApplicableFault) -> Html {
         let fault = offer.fault;
         let title = t(offer.fault.title);
@@ -291,6 +308,7 @@ impl Pages<'_> {
         }
     }
 
+    /// Returns a callback that opens the fault's form in the side panel.
     fn form(&self, offer: &ApplicableFault) -> Callback<MouseEvent> {
         let fill = UiAction::FillFault(offer.fault.name, offer.draft.clone());
         let act = self.context.act.clone();
@@ -300,7 +318,8 @@ impl Pages<'_> {
         })
     }
 
-    /// Applies a fault now.
+    /// Returns a callback that applies a fault at the present instant. If the draft is not valid,
+    /// the callback opens the fault's form instead.
     fn apply(&self, fault: &'static Fault, draft: &FormDraft) -> Callback<MouseEvent> {
         let view = &self.context.view;
         match entry(fault, draft, view.scenario.spec, view.present.now) {
