@@ -1,4 +1,8 @@
-//! What a feature offers, and the places in the page that it can fill.
+//! The interface between the player and its features.
+//!
+//! A feature contributes to the page in two ways. The player asks the loaded features what to show
+//! in each `Slot` of its layout. Features never import each other, so a feature that needs
+//! another's component asks for an `Inset` instead.
 
 use crate::browser::theme::Theme;
 use crate::widgets::PageContext;
@@ -16,22 +20,23 @@ use yew::{Callback, Html};
 
 /// A part of the page that loads when it is first shown, and then stays.
 pub(crate) trait Feature: Sync {
-    /// Its decisions, if it has any beyond those of its components.
+    /// Returns the feature's controller, if it has logic beyond that of its components.
     fn controller(&self) -> Option<&'static dyn Controller> {
         None
     }
 
-    /// What it shows in a slot.
+    /// Renders what the feature shows in a slot, or returns `None` if it does not use the slot.
     fn view(&self, _: Slot, _: &PageContext) -> Option<Html> {
         None
     }
 
-    /// What it shows within another feature's component.
+    /// Renders an inset for another feature, or returns `None` if this feature does not provide it.
     fn inset(&self, _: Inset<'_>) -> Option<Html> {
         None
     }
 
-    /// Paints its canvases. The theme is a new `Rc` whenever the colours may have changed.
+    /// Paints the feature's canvases. The theme is a new `Rc` whenever the colours may have
+    /// changed.
     fn paint(&self, _: &mut State, _: &Rc<Theme>) {}
 }
 
@@ -70,7 +75,7 @@ pub(crate) enum Slot {
     Panel(Panel),
     /// In place of the header, the main area and the side panel.
     Screen,
-    /// The dialogs. One stays mounted while it is closed, and so keeps its input.
+    /// The dialogs. A dialog stays mounted while it is closed, and so keeps its input.
     Dialogs,
 }
 
@@ -89,15 +94,17 @@ pub(crate) enum Inset<'a> {
     Plot(&'a Rc<SweepRequest>),
     /// The throughput of the compared systems against the number of servers.
     Throughput(&'a PageContext),
-    /// The buttons that save the stage as a picture or an animation. It reports an image's file name.
+    /// The buttons that save the stage as a picture or an animation. The callback receives the file
+    /// name of a saved image.
     Pictures(&'a PageContext, &'a Callback<Option<String>>),
-    /// The writer of the forms of the figure with this address, which it reports with the result.
+    /// An invisible component that draws the figure with the given address. The callback receives
+    /// the address and the result.
     Snippet(
         &'a PageContext,
         &'a str,
         &'a Callback<(String, Result<Drawn, String>)>,
     ),
-    /// The same for the figure on show, as its reader has changed it.
+    /// Like `Snippet`, but draws the figure that is shown, as its reader has changed it.
     Printout(
         &'a PageContext,
         &'a str,
@@ -112,11 +119,12 @@ pub(crate) enum Inset<'a> {
     /// What some nodes received in a finished run: its scenario, those witnesses, and whether the
     /// proofs are shown.
     Evidence(&'a Rc<Scenario>, &'a [NodeId], bool),
-    /// The same logs before an answer. It reports the messages that are picked.
+    /// The logs of `Evidence` before the user has answered. The callback receives the messages that
+    /// are picked.
     Hearing(&'a Rc<Scenario>, &'a [NodeId], &'a Callback<Vec<Statement>>),
 }
 
-/// What can be made of lessons for a class.
+/// A kind of hand-out that can be made from lessons for a class.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Handout {
     Worksheet,

@@ -1,4 +1,7 @@
-//! The texts with glossary terms: the suggested next step, and what the signs on the stage mean.
+//! Guidance for the visitor: the suggested next step, and explanations of the signs on the stage.
+//!
+//! Both use the glossary, so this feature also provides other features with text in which glossary
+//! terms are explained.
 
 mod next_step;
 mod signs;

@@ -14,20 +14,21 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-/// Whether the run cannot be changed, so that no next run is suggested.
+/// Returns whether the run cannot be changed, in which case no next run is suggested.
 fn is_read_only(context: &PageContext) -> bool {
     let ui = &context.view.ui;
     ui.mode.locked || ui.mode.hidden.contains(&Part::SideTab(Panel::Settings))
 }
 
-/// Whether there is a suggestion to show; a read-only page has one only for a preset.
+/// Returns whether there is a suggestion to show. A read-only page has one only for a preset.
 #[must_use]
 pub(crate) fn has_suggestion(context: &PageContext) -> bool {
     context.view.has_room_for_suggestion()
         && (!is_read_only(context) || context.view.preset.is_some())
 }
 
-/// The suggestion: what to watch for in this run, and its counterpart or the first experiment.
+/// Renders the suggestion: what to watch for in this run, and a button that opens the preset's
+/// counterpart or else the first experiment.
 pub(crate) fn next(context: &PageContext) -> Html {
     let view = &context.view;
     if let Some(preset) = view.preset.filter(|_| is_read_only(context)) {
@@ -73,7 +74,8 @@ pub(crate) fn next(context: &PageContext) -> Html {
     }
 }
 
-/// A button that adds a user-controlled Byzantine node, if the script is empty.
+/// Renders a button that adds a Byzantine node under the user's control, if the script is empty and
+/// the system allows one.
 fn play_byzantine_button(context: &PageContext) -> Html {
     let scenario = &context.view.scenario;
     let is_offered = scenario.script.is_empty() && scenario.spec.behaviour(PUPPET.name).is_some();
@@ -84,9 +86,9 @@ fn play_byzantine_button(context: &PageContext) -> Html {
     html! { <button key="yours" type="button" class="button" onclick={change(context, Change::Watch(run))}>{ t!("Play a Byzantine node") }</button> }
 }
 
-/// Changes the run, and shows the stage on which it plays.
+/// Returns a callback that changes the run and scrolls to the stage.
 ///
-/// The button's meaning changes, so the focus moves to the text before it.
+/// The click changes what the button does, so the focus moves to the text before the button.
 fn change(context: &PageContext, change: Change) -> Callback<MouseEvent> {
     let act = context.act.clone();
     Callback::from(move |event: MouseEvent| {

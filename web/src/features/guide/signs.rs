@@ -1,4 +1,5 @@
-//! Explains the symbols and terms on the stage: the one that is pointed at, or all as a list.
+//! Explains the symbols and terms on the stage, either in a tooltip for the one under the pointer
+//! or in a list of all of them.
 
 use crate::widgets::glossed::terms_in;
 use quorumscope_course::glossary::{self, Term};
@@ -11,7 +12,8 @@ use quorumscope_scene::stage_view::StageView;
 use quorumscope_scene::text::hundredths;
 use yew::prelude::*;
 
-/// The terms that a text on the stage names, also by a word that is too common to be linked in prose.
+/// Returns the glossary terms that a text on the stage mentions, including by words such as "view"
+/// that are too common to be linked in prose.
 fn terms(text: &str, spec: &Spec) -> Vec<&'static Term> {
     let has_primary = spec.words.leads == Some("primary");
     let short = [
@@ -24,11 +26,11 @@ fn terms(text: &str, spec: &Spec) -> Vec<&'static Term> {
     let named = short
         .into_iter()
         .filter(|(word, _, applies)| *applies && text.split([' ', ',']).any(|part| part == *word));
-    let linked = terms_in(text).into_iter().map(|it| it.1);
-    Vec::from_iter(linked.chain(named.filter_map(|it| glossary::find(it.1))))
+    let linked = terms_in(text).into_iter().map(|mention| mention.1);
+    Vec::from_iter(linked.chain(named.filter_map(|entry| glossary::find(entry.1))))
 }
 
-/// The name and the meaning of a symbol, or of each term in a text.
+/// Returns the name and meaning of a symbol, or of each term in a text.
 fn meanings(sign: &Sign, view: &View) -> Vec<[&'static str; 2]> {
     match sign {
         Sign::Symbol(symbol) => vec![symbol.explained()],
@@ -40,7 +42,8 @@ fn meanings(sign: &Sign, view: &View) -> Vec<[&'static str; 2]> {
     }
 }
 
-/// The explanation of the sign that is pointed at, on the side of it that has more room.
+/// Renders the explanation of the sign under the pointer, above or below the sign, whichever has
+/// more room.
 pub(super) fn tooltip(view: &View) -> Option<Html> {
     let (area, sign) = view
         .ui
@@ -56,13 +59,13 @@ pub(super) fn tooltip(view: &View) -> Option<Html> {
     } else {
         ("bottom", height - area.y)
     };
-    let [x, offset] = [area.center().x, offset].map(|it| hundredths(it * scale));
+    let [x, offset] = [area.center().x, offset].map(|length| hundredths(length * scale));
     Some(
         html! { <p class="gloss on-stage" role="tooltip" style={format!("--x:{x}px;{side}:{offset}px")}><b>{ name }</b>{ meaning }</p> },
     )
 }
 
-/// Every sign that is on the stage now, once.
+/// Lists every sign that is on the stage now, without duplicates.
 pub(super) fn list(view: &View) -> Html {
     let stage = StageView {
         viewpoint: view
@@ -75,7 +78,7 @@ pub(super) fn list(view: &View) -> Html {
     let mut all = Vec::new();
     for (_, sign) in draw_stage(&view.present, &view.layout(), &stage).signs() {
         for meaning in meanings(&sign, view) {
-            all.extend(Some(meaning).filter(|it| !all.contains(it)));
+            all.extend(Some(meaning).filter(|meaning| !all.contains(meaning)));
         }
     }
     let item = |[name, meaning]: [&str; 2]| html! { <li><span><b>{ name }{ ": " }</b>{ meaning }</span></li> };

@@ -1,4 +1,5 @@
-//! The hand-outs of the open lessons: worksheets, the revision sheet and assignment links.
+//! Provides the hand-outs for the open lessons: worksheets, the revision sheet and assignment
+//! links. The course embeds them as insets.
 
 use crate::features::{Feature, Handout, Inset};
 use crate::widgets::lesson::assignment::AssignmentLink;

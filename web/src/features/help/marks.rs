@@ -37,7 +37,7 @@ const STANDINGS: [(Standing, &str); 3] = [
     ),
 ];
 
-/// The legend, grouped by view.
+/// Renders the legend, grouped by the view in which each symbol appears.
 pub(super) fn marks(context: &PageContext) -> Html {
     let present = &context.view.present;
     let votes = present.spec.quorums.is_some();
@@ -65,7 +65,7 @@ pub(super) fn marks(context: &PageContext) -> Html {
             { legend_list(&legend::conflicts(present)) }
             if is_offered(present.spec) {
                 <h3>{ t!("On the stage: the audit") }</h3>
-                <dl class="marks">{ for STANDINGS.iter().map(|(it, text)| html! { <div><dt>{ mark(*it) }</dt><dd>{ t(text) }</dd></div> }) }</dl>
+                <dl class="marks">{ for STANDINGS.iter().map(|(standing, text)| html! { <div><dt>{ mark(*standing) }</dt><dd>{ t(text) }</dd></div> }) }</dl>
             }
             <h3>{ t!("In the space-time diagram") }</h3>
             <p>{ t!("Each node has a line, and time runs to the right. A message is an arrow from its sender's \

@@ -81,7 +81,8 @@ const GESTURES: [(&str, &str); 5] = [
 fn Help(context: &PageContext) -> Html {
     let open = context.view.ui.place.dialog == Some(Dialog::Help);
     let dialog = use_dialog(open);
-    // Memoized, and rendered only while open, because playback rerenders the dialog.
+    // The pages are memoised, and built only while the dialog is open, because playback renders the
+    // dialog again and again.
     let pages = use_memo(
         (
             open,
@@ -108,7 +109,7 @@ fn Help(context: &PageContext) -> Html {
     }
 }
 
-/// The system's description and the legend.
+/// Renders the system's description and the legend.
 fn pages(context: &PageContext) -> Html {
     html! { <>{ about(context) }{ marks::marks(context) }</> }
 }

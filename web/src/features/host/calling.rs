@@ -1,4 +1,9 @@
-//! Executes the host page's calls, and replies.
+//! Executes the calls of the host page, which is the page that embeds this one in a frame, and
+//! sends the replies.
+//!
+//! Calls arrive in two protocols: Quorumscope's own, and player.js, a common interface for embedded
+//! media players. Most calls become an `Action` on the page's state. Exports run in the background,
+//! and reply when the file is ready.
 
 use super::HostPage;
 use super::channel::to_js;
@@ -64,6 +69,8 @@ impl Calling<'_> {
         self.host.channel.post(message, origin);
     }
 
+    /// Executes a call of the native protocol, and returns its result. For most calls, that is the
+    /// page's state afterwards.
     fn handle_call(&mut self, call: Call) -> Result<Value, CallError> {
         let stays_paused = matches!(call, Call::Load(_)) && !self.page.playback.is_playing();
         let action = match call {
@@ -87,8 +94,8 @@ impl Calling<'_> {
                 for _ in 0..count {
                     (self.page).dispatch(UiAction::ShowStep(StepChoice::Beside(direction)).into());
                 }
-                // A presentation sends its next press after the reply, and must know by then
-                // whether this one has led to another figure.
+                // Post the changes before the reply. A presentation sends its next key press after
+                // the reply, and must know by then whether this press has led to another figure.
                 let state = self.state();
                 self.host.post_changes(self.page);
                 return Ok(state);
@@ -108,7 +115,8 @@ impl Calling<'_> {
         };
         self.page.edits.action_error = None;
         self.page.dispatch(action);
-        // The page plays a preset as soon as it is opened, but a host page has `play` for that.
+        // The page plays a preset as soon as it is opened, but a host page starts playback itself,
+        // with `play`.
         if stays_paused {
             self.page
                 .playback
@@ -214,8 +222,8 @@ fn refused(problem: Problem) -> CallError {
     }
 }
 
-/// The reply to an export: the metrics, or a file's name and type, with its possibly long text
-/// separate.
+/// Exports the run, and returns the reply: either the metrics, or a file's name and type. A file's
+/// text may be long, so it is returned separately.
 async fn export_reply(
     scenario: &Scenario,
     format: &'static str,

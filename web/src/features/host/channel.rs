@@ -26,14 +26,14 @@ pub(crate) struct Channel {
 
 /// A message from the host page.
 pub(crate) enum PostedMessage {
-    /// Its JSON text, for the bounded parser of `embed::read`.
+    /// The message's JSON text, for the bounded parser of `embed::read`.
     Text(String),
     /// The error response to a call that has no JSON form.
     Refused(Value),
 }
 
-/// The addressing fields of a posted object. They are read without walking the rest, which may
-/// belong to another library, be large, or contain a cycle.
+/// The addressing fields of a posted object. Only these fields are read at first, since the rest
+/// may belong to another library, be large, or contain a cycle.
 #[derive(Deserialize)]
 struct Envelope {
     context: String,
@@ -42,7 +42,8 @@ struct Envelope {
 }
 
 impl Channel {
-    /// The channel, if the page is in a frame, and its address names no invalid origin.
+    /// Opens the channel. Returns `None` if the page is not in a frame, or if its address names an
+    /// invalid origin.
     pub(crate) fn open(options: &Options) -> Option<Self> {
         Some(Self {
             parent: parent().filter(|_| !options.is_host_refused)?,
@@ -51,7 +52,8 @@ impl Channel {
         })
     }
 
-    /// The message of an event and its origin, if the host page sent it to us.
+    /// Returns an event's message and its origin, if the host page sent the message and addressed
+    /// it to this page.
     pub(crate) fn receive(&self, event: &MessageEvent) -> Option<(PostedMessage, String)> {
         let from_parent = JsValue::from(event.source()) == JsValue::from(&self.parent);
         let origin = event.origin();
@@ -61,7 +63,8 @@ impl Channel {
         Some((from_js(&event.data())?, origin))
     }
 
-    /// Whether the host page has this page's origin. Any other hides its address.
+    /// Returns whether the host page has the same origin as this page. The browser hides the
+    /// address of a page with any other origin.
     pub(crate) fn is_same_origin(&self) -> bool {
         self.parent.location().href().is_ok()
     }
@@ -91,7 +94,7 @@ impl Channel {
     }
 }
 
-/// Reads a posted value; `None` if it is not addressed to us.
+/// Reads a posted value. Returns `None` if the value is not addressed to this page.
 fn from_js(data: &JsValue) -> Option<PostedMessage> {
     if let Some(text) = data.as_string() {
         return Some(PostedMessage::Text(text));
@@ -100,7 +103,7 @@ fn from_js(data: &JsValue) -> Option<PostedMessage> {
     if context != calls::CONTEXT && context != player::CONTEXT {
         return None;
     }
-    // Serialize the object, so that it goes through the parser that limits size and depth.
+    // Serialise the object, so that it goes through the parser that limits size and depth.
     if let Ok(text) = js_sys::JSON::stringify(data) {
         return text.as_string().map(PostedMessage::Text);
     }
@@ -116,13 +119,14 @@ fn from_js(data: &JsValue) -> Option<PostedMessage> {
     (context == calls::CONTEXT).then(|| PostedMessage::Refused(calls::response(&id, Err(error))))
 }
 
-/// The JavaScript value that `JSON.parse` would give for `value`.
+/// Converts `value` to the JavaScript value that `JSON.parse` would give.
 pub(crate) fn to_js(value: &Value) -> Option<JsValue> {
     let serializer = serde_wasm_bindgen::Serializer::json_compatible();
     Doubles(value).serialize(&serializer).ok()
 }
 
-/// A JSON value with every number as a double: the serializer rejects integers beyond 2^53.
+/// Serialises a JSON value with every number as a double, because the serialiser rejects integers
+/// beyond 2^53.
 struct Doubles<'a>(&'a Value);
 
 impl Serialize for Doubles<'_> {

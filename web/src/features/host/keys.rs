@@ -35,6 +35,7 @@ pub(crate) fn listen(channel: Channel, is_presented: bool) -> Option<EventListen
     ))
 }
 
+/// Passes Page Up, Page Down or Escape to the host page, unless the focused element needs the key.
 fn forward_key(channel: &Channel, event: &KeyboardEvent) {
     let key = event.key();
     let code = match &*key {

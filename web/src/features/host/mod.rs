@@ -1,7 +1,11 @@
-//! Receives the host page's calls, and sends it events and the frame's height.
+//! Connects an embedded page to its host page, by `postMessage`.
 //!
-//! Only the parent window is listened to, and only from the origin that the
-//! address names, if it names one.
+//! The host page can send calls, such as to play, seek or export, which `calling` executes. In the
+//! other direction, this page posts events when its state changes, the student's answers as xAPI
+//! statements, and the frame's height.
+//!
+//! Messages are accepted only from the parent window. If the page's address names an origin, they
+//! must also come from that origin.
 
 mod calling;
 mod channel;
@@ -35,7 +39,8 @@ impl Feature for Entry {
 }
 
 thread_local! {
-    /// The connection. It is taken out while it executes a call, which may raise signals.
+    /// The connection. It is taken out of the cell while it executes a call, because the call may
+    /// raise signals.
     static HOST: Cell<Option<HostPage>> = const { Cell::new(None) };
 }
 
@@ -46,7 +51,8 @@ impl Controller for Connection {
         let Action::External(External::HostMessage(message, origin)) = action else {
             return false;
         };
-        // The reply says whether the change was accepted.
+        // The reply must say whether the change was accepted, so the call is not handled until the
+        // editing code has loaded.
         if action.edits_run() && !page.has_controller(Id::Editing as usize) {
             return false;
         }
@@ -73,7 +79,8 @@ impl Controller for Connection {
     }
 }
 
-/// Greets the host page, once the state that it can ask for is complete.
+/// Connects to the host page and announces `ready`, once the state that the host can ask for is
+/// complete.
 fn connect(page: &State) -> Option<HostPage> {
     let narrator = if page.ui.mode.appearance == Appearance::Figure {
         Id::Figure
@@ -185,8 +192,10 @@ impl HostPage {
         }
     }
 
-    /// Posts an xAPI statement. Any page can embed this one and name itself in `origin`, so a name
-    /// that was only stored goes to no other site.
+    /// Posts an answer as an xAPI statement.
+    ///
+    /// Any page can embed this one and name itself in `origin`. A student's name that was only read
+    /// from storage is therefore never sent to another site.
     fn post_answer(&self, answer: &Statements) {
         let channel = &self.channel;
         let is_trusted =

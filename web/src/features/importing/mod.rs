@@ -1,4 +1,9 @@
-//! Opens an instructor's own lessons: from a link, from files beside the page, or from dropped files.
+//! Opens an instructor's own lessons: from a link, from files beside the page, or from dropped
+//! files.
+//!
+//! Each source is turned into a `Bundle`, which holds a lesson or a course file together with the
+//! lessons and images that it refers to. The bundle is parsed and passed to the course, and the
+//! service worker is asked to keep everything that the lessons need for offline use.
 
 use crate::browser::{app, chapters, language, offline, parts, site, tasks};
 use crate::features::{Feature, Id, loader};
@@ -57,8 +62,8 @@ async fn open_link(address: Rc<str>) {
         open_own(&address, lesson, step).await;
         return;
     };
-    // The code is restored on the list of lessons or a lesson's last page, which open without
-    // waiting for a system. The page that the URL names follows.
+    // The result code is restored on the list of lessons or on a lesson's last page, because those
+    // open without waiting for a system. The page that the URL names is opened afterwards.
     let is_named = !lesson.is_empty() || step > 0;
     let named = if link.contains(MARK) || address::lesson_path(link).is_some() {
         let Some(course) = open_own(link, String::new(), usize::MAX).await else {
@@ -80,11 +85,14 @@ async fn open_link(address: Rc<str>) {
     }
 }
 
-/// Opens the lessons that a URL embeds or names, and returns them; or else reports why it cannot.
+/// Opens the lessons that a URL embeds or names, and returns them. On failure, shows a notice and
+/// returns `None`.
 async fn open_own(link: &str, lesson: String, step: usize) -> Option<Curriculum> {
     open_own_as(link, lesson, step, None).await
 }
 
+/// Like `open_own`, but decodes the files with `encoding`. After a decoding error, the notice lets
+/// the user retry with another encoding.
 async fn open_own_as(
     link: &str,
     lesson: String,
@@ -127,7 +135,8 @@ async fn open_files(files: Rc<[DroppedFile]>) {
         Ok(found) => found,
         Err(text) => return app::send(notice(true, text)),
     };
-    // Load all that it needs first: a deferred open would clear the notice below.
+    // Load everything that the lesson needs first, because a deferred open would clear the notice
+    // below.
     loader::load(Id::Lesson).await;
     if let Some(step) = curriculum
         .lessons
@@ -212,7 +221,7 @@ async fn download(path: &str, decoder: &Decoder) -> Result<Bundle, String> {
     for file in bundle.missing_lessons() {
         let text = download_text(&site::sibling_path(path, &file), decoder).await?;
         bundle.files.insert(file, text);
-        // The parser reports that the bundle is too large.
+        // Stop at the size limit. The parser then reports that the bundle is too large.
         if bundle.files.values().map(String::len).sum::<usize>() > MAX_BUNDLE {
             break;
         }
@@ -220,6 +229,8 @@ async fn download(path: &str, decoder: &Decoder) -> Result<Bundle, String> {
     Ok(bundle)
 }
 
+/// Downloads and decodes a text file. An HTML page, which some sites send in place of a missing
+/// file, is an error.
 async fn download_text(path: &str, decoder: &Decoder) -> Result<String, String> {
     // The parser's limit is on UTF-8, and UTF-16 may take twice as many bytes.
     let bytes = site::download(path, 2 * MAX_BYTES).await;
@@ -264,7 +275,8 @@ fn base_name(path: &str) -> &str {
     path.rsplit('/').next().unwrap_or(path)
 }
 
-/// The bundle of dropped files. They come without their folders, so they are found by name.
+/// Assembles dropped files into a bundle, and parses it. The files come without their folders, so
+/// references to them are matched by file name.
 fn assemble(files: &[DroppedFile]) -> Result<(Bundle, Curriculum), String> {
     let mut texts = Vec::new();
     for file in files {
@@ -278,7 +290,8 @@ fn assemble(files: &[DroppedFile]) -> Result<(Bundle, Curriculum), String> {
     let mut bundle = match (courses.as_slice(), texts.as_slice()) {
         (&[main], _) | ([], [main]) => main.clone(),
         _ => {
-            // A course file with an error is not recognized as one.
+            // A course file with an error is not recognised as a course, so report any parse error
+            // first.
             let lessons = texts.iter().filter(|text| !text.is_course());
             lessons.map(parse).try_for_each(|parsed| parsed.map(drop))?;
             return Err(t!(

@@ -39,6 +39,8 @@ pub(super) fn cell(context: &PageContext, node: NodeId, slot: u64) -> Html {
     }
 }
 
+/// Lists the slot's stage, value, digest, round and votes, as far as the system has them. A vote
+/// for a digest other than the accepted one is marked.
 fn rows(context: &PageContext, cell: &LogSlot) -> Html {
     let terms = CellTerms::of(context.view.present.spec);
     let row = |(name, votes): &(&'static str, Vec<(NodeId, u64)>)| {

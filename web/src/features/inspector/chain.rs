@@ -13,10 +13,12 @@ use yew::prelude::*;
 /// The maximum length of a displayed causal chain.
 const MAX_CAUSES: usize = 40;
 
-/// The chain of causes of an event, itself first, back to where it began.
+/// Renders the chain of causes of an event, from the event itself back to where the chain began.
 pub(super) fn chain(context: &PageContext, event: EventId) -> Html {
-    let causes = context.view.events(|it| it.causes(event, MAX_CAUSES));
-    let votes = context.view.events(|it| it.votes(event));
+    let causes = context
+        .view
+        .events(|events| events.causes(event, MAX_CAUSES));
+    let votes = context.view.events(|events| events.votes(event));
     html! {
         <>
             <h3 key="why">{ t!("Causal chain: why this happened") }</h3>
@@ -27,7 +29,7 @@ pub(super) fn chain(context: &PageContext, event: EventId) -> Html {
     }
 }
 
-/// Events as a list of steps.
+/// Renders events as a list of steps, each of which goes to its event when clicked.
 pub(super) fn events(context: &PageContext, ids: &[EventId]) -> Html {
     let lines = context.view.events(|events| {
         let narrated = ids

@@ -13,7 +13,8 @@ const MAX_PARTS: usize = 40;
 pub(super) fn readable(view: &View, value: &Value) -> Html {
     match value {
         Value::Object(fields) => {
-            // What a message says comes before the certificates that prove it.
+            // List shallow fields first, so that what a message says comes before the certificates
+            // that prove it.
             let mut fields = Vec::from_iter(fields);
             insertion_sort_by_key(&mut fields, |(_, value)| depth(value));
             let field = |(name, value): (&String, &Value)| {
@@ -35,7 +36,7 @@ pub(super) fn readable(view: &View, value: &Value) -> Html {
     }
 }
 
-/// Renders a part of a value. An object that holds no other takes one line.
+/// Renders a part of a value. An object without nested objects is written on one line.
 fn inner(view: &View, value: &Value) -> Html {
     let Some(fields) = value.as_object().filter(|_| depth(value) == 1) else {
         return readable(view, value);
@@ -45,7 +46,7 @@ fn inner(view: &View, value: &Value) -> Html {
     html! { view.with_operations(&line) }
 }
 
-/// How deeply objects are nested in a value.
+/// Returns how deeply objects are nested in a value.
 fn depth(value: &Value) -> usize {
     match value {
         Value::Object(fields) => 1 + fields.values().map(depth).max().unwrap_or(0),
@@ -70,7 +71,7 @@ fn plain(value: &Value) -> String {
     }
 }
 
-/// The raw JSON, collapsed.
+/// Renders the raw JSON in a collapsed section.
 pub(super) fn raw(text: String) -> Html {
     html! { <details><summary>{ t!("As JSON") }</summary><pre tabindex="0">{ text }</pre></details> }
 }

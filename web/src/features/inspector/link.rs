@@ -37,7 +37,7 @@ pub(super) fn link(context: &PageContext, from: NodeId, to: NodeId) -> Html {
     }
 }
 
-/// The faults and the in-flight count of one direction of the link.
+/// Renders the faults and the number of messages in flight for one direction of the link.
 fn direction(context: &PageContext, from: NodeId, to: NodeId) -> Html {
     let view = &context.view;
     let state = state(view, from, to).unwrap_or_else(|| t!("not known").into());
@@ -46,12 +46,13 @@ fn direction(context: &PageContext, from: NodeId, to: NodeId) -> Html {
     }
 }
 
-/// The state of one direction in words, unless it is hidden.
+/// Describes the state of one direction of the link, or returns `None` if the global state is
+/// hidden.
 fn state(view: &View, from: NodeId, to: NodeId) -> Option<String> {
     let (is_down, count) = view.world_for(Fact::GlobalState, |world| {
         let mut count = 0;
-        world.in_flight(&mut |it| {
-            count += usize::from((it.transit.from, it.transit.to) == (from, to));
+        world.in_flight(&mut |flight| {
+            count += usize::from((flight.transit.from, flight.transit.to) == (from, to));
         });
         (world.is_link_down(from, to), count)
     })?;
@@ -80,7 +81,7 @@ fn state(view: &View, from: NodeId, to: NodeId) -> Option<String> {
     })
 }
 
-/// The latest messages delivered or dropped on the link.
+/// Returns the latest messages that were delivered or dropped on the link, in either direction.
 fn last(context: &PageContext, a: NodeId, b: NodeId) -> Vec<Transit> {
     context.view.events(|events| {
         events

@@ -20,7 +20,8 @@ use quorumscope_session::target::Target;
 use quorumscope_session::visibility::Fact;
 use yew::prelude::*;
 
-/// The selected message, unless the viewpoint node has not seen it.
+/// Renders the details of the selected message. If the page shows one node's viewpoint and that
+/// node has not seen the message, says only that.
 pub(super) fn message(context: &PageContext, details: &MessageDetails) -> Html {
     let view = &context.view;
     let transit = details.transit;
@@ -42,7 +43,8 @@ pub(super) fn message(context: &PageContext, details: &MessageDetails) -> Html {
     let contents = details.contents.as_ref();
     let body = match (&details.readable, details.lost) {
         (Some(contents), _) => json::readable(view, contents),
-        // That it never left its sender would give the sender away.
+        // While faults are hidden, saying that the message never left its sender would give the
+        // sender away.
         (None, Some(_)) if !view.ui.allows(Fact::Faults) => Html::default(),
         (None, Some(DropReason::Silent | DropReason::Withheld)) => unsent(context, transit.label),
         (None, _) => {
@@ -53,7 +55,7 @@ pub(super) fn message(context: &PageContext, details: &MessageDetails) -> Html {
     let kind = view.present.kinds.get(usize::from(transit.kind));
     let mut reasons = registry::system(view.scenario.spec.name).reasons().iter();
     let purpose = reasons.find(|reason| kind.is_some_and(|kind| kind.name == reason.kind));
-    let purpose = purpose.map(|it| (it.explanation)(&view.scenario));
+    let purpose = purpose.map(|reason| (reason.explanation)(&view.scenario));
     let read_only = !view.ui.mode.offers_editors();
     let in_flight = details.arrival.is_none() && transit.sent <= view.present.now;
     html! {
@@ -80,9 +82,10 @@ pub(super) fn message(context: &PageContext, details: &MessageDetails) -> Html {
     }
 }
 
-/// The table of the view change that is under way, if a message of this kind is part of one.
+/// Draws the table of the view change that is under way, if a message of this kind belongs to a
+/// view change.
 fn view_change(context: &PageContext, kind: u8) -> Option<Html> {
-    /// It fits the narrowest panel, and grows with a wider one.
+    /// The picture's size, which fits the narrowest panel. A wider panel scales it up.
     const SIZE: (f32, f32) = (240.0, 200.0);
     let present = &context.view.present;
     let kind = present.kinds.get(usize::from(kind))?;
@@ -93,7 +96,7 @@ fn view_change(context: &PageContext, kind: u8) -> Option<Html> {
     Some(html! { <img class="view-change" src={data_url(&scene, SIZE)?} {alt} /> })
 }
 
-/// The header of a message that never left its sender.
+/// Renders the header of a message that never left its sender.
 fn unsent(context: &PageContext, label: Label) -> Html {
     let words = context.view.present.spec.words;
     let log = CellTerms::of(context.view.present.spec).has_log();
@@ -119,7 +122,7 @@ fn unsent(context: &PageContext, label: Label) -> Html {
     }
 }
 
-/// Whether a node sent or received this message.
+/// Returns whether `node` sent or received the message.
 fn is_known_to(details: &MessageDetails, node: NodeId) -> bool {
     let transit = details.transit;
     transit.from == node
@@ -182,13 +185,13 @@ fn delivery_status(context: &PageContext, details: &MessageDetails) -> String {
     }
 }
 
-/// A button that goes to the send or delivery event.
+/// Renders a button that goes to the event in which the message was sent or delivered.
 fn event_button(context: &PageContext, title: &'static str, event: Option<EventId>) -> Html {
     let action = Action::Navigation(Navigation::GoTo(event.unwrap_or_default()));
     html! { <button key={title} type="button" class="button" hidden={event.is_none()} onclick={context.on(action)}>{ t(title) }</button> }
 }
 
-/// The events that its delivery caused.
+/// Renders the events that the message's delivery caused.
 fn effects(context: &PageContext, details: &MessageDetails) -> Html {
     match details.arrival {
         Some(_) if details.lost.is_some() => html! {},

@@ -1,4 +1,8 @@
-//! The inspector: details of the selected node, message, log cell, link or event.
+//! The inspector, a side panel with the details of the selected node, message, log cell, link or
+//! event.
+//!
+//! Each kind of selection has a submodule. Their buttons select related items, so the user can move
+//! from a message to its sender or its causes, and return with the back button.
 
 mod cell;
 mod chain;
@@ -33,7 +37,7 @@ impl Feature for Entry {
     }
 }
 
-/// The inspector.
+/// Renders the back button and the details of the selection.
 fn inspector(context: &PageContext) -> Html {
     let view = &context.view;
     let ui = &context.view.ui;
@@ -90,7 +94,7 @@ fn selected(context: &PageContext) -> Html {
     }
 }
 
-/// A link to the selected event's message.
+/// Renders a button that selects the message of the selected event, if it has one.
 fn message_link(context: &PageContext) -> Html {
     let Some(details) = &context.view.details else {
         return html! {};
@@ -104,7 +108,7 @@ fn message_link(context: &PageContext) -> Html {
     }
 }
 
-/// A button that selects something else.
+/// Renders a button that selects `target`.
 fn target_button(context: &PageContext, target: Target) -> Html {
     html! {
         <button key={format!("{target:?}")} type="button" class="button" onclick={context.on(UiAction::Select(Some(target)))}>{ context.view.target_label(target) }</button>

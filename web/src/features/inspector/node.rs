@@ -1,4 +1,8 @@
-//! Inspects a node: its full state, or what the viewpoint node knows of it.
+//! Inspects a node.
+//!
+//! Normally the inspector shows the node's full state: its role, phase, votes and log. The user can
+//! also make one node the *viewpoint*, which limits the page to what that node knows. Any other
+//! node is then described only by the last message that the viewpoint received from it.
 
 use super::{json, target_button};
 use crate::widgets::PageContext;
@@ -22,7 +26,7 @@ const LAST_RECEIVED: &str = text!(
         {One} cannot know whether that node is now correct, slow or faulty."
 );
 
-/// A node's state, or only its last message if another node is the viewpoint.
+/// Renders a node's state, or only its last message if another node is the viewpoint.
 pub(super) fn node(context: &PageContext, node: NodeId) -> Html {
     match context.view.ui.visibility().viewpoint() {
         Some(viewpoint) if viewpoint != node => from_viewpoint(context, node, viewpoint),
@@ -30,8 +34,8 @@ pub(super) fn node(context: &PageContext, node: NodeId) -> Html {
     }
 }
 
-/// A node's display name. A custom name is followed by the numbered default name, which votes and
-/// exports use.
+/// Returns a node's display name. A custom name is followed by the numbered default name, which
+/// votes and exports use.
 fn full_name(context: &PageContext, node: NodeId) -> String {
     let membership = context.view.present.membership;
     match membership.explicit_name(node) {
@@ -40,6 +44,7 @@ fn full_name(context: &PageContext, node: NodeId) -> String {
     }
 }
 
+/// Describes `node` by the last message that `viewpoint` received from it.
 fn from_viewpoint(context: &PageContext, node: NodeId, viewpoint: NodeId) -> Html {
     let view = &context.view;
     let received = view.last_received.as_ref();
@@ -111,7 +116,7 @@ fn full_state(context: &PageContext, node: NodeId) -> Html {
     }
 }
 
-/// What the node's card shows, row by row.
+/// Returns the text of the node's card, row by row.
 fn card_rows(context: &PageContext, node: NodeId) -> Vec<String> {
     let Some(card) = context.view.card(node) else {
         return Vec::new();
@@ -121,6 +126,8 @@ fn card_rows(context: &PageContext, node: NodeId) -> Vec<String> {
     all.filter(|row| !row.is_empty()).collect()
 }
 
+/// Returns the label and value of each fact about a node: first the facts that all systems share,
+/// then the system's own, and last what the node is waiting for.
 fn facts(
     context: &PageContext,
     node: NodeId,
@@ -201,7 +208,7 @@ fn vote_hint(context: &PageContext, details: &NodeDetails) -> Option<String> {
     ))
 }
 
-/// The senders of the node's matching votes, according to its log.
+/// Lists the senders of the node's matching votes, according to its log.
 fn voters(context: &PageContext, details: &NodeDetails) -> String {
     let summary = details.summary;
     let cell = details.log.iter().find(|cell| cell.slot == summary.slot);
@@ -220,7 +227,7 @@ fn voters(context: &PageContext, details: &NodeDetails) -> String {
     names.join(", ")
 }
 
-/// The node's current role.
+/// Returns the name of the node's current role. `leads` says whether the node is the leader.
 fn role_name(context: &PageContext, node: NodeId, leads: bool) -> String {
     let present = &context.view.present;
     let role = context.view.present.membership.role(node);
@@ -233,7 +240,7 @@ fn role_name(context: &PageContext, node: NodeId, leads: bool) -> String {
     t(word.unwrap_or_else(|| role.noun())).into()
 }
 
-/// The label of a node's progress counter; a client counts responses.
+/// Returns the label of a node's progress counter. A client counts responses.
 fn progress_label(context: &PageContext, node: NodeId, words: Words) -> &'static str {
     if context.view.present.membership.role(node).serves {
         words.done
@@ -242,7 +249,7 @@ fn progress_label(context: &PageContext, node: NodeId, words: Words) -> &'static
     }
 }
 
-/// Describes the node's faults; just "up" when only local knowledge is shown.
+/// Describes the node's faults. While only local knowledge is shown, the description is just "up".
 fn node_status(context: &PageContext, node: NodeId) -> String {
     let actor = match context.view.present.actors.get(node.index()) {
         Some(actor) if context.view.ui.allows(Fact::OtherNodes) => actor,
@@ -284,7 +291,8 @@ fn cell_line(context: &PageContext, node: NodeId, cell: &LogSlot) -> Html {
 /// The maximum number of in-flight messages listed.
 const MAX_LISTED: usize = 60;
 
-/// Buttons for nodes and messages in flight, as an alternative to clicking the stage.
+/// Renders a button for each node and each message in flight, as an alternative to clicking on the
+/// stage.
 pub(super) fn target_list(context: &PageContext) -> Html {
     let view = &context.view;
     let actors = view.present.actors.iter();

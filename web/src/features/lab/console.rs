@@ -1,4 +1,5 @@
-//! What the servers have printed up to the present.
+//! The lab's console, which lists what the servers' program has printed up to the present instant.
+//! Clicking a line goes to its moment.
 
 use super::{clipped, pause_at};
 use crate::widgets::PageContext;
@@ -10,7 +11,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlSelectElement};
 use yew::prelude::*;
 
-/// Only the latest lines are listed.
+/// The most lines that are listed. Older lines are left out.
 const MAX_LINES: usize = 200;
 
 #[component]
@@ -19,8 +20,8 @@ pub(super) fn Console(context: &PageContext) -> Html {
     let chosen = use_state(|| None::<NodeId>);
     let servers = view.scenario.membership.servers();
     let viewpoint = view.ui.visibility().viewpoint();
-    let only = viewpoint.or(chosen.filter(|it| it.0 < servers));
-    let mut lines = view.of_shown_nodes(own::console, |it| it.node);
+    let only = viewpoint.or(chosen.filter(|node| node.0 < servers));
+    let mut lines = view.of_shown_nodes(own::console, |line| line.node);
     lines.retain(|line| only.is_none_or(|node| node == line.node));
     let lines = &lines[lines.len().saturating_sub(MAX_LINES)..];
     let onchange = Callback::from(move |event: Event| {
@@ -52,7 +53,7 @@ pub(super) fn Console(context: &PageContext) -> Html {
     }
 }
 
-/// The lines are one tab stop, within which the arrow keys move.
+/// Moves the focus between lines with the arrow keys. All lines together are a single tab stop.
 fn move_focus(event: &KeyboardEvent) -> Option<()> {
     let line = event.target_dyn_into::<Element>()?;
     let next = match &*event.key() {

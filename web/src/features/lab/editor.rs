@@ -7,7 +7,7 @@ use wasm_bindgen::prelude::*;
 use yew::NodeRef;
 use yew::html::Scope;
 
-/// A mounted editor; dropping it removes it from the page.
+/// A mounted editor, which is removed from the page when it is dropped.
 pub(super) struct Editor {
     handle: JsValue,
     _on_edit: Closure<dyn Fn(String)>,
@@ -15,6 +15,7 @@ pub(super) struct Editor {
 }
 
 impl Editor {
+    /// Creates an editor inside `parent`, from the loaded JavaScript `module`.
     pub(super) fn mount(module: &JsValue, parent: &NodeRef, link: &Scope<Lab>) -> Option<Self> {
         let edit = link.callback(Message::Edit);
         let link = link.clone();

@@ -1,4 +1,5 @@
-//! The list of the program's files and of the other drafts.
+//! The lab's list of files, with the commands for each file of the program, and the other drafts
+//! that this browser has saved.
 
 use super::{Lab, Message, reading};
 use crate::browser::folders::FileSource;
@@ -12,8 +13,11 @@ use yew::prelude::*;
 
 pub(super) fn list(lab: &Lab, drafts: &Drafts, link: &Scope<Lab>) -> Html {
     let files = lab.draft.files.iter().enumerate();
-    let others = drafts.0.iter().filter(|it| it.files != lab.draft.files);
-    let others: Vec<Html> = others.map(|it| draft(it, link)).collect();
+    let others = drafts
+        .0
+        .iter()
+        .filter(|other| other.files != lab.draft.files);
+    let others: Vec<Html> = others.map(|other| draft(other, link)).collect();
     let scope = link.clone();
     let onchange = Callback::from(move |event: Event| {
         let field = event.target_unchecked_into::<HtmlInputElement>();
@@ -29,7 +33,7 @@ pub(super) fn list(lab: &Lab, drafts: &Drafts, link: &Scope<Lab>) -> Html {
     });
     html! {
         <div class="lab-files">
-            <ul>{ for files.map(|(index, it)| file(lab, index, it, link)) }</ul>
+            <ul>{ for files.map(|(index, entry)| file(lab, index, entry, link)) }</ul>
             <form {onsubmit}>
                 <input ref={&lab.new_name} type="text" required=true pattern={r"([\w\-][\w.\-]*\/)*[\w\-][\w.\-]*\.([cm]?js|json)"} maxlength="60" placeholder="name.js" title="name.js, lib/name.mjs" aria-label={t!("Name of a new file")} />
                 <button type="submit" class="button">{ t!("New file") }</button>
@@ -48,6 +52,8 @@ fn button(title: &str, of: &str, onclick: Callback<MouseEvent>) -> Html {
     html! { <button type="button" class="button bare" aria-label={format!("{title}: {of}")} {onclick}>{ title }</button> }
 }
 
+/// Renders a file with the commands that apply to it. The file at index 0 is the program's main
+/// file.
 fn file(lab: &Lab, index: usize, file: &(String, String), link: &Scope<Lab>) -> Html {
     let name = &file.0;
     let saved = file.clone();
@@ -85,7 +91,7 @@ fn draft(draft: &ProgramDraft, link: &Scope<Lab>) -> Html {
     let opened = draft.clone();
     let deleted = draft.clone();
     let delete = link.batch_callback(move |click: MouseEvent| {
-        // A double click does not confirm.
+        // The second click of a double click must not count as the confirmation.
         (click.detail() < 2).then(|| Message::Delete(deleted.clone()))
     });
     html! {
@@ -103,7 +109,8 @@ struct DeleteProps {
     delete: Callback<MouseEvent>,
 }
 
-/// A button that asks first. A sandboxed frame may not show the browser's own question.
+/// A delete button that asks for confirmation in place, since a sandboxed frame may not show the
+/// browser's own dialog.
 #[component]
 fn Delete(DeleteProps { title, delete }: &DeleteProps) -> Html {
     let is_asking = use_state(|| false);

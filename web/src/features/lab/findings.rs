@@ -1,5 +1,5 @@
-//! What went wrong in the run: the program's error, violations with their causes, and traitors
-//! that never attacked.
+//! Shows what went wrong in the lab's run: the program's error, violations with their causes, and
+//! traitors that never attacked.
 
 use super::{clipped, pause_at};
 use crate::widgets::{PageContext, clues};
@@ -30,7 +30,8 @@ pub(super) fn error(
     html! { <div class="lab-error">{ finding(&title, &ms(error.at), &error.message, onclick) }</div> }
 }
 
-/// The first violation of each property. They stay when the user goes back to their causes.
+/// The first violation of each property. The violations stay listed when the user goes back in time
+/// to their causes.
 #[derive(Default)]
 pub(super) struct Violations(Vec<Violation>);
 
@@ -41,18 +42,23 @@ struct Violation {
 }
 
 impl Violations {
-    /// Adds those of the present. An error of the program is shown by [`error`].
+    /// Adds the violations that have occurred by the present instant. An error of the program is
+    /// shown by [`error`] instead.
     pub(super) fn follow(&mut self, context: &PageContext) {
         let view = &context.view;
         if view.is_over() {
-            // Only now is it known whether a missing update came late.
-            self.0.retain(|it| !it.diagnosis.may_be_late);
+            // Only at the end of the run is it known whether a missing update came late, so
+            // diagnose those violations again.
+            self.0.retain(|violation| !violation.diagnosis.may_be_late);
         }
         for (property, status) in view.present.properties.iter().enumerate() {
             if let Some(witness) = status.witnesses.first()
-                && self.0.iter().all(|it| it.property != property)
+                && self
+                    .0
+                    .iter()
+                    .all(|violation| violation.property != property)
                 && let Some(diagnosis) = view
-                    .world_for(Fact::GlobalState, |it| diagnose(it, property))
+                    .world_for(Fact::GlobalState, |world| diagnose(world, property))
                     .flatten()
             {
                 let witness = witness.clone();
@@ -65,13 +71,15 @@ impl Violations {
         }
     }
 
-    /// Empty where the lesson explains the run as a failed test.
+    /// Renders the violations, unless the lesson already explains the run as a failed test.
     pub(super) fn view(&self, context: &PageContext) -> Html {
         let shown = self
             .0
             .iter()
             .filter(|_| clues::of_failed_test(context).is_empty());
-        shown.filter_map(|it| it.view(context)).collect()
+        shown
+            .filter_map(|violation| violation.view(context))
+            .collect()
     }
 }
 
@@ -91,7 +99,8 @@ impl Violation {
     }
 }
 
-/// At the end of the run, each Byzantine server that has done nothing wrong, and what it would need.
+/// At the end of the run, lists each Byzantine server that has done nothing wrong, and what it
+/// would have needed in order to attack.
 pub(super) fn idle_traitors(context: &PageContext) -> Html {
     let view = &context.view;
     let script = (0..).zip(&view.scenario.script).filter(|_| view.is_over());

@@ -1,4 +1,8 @@
-//! Which draft the editor shows: that of the program on stage, of its student and of the latest tab.
+//! Keeps the lab's editor on the right draft.
+//!
+//! The draft must belong to the program on the stage and to the student who is signed in, and must
+//! include the edits made in other browser tabs. Each `follow_` method reacts to a change in one of
+//! these.
 
 use super::Lab;
 use crate::browser::drafts;
@@ -8,7 +12,8 @@ use quorumscope_model::edit::program_drafts::{Drafts, ProgramDraft};
 use quorumscope_model::study::Study;
 use quorumscope_model::view::View;
 
-/// Whose drafts the lab shows. Viewing a result code opens none of its author's.
+/// Returns the student whose drafts the lab shows. Viewing a result code does not open the drafts
+/// of its author.
 pub(super) fn owner(view: &View) -> String {
     let nobody = Progress::default();
     let study = view
@@ -25,7 +30,7 @@ impl Lab {
         drafts::read(&self.owner)
     }
 
-    /// Forgets the draft if another student has come. Returns whether one has.
+    /// Forgets the draft if the student has changed, and returns whether that happened.
     pub(super) fn follow_owner(&mut self) -> bool {
         let owner = owner(&self.context.view);
         let is_other = owner != self.owner;
@@ -58,7 +63,8 @@ impl Lab {
         }
     }
 
-    /// Shows what another tab has made of the same program, so that the next edit continues that.
+    /// Adopts the edits that another tab has made to the same program, so that the next edit here
+    /// continues from them.
     pub(super) fn follow_other_tab(&mut self) {
         self.listed = self.listed.is_some().then(|| self.drafts());
         let latest = self
@@ -73,7 +79,8 @@ impl Lab {
         }
     }
 
-    /// Opens the program in the result code. A later draft stays in the list.
+    /// Opens the program that is stored in the result code. A later draft stays in the list of
+    /// drafts.
     pub(super) fn open_submitted(&mut self) -> Option<()> {
         let study = self.context.view.ui.place.study.as_ref()?;
         let run = study

@@ -1,4 +1,5 @@
-//! The files that a lesson's lab gives: the editor shows them, and keeps them as they are.
+//! Handles a lab's *given* files, which the lesson supplies. The editor shows them, but the learner
+//! cannot change them.
 
 use super::Lab;
 use quorumscope_course::lesson::Step;
@@ -25,7 +26,8 @@ impl Given {
         })
     }
 
-    /// The program that is tested for these files.
+    /// Returns the program that would be tested for the learner's `files`, with the given files put
+    /// in.
     fn program(&self, files: &[(String, String)]) -> Option<Code> {
         let draft = Code::new(&files.first()?.0, files.to_vec());
         Some(self.step.goal()?.program(&self.first.code()?, &draft))
@@ -34,26 +36,26 @@ impl Given {
 
 impl Lab {
     pub(super) fn is_given(&self, name: &str) -> bool {
-        let goal = self.given.as_ref().and_then(|it| it.step.goal());
+        let goal = self.given.as_ref().and_then(|given| given.step.goal());
         goal.is_some_and(|goal| goal.is_given(name))
     }
 
-    /// Whether the tests would take this file from the starter if it were removed.
+    /// Returns whether the tests would take this file from the starter program if it were removed.
     pub(super) fn is_required(&self, name: &str) -> bool {
-        let starter = self.given.as_ref().and_then(|it| it.first.code());
+        let starter = self.given.as_ref().and_then(|given| given.first.code());
         starter.is_some_and(|code| code.files().iter().any(|file| file.0 == name))
     }
 
     pub(super) fn is_given_open(&self) -> bool {
         let open = self.draft.files.get(self.open);
-        open.is_some_and(|it| self.is_given(&it.0))
+        open.is_some_and(|file| self.is_given(&file.0))
     }
 
     pub(super) fn is_read_only(&self) -> bool {
         self.context.view.ui.mode.locked || self.is_given_open()
     }
 
-    /// The index of the first file that the learner may edit.
+    /// Returns the index of the first file that the learner may edit.
     pub(super) fn first_own_file(&self) -> usize {
         let mut files = self.draft.files.iter();
         files.position(|file| !self.is_given(&file.0)).unwrap_or(0)
@@ -62,15 +64,15 @@ impl Lab {
     /// Puts the given files into the draft, which may come from another lesson or version.
     pub(super) fn restore_given(&mut self) {
         let given = self.given.as_ref();
-        if let Some(code) = given.and_then(|it| it.program(&self.draft.files)) {
+        if let Some(code) = given.and_then(|given| given.program(&self.draft.files)) {
             self.draft.files = code.files().to_vec();
         }
     }
 
-    /// Follows the open step, which may arrive after its run.
+    /// Updates the given files when the open step changes. The step may arrive later than its run.
     pub(super) fn follow_given(&mut self) {
         let given = Given::of(&self.context.view);
-        let step = |given: &Option<Given>| given.as_ref().map(|it| Rc::as_ptr(&it.step));
+        let step = |given: &Option<Given>| given.as_ref().map(|given| Rc::as_ptr(&given.step));
         if step(&given) != step(&self.given) {
             self.given = given;
             self.restore_given();

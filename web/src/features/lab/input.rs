@@ -1,4 +1,5 @@
-//! The lab's page-wide input: Ctrl+Enter, the lesson's buttons, and dropped programs.
+//! The lab's listeners for input anywhere on the page: Ctrl+Enter, clicks on the lesson's buttons,
+//! and dropped programs.
 
 use super::{Lab, Message, reading};
 use crate::browser::folders::FileSource;
@@ -10,7 +11,7 @@ use yew::html::Scope;
 
 type Handler = fn(&Event, &Scope<Lab>) -> Option<()>;
 
-/// Installs the listeners, ahead of the page's own.
+/// Installs the listeners in the capture phase, so that they run before the page's own.
 pub(super) fn listen(link: &Scope<Lab>) -> Option<[EventListener; 3]> {
     let window = web_sys::window()?;
     let handlers: [(&str, Handler); 3] =
@@ -44,7 +45,8 @@ fn on_key(event: &Event, link: &Scope<Lab>) -> Option<()> {
     })
 }
 
-/// A button with `data-needs-program` acts on the run, so the edited program is put on stage first.
+/// Handles clicks on the lesson's buttons. A button with `data-needs-program` acts on the run, so
+/// the edited program is put on the stage first.
 fn on_click(event: &Event, link: &Scope<Lab>) -> Option<()> {
     if is_within(event, "[data-opens-submitted]") {
         link.send_message(Message::OpenSubmitted);
@@ -55,6 +57,7 @@ fn on_click(event: &Event, link: &Scope<Lab>) -> Option<()> {
     Some(())
 }
 
+/// Reads dropped files into the lab if any of them is a program. Other drops are left to the page.
 fn on_drop(event: &Event, link: &Scope<Lab>) -> Option<()> {
     let sources = FileSource::from_transfer(&event.dyn_ref::<DragEvent>()?.data_transfer()?);
     if !sources.iter().any(reading::is_program) || is_within(event, "dialog") {

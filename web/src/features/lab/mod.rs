@@ -1,4 +1,10 @@
-//! The lab of the system `own`: the editor of the servers' program, its errors and its console.
+//! The lab, in which the user writes the servers' program in JavaScript and runs it as the system
+//! `own`.
+//!
+//! The lab has an editor, a list of files, the run's errors and violations, and a console. It keeps
+//! two copies of the program: the one that is running on the stage, and the *draft* in the editor.
+//! Every edit saves the draft in the browser, but the stage changes only when the user runs or
+//! tests the program.
 
 mod console;
 mod editor;
@@ -52,7 +58,7 @@ impl Feature for Entry {
 /// A text from the program is cut after this many characters.
 const MAX_CHARACTERS: usize = 1000;
 
-/// The contents of the lab.
+/// Renders the contents of the lab.
 fn lab(context: &PageContext) -> Html {
     html! { <Lab ..context.clone() /> }
 }
@@ -68,7 +74,8 @@ fn pause_at<E: 'static>(context: &PageContext, at: Time) -> Callback<E> {
     context.on(Navigation::PauseAt(at))
 }
 
-/// Whether the open lab asks for a violation, which is then no counterexample to the program.
+/// Returns whether the open lab's goal is a violation, which is then not a counterexample to the
+/// program.
 fn seeks_violation(context: &PageContext) -> bool {
     let study = context.view.ui.place.study.as_ref();
     let goal = study.and_then(|study| study.step()?.goal());
@@ -77,10 +84,11 @@ fn seeks_violation(context: &PageContext) -> bool {
 
 enum Message {
     Loaded(Result<JsValue, String>),
-    /// The open file has this text now.
+    /// The text of the open file has changed.
     Edit(String),
     Run,
-    /// Shows why the last action failed, with the choice of an encoding if that may cure it.
+    /// Shows why the last action failed, with a menu of text encodings if another encoding may fix
+    /// it.
     Refuse(String, Option<Html>),
     /// Another tab has saved a draft.
     Follow,
@@ -292,7 +300,8 @@ impl Component for Lab {
 }
 
 impl Lab {
-    /// Whether the draft differs from the program on stage, whose other files have no order.
+    /// Returns whether the draft differs from the program on the stage. The order of files is
+    /// ignored, except for the main file.
     fn is_edited(&self) -> bool {
         let draft = &self.draft.files;
         let running = &self.running;
@@ -305,10 +314,14 @@ impl Lab {
         self.draft.files.iter().position(|file| file.0 == name)
     }
 
+    /// Collects any new violations, and the run's first error.
     fn follow_findings(&mut self) {
         self.violations.follow(&self.context);
         if self.error.is_none() {
-            let errors = self.context.view.of_shown_nodes(own::errors, |it| it.node);
+            let errors = self
+                .context
+                .view
+                .of_shown_nodes(own::errors, |error| error.node);
             self.error = errors.into_iter().min_by_key(|error| error.at);
             if self.error.is_some() {
                 self.mark_error();
@@ -316,7 +329,8 @@ impl Lab {
         }
     }
 
-    /// Stores the draft. The version before it stays too, unless this one `continues` it.
+    /// Stores the draft. The stored version that it `continues` is replaced; with `None`, the
+    /// earlier version is kept as well.
     fn save(&mut self, continues: Option<&ProgramDraft>) {
         let study = self.context.view.ui.place.study.as_ref();
         self.draft.lesson = study.map(|study| study.title.to_string());
@@ -347,6 +361,8 @@ impl Lab {
         self.open_file(self.first_own_file());
     }
 
+    /// Adds files to the draft, in place of those with the same names. Given files cannot be
+    /// replaced.
     fn add(&mut self, mut files: Files) {
         if let Some((file, _)) = files.iter().find(|file| self.is_given(&file.0)) {
             self.refusal = Some(t!("{file} is given, and cannot be replaced.", file));
@@ -365,12 +381,15 @@ impl Lab {
             }
         }
         self.save(continues.as_ref());
-        // The list offers to make a new file the main one.
+        // Open the list of files, which offers to make the new file the main one.
         self.listed = (self.open > 0).then(|| self.drafts());
         self.show_file();
     }
 
-    /// Puts the edited program on stage, and returns its scenario; says why if it is invalid.
+    /// Puts the edited program on the stage, and returns its scenario.
+    ///
+    /// Returns `None` if the program is invalid, in which case the reason is shown, or if it is
+    /// still waiting for its polyfills.
     fn prepare(&self, link: &Scope<Self>) -> Option<Scenario> {
         let current = &*self.context.view.scenario;
         if !self.is_edited() {
@@ -393,8 +412,9 @@ impl Lab {
                 None,
             )),
         }
-        // If its polyfills are still missing, it reaches the stage only once they have arrived.
-        (revised.ok()).filter(|it| polyfills::absent_for(it).is_none())
+        // A program whose polyfills are still missing reaches the stage only once they have
+        // arrived.
+        (revised.ok()).filter(|scenario| polyfills::absent_for(scenario).is_none())
     }
 
     fn replay(&self) {
@@ -410,7 +430,8 @@ impl Lab {
         self.show_file();
     }
 
-    /// What stands in for the editor: a plain text area if it failed to load.
+    /// Renders what stands in for the editor: a note while it loads, and a plain text area if it
+    /// failed to load.
     fn placeholder(&self, link: &Scope<Self>) -> Html {
         let reason = match &self.editor {
             None => return html! { <p class="placeholder">{ t!("Loading…") }</p> },
@@ -458,6 +479,7 @@ impl Lab {
         }
     }
 
+    /// Pauses the run at the program's error, and shows the line in the editor.
     fn go_to_error(&mut self) {
         let Some(error) = &self.error else { return };
         pause_at(&self.context, error.at).emit(());

@@ -1,4 +1,8 @@
-//! Reads the files and folders that a user drops or chooses.
+//! Reads the files and folders that the user drops on the lab or chooses, and turns them into a
+//! program.
+//!
+//! Only JavaScript can run in the lab. A file in another language, a binary or a file that is too
+//! large is refused with an explanation.
 
 use super::{Lab, Message};
 use crate::browser::folders::FileSource;
@@ -14,7 +18,7 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::File;
 use yew::html::Scope;
 
-/// Whether a dropped file or folder is meant for the lab, even if it cannot run there.
+/// Returns whether a dropped file or folder is meant for the lab, even if it cannot run there.
 pub(super) fn is_program(source: &FileSource) -> bool {
     let name = source.name();
     !matches!(source, FileSource::File(_))
@@ -26,7 +30,8 @@ pub(super) fn is_program(source: &FileSource) -> bool {
         )
 }
 
-/// Adds files and folders to the program, or replaces it by a folder that it does not import.
+/// Adds files and folders to the program. A single folder that the program does not import replaces
+/// the program instead.
 pub(super) fn read(sources: Vec<FileSource>, encoding: Option<&'static str>, link: Scope<Lab>) {
     let draft = link.get_component().map(|lab| lab.draft.files.clone());
     tasks::spawn(async move {
@@ -39,6 +44,7 @@ pub(super) fn read(sources: Vec<FileSource>, encoding: Option<&'static str>, lin
     });
 }
 
+/// Reads `sources`, and returns the message that adds them to the draft or replaces the draft.
 async fn change(
     sources: &[FileSource],
     draft: &Files,
@@ -69,11 +75,13 @@ async fn change(
     let Some(name) = name.filter(|name| files.is_empty() || !imports(draft, name)) else {
         return Ok(Message::Add(files));
     };
+    // The folder is a whole program. Make the paths relative to the folder, and put the main file
+    // first.
     for path in paths
         .iter_mut()
         .chain(files.iter_mut().map(|file| &mut file.0))
     {
-        *path = path.split_once('/').map_or("", |it| it.1).into();
+        *path = path.split_once('/').map_or("", |parts| parts.1).into();
     }
     let main = folder::main_file(&files);
     if let Some(refusal) = folder::foreign_file(&paths)
@@ -92,7 +100,7 @@ async fn change(
     Ok(Message::Replace(files))
 }
 
-/// Whether a program has a path into a folder.
+/// Returns whether a program's text mentions a relative path into `folder`.
 fn imports(program: &Files, folder: &str) -> bool {
     let paths = ['/', '\'', '"'].map(|end| format!("./{folder}{end}"));
     program
@@ -100,7 +108,7 @@ fn imports(program: &Files, folder: &str) -> bool {
         .any(|(_, text)| paths.iter().any(|path| text.contains(path)))
 }
 
-/// Why a file cannot run, if its extension is that of another language.
+/// Explains why a file cannot run, if its extension belongs to another language.
 fn refusal(name: &str) -> Option<String> {
     Some(match foreign::language_of(name)? {
         foreign::TYPESCRIPT => t!(
@@ -116,6 +124,7 @@ fn refusal(name: &str) -> Option<String> {
     })
 }
 
+/// Reads a source file as text, or explains why it cannot be part of a program.
 async fn text(name: &str, file: Option<File>, decoder: &Decoder) -> Result<String, String> {
     if let Some(refusal) = refusal(name) {
         return Err(refusal);

@@ -12,7 +12,7 @@ use yew::prelude::*;
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
     pub(super) context: PageContext,
-    /// Counts the changes of the edited program; each one ends the search.
+    /// The number of changes to the edited program. Each change ends the search.
     pub(super) revision: u32,
     /// Puts the edited program on stage, and returns its scenario if it is valid.
     pub(super) prepare: Callback<(), Option<Scenario>>,
@@ -21,8 +21,11 @@ pub(super) struct Props {
 /// The last counterexample, and the scenario in which it was found.
 type Found = Option<(Scenario, Scenario)>;
 
-/// The scenario to search. Shrinking removes nodes and requests, so a search that starts from a
-/// counterexample returns to the scenario in which that was found.
+/// Returns the scenario in which the last counterexample was found, with the current program, if
+/// `scenario` is that counterexample.
+///
+/// Shrinking removes nodes and requests, so the next search starts from the original scenario
+/// instead.
 fn original_scenario(scenario: &Scenario, found: &Found) -> Option<Scenario> {
     let (example, original) = found.as_ref()?;
     let code = scenario.code()?;
@@ -74,7 +77,8 @@ pub(super) fn SearchButton(props: &Props) -> Html {
     }
 }
 
-/// The part of the time limit that a search has used; shrinking has no known end.
+/// Renders a bar for the part of the time limit that the search has used. Shrinking has no known
+/// end, so its bar has no value.
 fn progress(report: &SearchReport) -> Option<Html> {
     match report.stage {
         SearchPhase::Searching(part) => {

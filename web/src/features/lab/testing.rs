@@ -1,4 +1,7 @@
-//! Carries out the tests that a lesson requests for the program on stage.
+//! Runs the tests that a lesson requests for the program on the stage.
+//!
+//! The model issues a `TestOrder`. This controller runs the tests in the background, and delivers
+//! their reports to the order's inbox as they arrive.
 
 use crate::browser::lab_tests::LabTests;
 use quorumscope_course::lesson::Verdict;
@@ -18,16 +21,17 @@ impl Controller for Testing {
             spawn_local(async move {
                 let last = test(&order)
                     .await
-                    .unwrap_or_else(|it| Some(Report::of_error(it)));
+                    .unwrap_or_else(|problem| Some(Report::of_error(problem)));
                 order.deliver(|inbox| inbox.reports.extend(last));
             });
         }
     }
 }
 
-/// Returns the last report, unless the tests are stopped first.
+/// Runs the tests, and returns their final report, or `None` if they are stopped first.
 async fn test(order: &TestOrder) -> Result<Option<Report>, Problem> {
     let last = follow(LabTests::with_feedback(order.program.clone())?, order).await;
+    // If the program passed with fewer than three stars, rate the previously recorded program too.
     if let (Some(..3), Some(recorded)) = (last.as_ref().and_then(stars), &order.recorded) {
         let tests = LabTests::with_verdicts(std::slice::from_ref(recorded))?;
         let report = follow(tests, order).await;
@@ -36,7 +40,8 @@ async fn test(order: &TestOrder) -> Result<Option<Report>, Problem> {
     Ok(last)
 }
 
-/// Delivers all reports but the last, and returns that; `None` once nobody waits for it.
+/// Delivers every report but the final one, which is returned. Returns `None` once nobody waits for
+/// the reports.
 async fn follow(mut tests: LabTests, order: &TestOrder) -> Option<Report> {
     loop {
         let mut reports = tests.reports().await?;
