@@ -1,4 +1,11 @@
-//! Loads the features of the table, and asks the loaded ones for their content.
+//! Loads features on demand, and asks the loaded ones for their content.
+//!
+//! The `table!` macro turns the list of features into `TABLE`. In the shipped page, each feature is
+//! a separate piece of wasm, which `load` downloads together with the feature's translations and
+//! style sheet. A loaded feature stays loaded.
+//!
+//! The player renders a slot of its layout with `fill`, and one feature embeds another's component
+//! with `inset`.
 
 use super::{Feature, Id, Inset, Slot, TABLE};
 use crate::browser::{app, language, loader, parts, tasks, window};
@@ -47,7 +54,7 @@ pub(super) use table;
 /// A row of the table.
 pub(crate) struct FeatureRow {
     pub(crate) id: Id,
-    /// The name of its folder.
+    /// The name of the feature's folder.
     pub(super) name: &'static str,
     /// The conditions, other than an open view, under which the page needs the feature.
     pub(crate) needs: &'static [Need],
@@ -69,24 +76,25 @@ thread_local! {
     static LOADED: Vec<Cell<Option<&'static dyn Feature>>> = vec![Cell::new(None); TABLE.len()];
 }
 
-/// A feature, if it has loaded.
+/// Returns a feature, if it has loaded.
 pub(crate) fn get(id: Id) -> Option<&'static dyn Feature> {
     LOADED.with(|all| all[id as usize].get())
 }
 
-/// The features that have loaded, in the table's order.
+/// Returns the features that have loaded, in the table's order.
 pub(crate) fn loaded() -> impl Iterator<Item = (Id, &'static dyn Feature)> {
     TABLE.iter().filter_map(|row| Some((row.id, get(row.id)?)))
 }
 
-/// Loads a feature with its texts and its style, unless it has loaded; false if that fails.
+/// Loads a feature with its texts and its style sheet, unless it has already loaded. Returns
+/// whether that succeeded.
 pub(crate) async fn load(id: Id) -> bool {
     let row = &TABLE[id as usize];
     // Texts whose translation does not load are shown in English.
     for catalogue in row.catalogues {
         language::load(catalogue).await;
     }
-    // The style sheet downloads beside the code.
+    // Start the style sheet's download first, so that it runs in parallel with that of the code.
     let style = JsFuture::from(loader::load_style(row.name));
     let (Some(feature), Ok(style)) = ((row.download)().await, style.await) else {
         return false;
@@ -113,14 +121,15 @@ fn add_style(id: Id, css: &str) -> Option<()> {
     head.insert_before(&style, next.as_deref()).ok().map(drop)
 }
 
-/// What the loaded features show in a slot.
+/// Renders what the loaded features show in a slot.
 pub(crate) fn fill(slot: Slot, context: &PageContext) -> Html {
     try_fill(slot, context).unwrap_or_default()
 }
 
-/// As [`fill`], but `None` if no feature fills the slot.
+/// Like [`fill`], but returns `None` if no feature fills the slot.
 pub(crate) fn try_fill(slot: Slot, context: &PageContext) -> Option<Html> {
-    // With keys, a feature that arrives does not remount the components of others.
+    // Give each feature's content a key, so that a newly loaded feature does not remount the
+    // components of others.
     let contents = loaded().filter_map(|(id, feature)| {
         let content = feature.view(slot, context)?;
         Some(html! { <key={id as usize}>{ content }</> })
@@ -151,7 +160,8 @@ pub(crate) fn use_feature(id: Id) -> bool {
     *has_failed
 }
 
-/// Loads what is `absent`, and then renders the component again. True while it loads.
+/// Loads what is `absent`, and then renders the component again. Returns `true` while it is
+/// loading.
 #[hook]
 pub(crate) fn use_system(absent: Option<Absent>) -> bool {
     let tried = use_state_eq(|| None);

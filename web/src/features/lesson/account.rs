@@ -6,7 +6,8 @@ use quorumscope_engine::t;
 use quorumscope_model::study::{CourseAction, Study, work};
 use yew::prelude::*;
 
-/// The line; `None` in a browser where no student has worked, and while no stored work is open.
+/// Renders the line. Returns `None` while no stored work is open, and in a browser where no student
+/// has worked.
 pub(super) fn line(context: &PageContext, study: &Study) -> Option<Html> {
     let ownership = &study.ownership;
     if study.shows_name_form || ownership.suspended.is_some() {

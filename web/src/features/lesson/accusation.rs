@@ -1,4 +1,7 @@
-//! An accusation: the witnesses' logs, the choice of the accused, and what is wrong with an answer.
+//! The lesson task in which the learner accuses nodes.
+//!
+//! The learner reads the witnesses' logs, and selects every node that the logs prove faulty. This
+//! module renders the logs, the form, and the explanation of what was wrong with an answer.
 
 use super::LessonPage;
 use super::plot::Place;
@@ -17,21 +20,24 @@ use quorumscope_model::study::{Answer, CourseAction, Phase, Study};
 use quorumscope_model::ui::Panel;
 use yew::prelude::*;
 
-/// The accused, one bit each, after the box of a node or else that of "cannot tell" was toggled.
-/// No bit stands for "cannot tell", and `None` for no choice.
+/// Returns the accused nodes as a bit set, after the checkbox of `node` has been toggled.
+///
+/// A `node` of `None` is the checkbox "cannot tell". That answer is represented by `Some(0)`, while
+/// `None` means that nothing is selected.
 fn toggled(accused: Option<u64>, node: Option<NodeId>) -> Option<u64> {
     match node {
-        Some(node) => Some(accused.unwrap_or(0) ^ 1 << node.0).filter(|it| *it != 0),
+        Some(node) => Some(accused.unwrap_or(0) ^ 1 << node.0).filter(|bits| *bits != 0),
         None => (accused != Some(0)).then_some(0),
     }
 }
 
-/// Whether the step's proofs may be shown.
+/// Returns whether the step's proofs may be shown.
 fn is_revealed(study: &Study) -> bool {
     matches!(study.phase, Phase::Explained(_)) && study.step().is_some_and(|step| !step.withheld)
 }
 
-/// The logs of an accusation, until its proofs may be shown.
+/// Renders the logs of an accusation before its proofs may be shown, if the layout puts them in
+/// `place`.
 pub(super) fn hearing(context: &PageContext, place: Place) -> Option<Html> {
     let ui = &context.view.ui;
     let study = ui
@@ -43,14 +49,14 @@ pub(super) fn hearing(context: &PageContext, place: Place) -> Option<Html> {
     let scenario = study.runs.given.clone()?;
     let witnesses = ruling.witnesses.clone();
     let on_pick = context.act.reform(|picked: Vec<Statement>| {
-        let signers = picked.iter().map(|it| 1 << it.signer.0);
-        UiAction::Accuse(signers.reduce(|all, it| all | it)).into()
+        let signers = picked.iter().map(|statement| 1 << statement.signer.0);
+        UiAction::Accuse(signers.reduce(|all, bit| all | bit)).into()
     });
     (place == Place::of(ui) && ui.shown_panel() == Some(Panel::Lesson))
         .then(|| html! { <Logs key={study.link.to_string()} {scenario} {witnesses} is_revealed=false {on_pick} /> })
 }
 
-/// The logs with their proofs, once those may be shown, if the layout puts them in this place.
+/// Renders the logs with their proofs once those may be shown, if the layout puts them in `place`.
 pub(super) fn proofs(context: &PageContext, place: Place) -> Option<Html> {
     let ui = &context.view.ui;
     let study = ui
@@ -61,14 +67,14 @@ pub(super) fn proofs(context: &PageContext, place: Place) -> Option<Html> {
     let ruling = study.runs.outcome.as_ref()?.ruling.as_ref()?;
     let scenario = study.runs.given.clone()?;
     let witnesses = ruling.witnesses.clone();
-    // Beside the stage it scrolls, so it must be focusable.
+    // Beside the stage the section scrolls, so it must be focusable.
     let tabindex = (place == Place::MainArea).then_some("0");
     Some(html! {
         <section class="lesson-proofs" aria-label={t!("Evidence")} {tabindex}><Logs {scenario} {witnesses} is_revealed=true /></section>
     })
 }
 
-/// The form in which the learner accuses.
+/// The form in which the learner selects the accused nodes.
 #[component]
 pub(super) fn AccusationForm(context: &PageContext) -> Html {
     let draft = context.view.ui.selection.accused;
@@ -88,7 +94,7 @@ pub(super) fn AccusationForm(context: &PageContext) -> Html {
         Phase::Open => draft.map(|bits| {
             Vec::from_iter(
                 (0..MAX_SERVERS)
-                    .filter(|it| bits >> it & 1 == 1)
+                    .filter(|node| bits >> node & 1 == 1)
                     .map(NodeId),
             )
         }),
@@ -103,7 +109,7 @@ pub(super) fn AccusationForm(context: &PageContext) -> Html {
         html! {
             <label class={classes!("answer", checked.then_some("chosen"), right.then_some("right"))}>
                 <input type="checkbox" {checked} disabled={study.phase != Phase::Open} {onchange} />
-                <span>{ node.map_or_else(|| accused_text(&[], &given.membership), |it| given.membership.short(it)) }</span>
+                <span>{ node.map_or_else(|| accused_text(&[], &given.membership), |node| given.membership.short(node)) }</span>
                 if right {
                     { icon("check") }<i class="visually-hidden">{ t!("This is the correct answer.") }</i>
                 } else if is_revealed && checked {
@@ -114,9 +120,9 @@ pub(super) fn AccusationForm(context: &PageContext) -> Html {
     };
     let servers = (0..given.servers()).map(|node| Some(NodeId(node)));
     let first = study.progress.typed(&step.name).and_then(Accusation::read);
-    let first = first.map(|it| accused_text(&it, &given.membership).into());
-    let action = accused.as_ref().map_or(CourseAction::Reveal, |it| {
-        CourseAction::Accuse(Accusation::written(it).into())
+    let first = first.map(|nodes| accused_text(&nodes, &given.membership).into());
+    let action = accused.as_ref().map_or(CourseAction::Reveal, |nodes| {
+        CourseAction::Accuse(Accusation::written(nodes).into())
     });
     html! {
         <form class="question accusation" onsubmit={submit(context, move || action.clone())}>
@@ -131,7 +137,8 @@ pub(super) fn AccusationForm(context: &PageContext) -> Html {
     }
 }
 
-/// Whether the answer is right, if one was given, and the sentences that compare it with the logs.
+/// Returns whether the answer is right, or `None` in its place if no accusation was made, together
+/// with the sentences that compare the answer with the logs.
 pub(super) fn judgement(page: &LessonPage<'_>, answer: Answer) -> Option<(Option<bool>, Html)> {
     let runs = &page.study.runs;
     let ruling = runs.outcome.as_ref()?.ruling.as_ref()?;
@@ -144,9 +151,11 @@ pub(super) fn judgement(page: &LessonPage<'_>, answer: Answer) -> Option<(Option
             node = accused_text(all, membership)
         ),
     };
-    let unproved = accused.iter().filter(|it| !ruling.culprits.contains(it));
+    let unproved = accused
+        .iter()
+        .filter(|node| !ruling.culprits.contains(node));
     let unproved =
-        unproved.map(|it| html! { <>{ " " }{ why_unproved(*it, ruling, membership) }</> });
+        unproved.map(|node| html! { <>{ " " }{ why_unproved(*node, ruling, membership) }</> });
     let right = (answer == Answer::Accusation).then(|| ruling.accepts(&runs.typed));
     Some((right, html! { <p>{ finding }{ for unproved }</p> }))
 }

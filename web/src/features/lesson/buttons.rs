@@ -8,12 +8,12 @@ use quorumscope_model::ui::Dialog;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Opens the saved draft, or the template.
+/// Renders the button that opens the saved draft, or else the template.
 pub(super) fn write(context: &PageContext) -> Html {
     button(context, t!("Write a lesson"), CourseAction::Edit(None))
 }
 
-/// Opens a copy of a built-in chapter.
+/// Renders the button that opens a copy of a built-in chapter.
 pub(super) fn edit_copy(context: &PageContext, chapter: &str) -> Html {
     button(
         context,
@@ -22,7 +22,8 @@ pub(super) fn edit_copy(context: &PageContext, chapter: &str) -> Html {
     )
 }
 
-/// Opens an instructor's own lessons, with the images that lie beside their files.
+/// Renders the button that opens an instructor's own lessons, with the images that lie beside their
+/// files.
 pub(super) fn edit(context: &PageContext, own: &Rc<OwnLessons>) -> Html {
     button(
         context,

@@ -1,4 +1,8 @@
-//! The result code, with which a learner hands in their progress or takes it to another device.
+//! The section that shows the learner's result code.
+//!
+//! A result code is a text that encodes the learner's progress. The page sends nothing to a server,
+//! so the learner uses the code to hand work in or to continue on another device. The section also
+//! restores progress from a code, and resumes other work that is saved in this browser.
 
 use super::statements::Statements;
 use super::{learn, open};
@@ -20,7 +24,7 @@ use yew::prelude::*;
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct CodeProps {
     pub(super) context: PageContext,
-    /// Whether it is expanded at first.
+    /// Whether the section is expanded at first.
     #[prop_or_default]
     pub(super) open: bool,
 }
@@ -65,7 +69,7 @@ pub(super) fn summary(progress: &Progress) -> String {
     }
 }
 
-/// The name of the code's file; marking reads a student's identifier from it.
+/// Returns the name of the code's file. Marking reads the student's identifier from this name.
 fn file_name(progress: &Progress) -> String {
     let id = Learner::of(&progress.who).id;
     let is_plain = |sign: char| sign.is_ascii_alphanumeric() || "@._-".contains(sign);
@@ -91,9 +95,10 @@ pub(super) fn Code(props: &CodeProps) -> Html {
         )
     });
     let export = use_memo(saved, |_| study.map(ResultExport::of));
-    let code = (*export).as_ref().map(|it| it.code.clone());
+    let code = (*export).as_ref().map(|export| export.code.clone());
     use_cleared_by(code.unwrap_or_default(), &status);
-    // The warnings about storage also stand above the form, where the code may be another student's.
+    // Show nothing while the name form is open. The warnings about storage also appear above that
+    // form, where the code may be another student's.
     let (Some(study), Some(export)) = (study.filter(|study| !study.shows_name_form), &*export)
     else {
         return Html::default();
@@ -156,7 +161,7 @@ fn name_fields(context: &PageContext, progress: &Progress) -> Html {
     }
 }
 
-/// The goals that must be reached again, each with a link.
+/// Lists the goals that must be reached again, each with a link.
 fn outdated(context: &PageContext, study: &Study, goals: &[Rc<Step>]) -> Option<Html> {
     let item = |goal: &Rc<Step>| {
         let mut lessons = study.curriculum.lessons.iter().enumerate();

@@ -1,5 +1,5 @@
-//! What the front pages of a course and of its short route share: the way in, and a card for each
-//! lesson.
+//! The parts that the front pages of a course and of its short route share: the header with the
+//! start button, and a card for each lesson.
 
 use super::heading::Heading;
 use super::open;
@@ -10,8 +10,8 @@ use quorumscope_engine::t;
 use quorumscope_model::study::{CoursePage, Study};
 use yew::prelude::*;
 
-/// The title, the introduction, the one button that starts or continues, a quiet `alternative` to
-/// it, and the progress.
+/// Renders the header: the title, the introduction, the button that starts or continues the course,
+/// a less prominent `alternative` to that button, and the progress.
 pub(super) fn top(
     context: &PageContext,
     study: &Study,
@@ -39,7 +39,7 @@ pub(super) fn top(
     }
 }
 
-/// The button to the next page to work on, unless every step is done.
+/// Renders the button that opens the next page to work on, unless every step is done.
 fn start(context: &PageContext, study: &Study, has_begun: bool) -> Option<Html> {
     let page = study.next_page()?;
     let title = &study.curriculum.lessons[page.lesson()?].lesson.title;
@@ -67,18 +67,18 @@ pub(super) struct Card {
     /// The lesson's index in the curriculum.
     pub(super) lesson: usize,
     pub(super) title: String,
-    /// What it is about.
+    /// A summary of the lesson.
     pub(super) about: String,
     pub(super) minutes: Option<u32>,
-    /// How many of its listed steps are done, and how many there are.
+    /// The number of listed steps that are done, and the number of all listed steps.
     pub(super) steps: (usize, usize),
     /// How many steps of an earlier version are done.
     pub(super) retired: usize,
-    /// The page that it opens.
+    /// The page that the card opens.
     pub(super) page: CoursePage,
 }
 
-/// The cards of some lessons, below the title of their part if they have one.
+/// Renders the cards of some lessons, below the title of their part if they have one.
 pub(super) fn part(
     context: &PageContext,
     study: &Study,

@@ -1,5 +1,9 @@
-//! The course controller: gives the model the browser's lessons and progress, and applies the
-//! actions that change whose progress is open.
+//! The course's controller, which connects the model to the browser.
+//!
+//! The model decides how lessons proceed, but cannot download or store anything. As its `Library`,
+//! this controller supplies the lessons and the saved progress. The controller also applies the
+//! actions that change whose progress is open, such as signing in and out, and first merges what
+//! other tabs have saved.
 
 use super::{records, signing};
 use crate::browser::chapters::{self, retry_after};
@@ -90,7 +94,7 @@ impl DerefMut for Course<'_> {
 }
 
 impl Course<'_> {
-    /// Returns false if the action is another feature's.
+    /// Applies a course action. Returns `false` if the action belongs to another feature.
     fn apply(&mut self, action: &CourseAction) -> bool {
         self.watch_other_tabs();
         signing::watch_returns();
@@ -102,7 +106,8 @@ impl Course<'_> {
         self.reload_locked_work();
         let is_closed = (self.ui.place.study.as_ref()).is_some_and(|study| study.shows_name_form);
         match action {
-            // Another tab has signed the student out since these controls were drawn.
+            // Ignore these actions if another tab has signed the student out since their controls
+            // were drawn.
             CourseAction::SetName(_)
             | CourseAction::SetKeyword(_)
             | CourseAction::ImportCode(_)

@@ -6,7 +6,8 @@ use quorumscope_engine::t;
 use quorumscope_model::study::{CoursePage, Study};
 use yew::prelude::*;
 
-/// In such a step, the reason why it is open again; outside the steps, a link to each.
+/// Renders the warning. Inside an edited step, it says why the step is open again; outside the
+/// steps, it links to each edited step.
 pub(super) fn warning(context: &PageContext, study: &Study) -> Option<Html> {
     if let Some(step) = study.step() {
         return study.is_asked_again(step).then(|| html! {

@@ -33,12 +33,14 @@ pub(crate) fn exhibits(view: &View, study: &Study) -> Html {
     let run = |index: usize| html! { <div class="of-run"><p>{ columns[index].1.to_string() }</p>{ list(Some(index)) }</div> };
     html! {
         <div class="exhibits" role="group" aria-label={t!("Evidence from the run")}>
-            if all.iter().any(|it| column_of(it).is_some()) { { for (0..columns.len()).map(run) } }
+            if all.iter().any(|exhibit| column_of(exhibit).is_some()) { { for (0..columns.len()).map(run) } }
             { list(None) }
         </div>
     }
 }
 
+/// Renders an exhibit's label and value, with a bar if `all` has another exhibit to compare it
+/// with.
 fn tile(view: &View, exhibit: &Exhibit, all: &[Exhibit]) -> Html {
     let value = exhibit.value.clone().unwrap_or_else(|| exhibit.text());
     let stage = match exhibit.run {
@@ -51,7 +53,7 @@ fn tile(view: &View, exhibit: &Exhibit, all: &[Exhibit]) -> Html {
         .unwrap_or(value);
     let has_unit = exhibit.value.is_some() && !exhibit.unit.is_empty();
     let bar = share(exhibit, all)
-        .map(|it| html! { <i style={format!("--share:{:.0}%", it * 100.0)}></i> });
+        .map(|fraction| html! { <i style={format!("--share:{:.0}%", fraction * 100.0)}></i> });
     html! {
         <div class={classes!(exhibit.is_off_stage.then_some("off-stage"))}>
             <dt>{ exhibit.label.clone() }if exhibit.is_off_stage { { " " }<small>{ t!("from another run") }</small> }</dt>
@@ -60,15 +62,19 @@ fn tile(view: &View, exhibit: &Exhibit, all: &[Exhibit]) -> Html {
     }
 }
 
-/// The exhibit's value as a fraction of the largest value in the same unit; `None` unless another
-/// exhibit has the same label.
+/// Returns the exhibit's value as a fraction of the largest value in the same unit. Returns `None`
+/// unless another exhibit has the same label.
 fn share(exhibit: &Exhibit, all: &[Exhibit]) -> Option<f64> {
-    let is_compared = all.iter().filter(|it| it.label == exhibit.label).count() > 1;
-    let alike = all
+    let is_compared = all
         .iter()
-        .filter(|it| it.unit == exhibit.unit && (it.label == exhibit.label || !it.unit.is_empty()));
+        .filter(|other| other.label == exhibit.label)
+        .count()
+        > 1;
+    let alike = all.iter().filter(|other| {
+        other.unit == exhibit.unit && (other.label == exhibit.label || !other.unit.is_empty())
+    });
     let largest = alike
-        .filter_map(|it| it.number)
+        .filter_map(|other| other.number)
         .fold(f64::MIN_POSITIVE, f64::max);
     exhibit
         .number

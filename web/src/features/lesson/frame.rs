@@ -1,5 +1,8 @@
-//! A lesson in a frame on another site, whose storage browsers keep apart from the page's own, and
-//! Safari only until it closes: the warning, and the link that takes the work along.
+//! Protects a student's work when a lesson is shown in a frame on another site.
+//!
+//! Browsers keep the storage of such a frame apart from that of the full page, and Safari keeps it
+//! only until the browser closes. The lesson therefore shows a warning, and its link to the full
+//! page carries the work along as a result code.
 
 use super::code::Code;
 use super::unsaved::shows_code;
@@ -17,7 +20,7 @@ use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
 thread_local! {
-    /// Whether the top page has another origin, which hides its address.
+    /// Whether the top page has another origin. The browser hides the address of such a page.
     static IS_FOREIGN: bool = {
         let get = |object: JsValue, name: &&str| Reflect::get(&object, &(*name).into());
         ["top", "location", "href"].iter().try_fold(js_sys::global().into(), get).is_err()
@@ -26,12 +29,13 @@ thread_local! {
     static ENCODED: RefCell<Option<(Rc<Progress>, String)>> = const { RefCell::new(None) };
 }
 
-/// Whether the work is only in the storage of a frame on another site.
+/// Returns whether the work is kept only in the storage of a frame on another site.
 fn is_at_risk() -> bool {
-    IS_FOREIGN.with(|it| *it) && Package::launched().is_none()
+    IS_FOREIGN.with(|is_foreign| *is_foreign) && Package::launched().is_none()
 }
 
-/// The link that opens the lesson as a full page, with the work if that page would not find it.
+/// Renders the link that opens the lesson as a full page. The link includes the work if that page
+/// would not find it in storage.
 pub(super) fn link(place: &str, study: &Study) -> Html {
     let mut address = place.to_owned();
     if is_at_risk() && !study.progress.steps.is_empty() && !study.shows_name_form {

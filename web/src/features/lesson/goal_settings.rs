@@ -1,5 +1,5 @@
-//! The settings of a goal, as controls under it. They are those of the Settings panel, whose code
-//! loads on demand.
+//! Shows the settings that a goal step lets the learner change, directly below the goal. The
+//! controls come from the Settings panel, whose code is loaded on demand.
 
 use crate::features::{Id, Inset, loader};
 use crate::widgets::PageContext;
@@ -7,7 +7,7 @@ use quorumscope_engine::t;
 use quorumscope_model::edit::goal_fields::goal_fields;
 use yew::prelude::*;
 
-/// The controls, and where the goal's other settings are.
+/// The controls, with a note on where to find the goal's other settings.
 #[component]
 pub(super) fn GoalSettings(context: &PageContext) -> Html {
     let has_failed = loader::use_feature(Id::Settings);
@@ -18,8 +18,9 @@ pub(super) fn GoalSettings(context: &PageContext) -> Html {
         let fields = step.zip(given.as_deref());
         fields.map_or_else(Vec::new, |(step, given)| goal_fields(step, given))
     });
-    // A field is an index into its system's parameters.
-    if given.is_none_or(|it| it.spec != context.view.scenario.spec) {
+    // A field is an index into its system's parameters, so the fields are not valid while another
+    // system is on the stage.
+    if given.is_none_or(|scenario| scenario.spec != context.view.scenario.spec) {
         return Html::default();
     }
     let allowed = step.and_then(|step| step.goal()?.allowed_fields());

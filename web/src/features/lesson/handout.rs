@@ -1,4 +1,4 @@
-//! The place of a hand-out's controls, whose code loads on demand.
+//! Shows the controls of a hand-out, and loads their code on demand.
 
 use crate::browser::window;
 use crate::features::{Handout, Id, Inset, loader};
@@ -6,7 +6,8 @@ use quorumscope_engine::t;
 use quorumscope_model::study::Study;
 use yew::prelude::*;
 
-/// The controls of a hand-out of the open page's lessons.
+/// Renders the controls for a hand-out of the open lessons, or a placeholder while their code
+/// loads.
 pub(super) fn handout(study: &Study, kind: Handout) -> Html {
     loader::inset(Inset::Handout(kind, study)).unwrap_or_else(|| html! { <Loading /> })
 }

@@ -7,16 +7,16 @@ use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
-    /// `h2` or `h3`.
+    /// The heading's tag, `h2` or `h3`.
     pub(super) level: &'static str,
     pub(super) text: Html,
     #[prop_or_default]
     pub(super) lang: Option<AttrValue>,
-    /// Whether it is the page's first heading, which gets the focus.
+    /// Whether this is the page's first heading, which gets the focus.
     pub(super) takes_focus: bool,
 }
 
-/// The heading.
+/// The heading. If it takes the focus, it also scrolls its page to the top.
 #[component]
 pub(super) fn Heading(props: &Props) -> Html {
     let heading = use_node_ref();
@@ -48,7 +48,7 @@ fn scroll_to_top(heading: &HtmlElement) {
 pub(super) fn focus(element: &HtmlElement) {
     let may = window::document().is_some_and(|document| {
         let focused = document.active_element();
-        let role = focused.and_then(|it| it.get_attribute("role"));
+        let role = focused.and_then(|active| active.get_attribute("role"));
         document.has_focus().unwrap_or(false) && role.as_deref() != Some("tab")
     });
     if may {

@@ -1,5 +1,8 @@
-//! The form that asks for a student's name and identifier before an assignment, and before stored
-//! work opens in a browser that students use.
+//! The form that asks for a student's name and ID.
+//!
+//! The form appears before an assignment starts, and before stored work is opened in a browser that
+//! students use. If the browser holds work under another name that could be this student's, a
+//! second page asks whether it is.
 
 use super::heading::Heading;
 use super::{code, learn, ownership};
@@ -36,15 +39,17 @@ enum IdentityStage {
 }
 
 impl Entry {
+    /// Returns the form's initial state, filled in from a personal link, the learning management
+    /// system or the present student, in that order.
     fn first(study: &Study) -> Self {
         let assignment = study.ownership.assignment.as_ref();
-        let addressed = assignment.and_then(|it| it.student.clone());
+        let addressed = assignment.and_then(|assignment| assignment.student.clone());
         let stage = match addressed {
             Some(_) => IdentityStage::Addressed,
             None => IdentityStage::Typing,
         };
         let hosted = Package::launched().filter(|_| study.progress.who.is_empty());
-        let known = hosted.map(|it| it.learner);
+        let known = hosted.map(|package| package.learner);
         // The last student's name is not shown to the next.
         let is_present = study.ownership.may_correct_id || study.ownership.is_from_lms;
         let visitor = study.ownership.visitor.as_ref().map(|visitor| &visitor.who);
@@ -54,13 +59,14 @@ impl Entry {
         Self { name, id, stage }
     }
 
-    /// The name on stored work without an ID, if this name and no ID are entered.
+    /// Returns the name on stored work that has no ID, if the user has entered that name and no ID.
     fn stored_name<'a>(&self, study: &'a Study) -> Option<&'a str> {
         let folded = |name: &str| Learner::new(name, "").name.to_lowercase();
         let mut names = study.names_without_id();
         names.find(|name| self.id.trim().is_empty() && folded(name) == folded(&self.name))
     }
 
+    /// Returns the text that identifies this student in their progress.
     fn who(&self, study: &Study) -> String {
         let typed = || Learner::new(&self.name, &self.id).who();
         self.stored_name(study).map_or_else(typed, str::to_owned)
@@ -74,7 +80,7 @@ impl Entry {
     }
 }
 
-/// Whether the student must say if the work in this browser is theirs.
+/// Returns whether the student `who` must say if the work in this browser is theirs.
 fn needs_claim(study: &Study, who: &str) -> bool {
     let keyword = study.assigned_keyword();
     let here = &study.progress;
@@ -87,7 +93,8 @@ fn needs_claim(study: &Study, who: &str) -> bool {
     has_work && here.who != who && could_be_theirs && ownership::may_claim(study, who)
 }
 
-/// The form.
+/// The form, which shows either the name fields or the question whether the stored work is the
+/// student's.
 #[component]
 pub(super) fn Identity(context: &PageContext) -> Html {
     let study = context.view.ui.place.study.as_ref();
@@ -114,7 +121,7 @@ pub(super) fn Identity(context: &PageContext) -> Html {
     }
 }
 
-/// Why the form asks.
+/// Returns the sentence that explains why the form asks for a name.
 fn instruction(study: &Study, stage: IdentityStage) -> &'static str {
     if stage == IdentityStage::Addressed {
         t!("This is a personal link. Confirm that it is yours.")
@@ -139,7 +146,7 @@ fn fields(context: &PageContext, study: &Study, now: &Entry, set: &Callback<Entr
         (false, true) => go(set, now.at(IdentityStage::Claiming)),
         (false, false) => learn(context, CourseAction::Start(who.into(), false)),
     };
-    // A sandboxed frame may not submit forms.
+    // Handle Enter directly, because a sandboxed frame may not submit forms.
     let enter = submit.clone();
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
         if event.key() == "Enter" && !event.is_composing() {
@@ -154,7 +161,7 @@ fn fields(context: &PageContext, study: &Study, now: &Entry, set: &Callback<Entr
             next
         })
     };
-    let invalid = missing.map(|it| it && now.stage == IdentityStage::Incomplete);
+    let invalid = missing.map(|is_missing| is_missing && now.stage == IdentityStage::Incomplete);
     let blank = Entry {
         name: String::new(),
         id: String::new(),
@@ -165,11 +172,11 @@ fn fields(context: &PageContext, study: &Study, now: &Entry, set: &Callback<Entr
             <p>{ instruction(study, now.stage) }</p>
             <label hidden={addressed && now.name.is_empty()}>{ t!("Your name") }
                 <input type="text" maxlength="80" autocomplete="name" readonly={addressed} aria-required="true" aria-invalid={invalid[0].to_string()}
-                    value={now.name.clone()} oninput={typed(|it| &mut it.name)} onkeydown={onkeydown.clone()} />
+                    value={now.name.clone()} oninput={typed(|entry| &mut entry.name)} onkeydown={onkeydown.clone()} />
             </label>
             <label hidden={addressed && now.id.is_empty()}>{ t!("Your student ID") }
                 <input type="text" maxlength={MAX_ID.to_string()} autocomplete="off" autocapitalize="none" spellcheck="false" readonly={addressed}
-                    aria-required="true" aria-invalid={invalid[1].to_string()} value={now.id.clone()} oninput={typed(|it| &mut it.id)} {onkeydown} />
+                    aria-required="true" aria-invalid={invalid[1].to_string()} value={now.id.clone()} oninput={typed(|entry| &mut entry.id)} {onkeydown} />
             </label>
             if !addressed && study.names_without_id().next().is_some() {
                 <p class="hint">{ t!("If you worked here under your name alone, leave the ID empty.") }</p>

@@ -1,4 +1,5 @@
-//! A course's front page: its parts and lessons, the learner's progress, and submitting the results.
+//! A course's front page, with its parts and lessons, the learner's progress, and the result code
+//! to hand in.
 
 use super::contents::{self, Card};
 use super::handout::handout;
@@ -13,7 +14,7 @@ use quorumscope_model::study::{CourseAction, CoursePage, Study};
 use quorumscope_model::ui::Dialog;
 use yew::prelude::*;
 
-/// All lessons.
+/// Renders the front page, with a card for every lesson.
 pub(super) fn map(context: &PageContext, study: &Study) -> Html {
     let course = &study.curriculum;
     let figures = Figures::default();
@@ -52,8 +53,8 @@ pub(super) fn map(context: &PageContext, study: &Study) -> Html {
     }
 }
 
-/// The instructor's tools, shown on a course's front page or on the last page of a standalone
-/// lesson.
+/// Renders the instructor's tools, which appear on a course's front page and on the last page of a
+/// standalone lesson.
 pub(super) fn tools(context: &PageContext) -> Html {
     let onclick = context.on(UiAction::ShowDialog(Some(Dialog::Checker)));
     html! {
@@ -63,7 +64,7 @@ pub(super) fn tools(context: &PageContext) -> Html {
     }
 }
 
-/// A lesson's card, which opens its beginning or the first step that is not done.
+/// Returns a lesson's card, which opens the lesson's beginning or its first step that is not done.
 fn card(study: &Study, index: usize) -> Card {
     let course = &study.curriculum;
     let lesson = &course.lessons[index].lesson;

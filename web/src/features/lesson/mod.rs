@@ -1,4 +1,11 @@
-//! The course panel: its front page, or one page of a lesson.
+//! The course panel, which shows the course's front page or one page of a lesson.
+//!
+//! A lesson has an introduction, a series of steps and a recap. The model's `Study` holds the open
+//! page, the learner's progress and the step's runs, and the components here render it.
+//!
+//! This feature also handles the parts of a course that need a browser. `controller` applies the
+//! course's actions, `records` and `storage` save progress, and `ownership` and `signing` decide
+//! whose progress is open.
 
 mod account;
 mod accusation;
@@ -78,7 +85,7 @@ impl Feature for Entry {
     }
 }
 
-/// The open page of the course, or only its task while another panel is open.
+/// Renders the open page of the course, or only its task while another panel is open.
 fn lesson(context: &PageContext) -> Html {
     let Some(study) = &context.view.ui.place.study else {
         return Html::default();
@@ -118,7 +125,7 @@ fn lesson(context: &PageContext) -> Html {
     }
 }
 
-/// The open step's question, and the way back to it.
+/// Renders the open step's question, and a button that returns to the lesson.
 fn task(context: &PageContext, study: &Study) -> Html {
     let question = LessonPage::of(context)
         .zip(study.step())
@@ -157,7 +164,7 @@ impl<'a> LessonPage<'a> {
         })
     }
 
-    /// The label of a button that leads to the list of lessons.
+    /// Returns the label of a button that leads to the list of lessons.
     fn list_label(&self) -> &'static str {
         if self.study.is_labs() {
             t!("All labs")
@@ -168,7 +175,7 @@ impl<'a> LessonPage<'a> {
         }
     }
 
-    /// The language of the lesson's text, if its author gives one.
+    /// Returns the language of the lesson's text, if its author has given one.
     fn lang(&self) -> Option<String> {
         self.lesson.language.clone()
     }
@@ -187,13 +194,14 @@ impl<'a> LessonPage<'a> {
         }
     }
 
-    /// The lesson's header: its title, a button for each page and, in an assignment, the hand-in
-    /// button.
+    /// Renders the lesson's header: its title, a button for each page and, in an assignment, the
+    /// hand-in section.
     fn head(&self) -> Html {
         let page = self.study.page;
         let single = self.study.is_single();
         let number = self.study.curriculum.reading_number(self.index);
-        // The route has its own count of steps.
+        // The short route numbers its steps itself, so the lesson's number and dots are hidden
+        // there.
         let is_on_route = route::number(self.study).is_some();
         let title = if single || is_on_route {
             self.lesson.title.clone()
@@ -258,17 +266,18 @@ impl<'a> LessonPage<'a> {
     }
 }
 
-/// A callback that dispatches a course action.
+/// Returns a callback that dispatches a course action.
 fn learn<E: 'static>(context: &PageContext, learn: CourseAction) -> Callback<E> {
     context.on(Change::Study(learn))
 }
 
-/// A callback that opens a page of the course.
+/// Returns a callback that opens a page of the course.
 fn open<E: 'static>(context: &PageContext, page: CoursePage) -> Callback<E> {
     learn(context, CourseAction::Open(page))
 }
 
-/// Opens a clicked link to a lesson of the open curriculum in place.
+/// Returns a click handler that opens links to lessons of the open curriculum without reloading the
+/// page.
 fn follow_link(context: &PageContext) -> Callback<MouseEvent> {
     let view = Rc::clone(&context.view);
     let target = move |event: &MouseEvent| {

@@ -1,5 +1,13 @@
-//! Tracks which student's progress is active: starts assignments, imports exported progress, and
-//! archives other students' progress.
+//! Tracks which student's progress is open.
+//!
+//! Several students may share a browser, and one student may have several assignments. A `Work` is
+//! the progress of one student, under a name and an assignment's *keyword*, together with its
+//! journal. Only one `Work` is open at a time; the others are archived in the browser's storage,
+//! which the page calls "set aside".
+//!
+//! This module switches between them when a student signs in, and imports result codes. A code that
+//! may belong to somebody else is only *viewed*: the open work is suspended meanwhile, and nothing
+//! is saved.
 
 use super::controller::{Course, Lessons};
 use super::{records, storage};
@@ -16,13 +24,14 @@ use quorumscope_model::study::{CourseAction, Study};
 use quorumscope_model::ui::Notice;
 use std::rc::Rc;
 
-/// Whether `who` may keep the open work. A learning management system has only one student.
+/// Returns whether `who` may keep the open work. That is always so under a learning management
+/// system, which has only one student.
 pub(super) fn may_claim(study: &Study, who: &str) -> bool {
     let is_present = study.is_confirmed() || study.ownership.may_correct_id;
     study.ownership.is_from_lms || work::may_claim(&study.progress, who, is_present)
 }
 
-/// The archived work in this browser; under a learning management system there is none.
+/// Returns the archived work in this browser. Under a learning management system there is none.
 fn others(study: &Study) -> Vec<Work> {
     match Package::launched() {
         Some(_) => Vec::new(),
@@ -46,7 +55,7 @@ impl Course<'_> {
         if self.change_student(&study, who, study.assigned_keyword(), is_theirs) {
             self.update_study(|study| {
                 study.change_ownership(|ownership| {
-                    // The name leaves the address.
+                    // Remove the student's name from the page's address.
                     if let Some(assignment) = &mut ownership.assignment {
                         assignment.student = None;
                     }
@@ -57,7 +66,8 @@ impl Course<'_> {
         }
     }
 
-    /// Opens the latest work that is nobody's, and sets a student's aside.
+    /// Opens the latest work that belongs to no student, and archives any student's work that is
+    /// open.
     pub(super) fn start_practice(&mut self) {
         let Some(study) = self.ui.place.study.clone() else {
             return;
@@ -72,8 +82,11 @@ impl Course<'_> {
         self.switch_to_work(next, study.work(), others);
     }
 
-    /// Opens a student's work, and sets any other aside. Returns false if that fails. Without a
-    /// keyword, it opens their latest work.
+    /// Opens the work of the student `who`, and archives any other work that is open. Returns
+    /// `false` if archiving fails.
+    ///
+    /// An empty `keyword` selects the student's latest work. `is_theirs` says that the student has
+    /// claimed the open work as their own.
     fn change_student(&mut self, study: &Study, who: &str, keyword: &str, is_theirs: bool) -> bool {
         let current = study.work();
         let mut others = self::others(study);
@@ -99,7 +112,7 @@ impl Course<'_> {
         // its spelling.
         let own = [&next.progress.course, &earlier.progress.course]
             .into_iter()
-            .find(|it| !it.is_empty() && work::keywords_agree(it, keyword));
+            .find(|spelling| !spelling.is_empty() && work::keywords_agree(spelling, keyword));
         let mut keyword = own.map_or(keyword, String::as_str).to_owned();
         if keyword.is_empty() && next.progress.steps.is_empty() && earlier.progress.steps.is_empty()
         {
@@ -135,7 +148,7 @@ impl Course<'_> {
             return self.reopen_page();
         }
         let mut withdrawn = 0;
-        self.record(|it| withdrawn = work::rename(it, who, keyword, &study.curriculum));
+        self.record(|progress| withdrawn = work::rename(progress, who, keyword, &study.curriculum));
         self.transfer_drafts(&study.progress);
         if is_given {
             self.sign_in();
@@ -145,13 +158,16 @@ impl Course<'_> {
         self.report_withdrawn(withdrawn);
     }
 
-    /// Lets the drafts of programs follow work that has changed its name.
+    /// Transfers the drafts of programs to the open work, after its name has changed from that in
+    /// `before`.
     fn transfer_drafts(&self, before: &Progress) {
         if let Some(study) = &self.ui.place.study {
             drafts::transfer(before, &study.progress);
         }
     }
 
+    /// Tells the student that `count` answers no longer count, because a change of name or keyword
+    /// has changed their questions.
     fn report_withdrawn(&mut self, count: usize) {
         if count > 0 {
             self.show_info(t!(
@@ -181,8 +197,10 @@ impl Course<'_> {
             self.sign_in_student();
             self.update_study(|study| {
                 let progress = Rc::clone(&study.progress);
-                study.change_ownership(|it| {
-                    it.assignment.take_if(|it| !it.is_met_by(&progress));
+                study.change_ownership(|ownership| {
+                    ownership
+                        .assignment
+                        .take_if(|assignment| !assignment.is_met_by(&progress));
                 });
                 study.shows_name_form = false;
             });
@@ -212,7 +230,9 @@ impl Course<'_> {
         }
         self.end_viewing();
         self.update_study(|study| {
-            study.change_ownership(|it| (it.journal, it.others) = (next.journal, others));
+            study.change_ownership(|ownership| {
+                (ownership.journal, ownership.others) = (next.journal, others)
+            });
         });
         self.replace_progress(next.progress);
         true
@@ -220,7 +240,9 @@ impl Course<'_> {
 
     /// Deletes the current student's progress and journal.
     pub(super) fn delete_work(&mut self) {
-        self.update_study(|study| study.change_ownership(|it| it.journal = Journal::default()));
+        self.update_study(|study| {
+            study.change_ownership(|ownership| ownership.journal = Journal::default())
+        });
         self.replace_progress(Progress::default());
         self.ask_name_if_needed();
     }
@@ -271,6 +293,7 @@ impl Course<'_> {
         self.add_progress(imported);
     }
 
+    /// Merges imported progress into the open work, and saves the result.
     fn add_progress(&mut self, imported: Progress) {
         if let Some(study) = &self.ui.place.study {
             let before = Rc::clone(&study.progress);
@@ -285,12 +308,16 @@ impl Course<'_> {
         }
     }
 
+    /// Shows imported progress without saving it. The open work is suspended until the viewing
+    /// ends.
     fn view_work(&mut self, imported: Progress) {
         let mut journal = Journal::default();
         records::ensure_account(&mut journal);
         self.update_study(|study| {
             let own = study.work();
-            study.change_ownership(|it| (it.suspended, it.journal) = (Some(own), journal));
+            study.change_ownership(|ownership| {
+                (ownership.suspended, ownership.journal) = (Some(own), journal)
+            });
             (study.progress, study.shows_name_form) = (Rc::new(imported), false);
         });
         self.notice = None;
@@ -302,7 +329,9 @@ impl Course<'_> {
     pub(super) fn end_viewing(&mut self) {
         self.update_study(|study| {
             if let Some(own) = study.ownership.suspended.clone() {
-                study.change_ownership(|it| (it.suspended, it.journal) = (None, own.journal));
+                study.change_ownership(|ownership| {
+                    (ownership.suspended, ownership.journal) = (None, own.journal)
+                });
                 study.progress = Rc::new(own.progress);
             }
         });

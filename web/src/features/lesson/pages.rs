@@ -10,7 +10,7 @@ use quorumscope_engine::t;
 use quorumscope_model::study::{CourseAction, CoursePage};
 use yew::prelude::*;
 
-/// The text before the first step.
+/// Renders the introduction, which comes before the first step.
 pub(super) fn introduction(page: &LessonPage<'_>) -> Html {
     let context = page.context;
     let lesson = page.lesson;
@@ -27,7 +27,8 @@ pub(super) fn introduction(page: &LessonPage<'_>) -> Html {
     }
 }
 
-/// The questions to review, the key points, and the notes for instructors.
+/// Renders the last page, with the key points, the questions to review and the notes for
+/// instructors.
 pub(super) fn recap(page: &LessonPage<'_>) -> Html {
     let context = page.context;
     let study = page.study;
@@ -68,7 +69,7 @@ pub(super) fn recap(page: &LessonPage<'_>) -> Html {
                 } else {
                     <button type="button" class="button" onclick={open(context, CoursePage::Contents)}>{ page.list_label() }</button>
                 }
-                if let Some((page, next)) = next.and_then(|it| Some((it, it.lesson()?))) {
+                if let Some((page, next)) = next.and_then(|following| Some((following, following.lesson()?))) {
                     <button type="button" class="button strong" onclick={open(context, page)}>
                         { t!("Next:") }{ " " }{ study.curriculum.lessons[next].lesson.title.clone() }
                     </button>
@@ -78,7 +79,7 @@ pub(super) fn recap(page: &LessonPage<'_>) -> Html {
     }
 }
 
-/// The questions whose first answer was wrong.
+/// Lists the questions whose first answer was wrong, if there are any.
 fn review(page: &LessonPage<'_>) -> Option<Html> {
     let progress = &page.study.progress;
     let wrong = page.lesson.steps.iter().enumerate().filter(|(_, step)| {

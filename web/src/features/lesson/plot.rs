@@ -1,4 +1,5 @@
-//! The plot of an answered step: a parameter sweep, whose code loads on demand.
+//! The plot that a step shows once it is answered. The plot is a parameter sweep, whose code is
+//! loaded on demand.
 
 use crate::browser::window;
 use crate::features::{Id, Inset, loader};
@@ -12,17 +13,17 @@ use quorumscope_model::view::Ui;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Where a plot or a hearing stands.
+/// The place in the layout where a plot or the logs of an accusation are shown.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Place {
-    /// With the stage.
+    /// In the main area, with the stage.
     MainArea,
-    /// In the lesson's text, in a frame or on a page of one column.
+    /// Within the lesson's text, as in a frame or in the one-column layout.
     Reply,
 }
 
 impl Place {
-    /// The place for which the layout has room.
+    /// Returns the place for which the layout has room.
     pub(super) fn of(ui: &Ui) -> Self {
         if ui.is_tight() || ui.mode.hidden.contains(&Part::Stage) {
             Self::Reply
@@ -32,7 +33,8 @@ impl Place {
     }
 }
 
-/// The plot of the open step, if it is answered and the layout puts the plot in this place.
+/// Renders the plot of the open step, if the step is answered and the layout puts the plot in
+/// `place`.
 pub(super) fn placed(context: &PageContext, place: Place) -> Option<Html> {
     let ui = &context.view.ui;
     let study = ui.place.study.as_ref()?;
@@ -48,7 +50,8 @@ struct Props {
     act: Callback<Action>,
 }
 
-// The page makes a new callback for every view, and all of them do the same.
+// The callback is not compared, because the page makes a new but equivalent callback for every
+// view.
 impl PartialEq for Props {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.step, &other.step)
@@ -62,7 +65,7 @@ fn StepPlot(Props { step, act }: &Props) -> Html {
     let planned = step.plot.as_ref().map(|plot| (plot, plot.sweep()));
     let absent = planned
         .as_ref()
-        .and_then(|it| it.1.as_ref().err()?.problem.absent);
+        .and_then(|plan| plan.1.as_ref().err()?.problem.absent);
     let is_loading = loader::use_system(absent);
     let Some((plot, sweep)) = planned else {
         return Html::default();

@@ -10,7 +10,8 @@ pub(super) type VoteCounts = Vec<[u32; 2]>;
 /// The maximum vote count of one answer.
 const MAX_VOTES: u32 = 999;
 
-/// The answer with the most votes in the latest round; the first on a tie.
+/// Returns the answer with the most votes in the latest round, or the first of them on a tie.
+/// Returns `None` if there are no votes.
 pub(super) fn winner(votes: &[[u32; 2]]) -> Option<usize> {
     let round = usize::from(votes.iter().any(|[_, again]| *again > 0));
     let max = votes.iter().map(|counts| counts[round]).max()?;
@@ -18,7 +19,7 @@ pub(super) fn winner(votes: &[[u32; 2]]) -> Option<usize> {
     found.filter(|_| max > 0)
 }
 
-/// The two counts of one answer, and a bar for each.
+/// Renders the two vote counts of an answer, with a bar for each.
 pub(super) fn counts(votes: &UseStateHandle<VoteCounts>, answer: usize) -> Html {
     let all = |round: usize| votes.iter().map(|counts| counts[round]).sum::<u32>().max(1);
     let count = |round: usize| {

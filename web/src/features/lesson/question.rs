@@ -14,10 +14,10 @@ use quorumscope_model::study::{Answer, CourseAction, Phase};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-/// The most options of a question.
+/// The maximum number of options in a question.
 const MAX_OPTIONS: usize = 10;
 
-/// A submit handler that dispatches the action that `answer` returns.
+/// Returns a submit handler that dispatches the action that `answer` returns.
 pub(super) fn submit(
     context: &PageContext,
     answer: impl Fn() -> CourseAction + 'static,
@@ -28,7 +28,7 @@ pub(super) fn submit(
     })
 }
 
-/// The submit button. In projector mode, a question may be run without an answer.
+/// Renders the submit button. In projector mode, a question may be run without an answer.
 pub(super) fn submit_button(page: &LessonPage<'_>, has_answer: bool) -> Html {
     let projector = page.context.view.ui.preferences.projector;
     html! {
@@ -38,8 +38,10 @@ pub(super) fn submit_button(page: &LessonPage<'_>, has_answer: bool) -> Html {
     }
 }
 
-/// Reminds a returning learner of the answer that counts, also after one that only replaces it on
-/// the screen.
+/// Reminds a returning learner of their first answer, which is the one that counts.
+///
+/// If the step's key is withheld, the reminder also stays after a later answer, which replaces the
+/// first only on the screen.
 pub(super) fn first_answer(page: &LessonPage<'_>, answer: Option<Html>) -> Option<Html> {
     let step = page.study.step().filter(|step| step.withheld);
     let record = step.and_then(|step| page.study.progress.steps.get(&step.name));
@@ -72,7 +74,7 @@ pub(super) fn Choices(context: &PageContext) -> Html {
         _ => None,
     };
     let text = |option: &Choice| {
-        translatable(page.with_figures(|it| phrase(&option.text, it, &page.images)))
+        translatable(page.with_figures(|figures| phrase(&option.text, figures, &page.images)))
     };
     let revealed = matches!(study.phase, Phase::Explained(_)) && !step.withheld;
     let correct = step.correct_option(study.runs.outcome.as_deref());
@@ -172,7 +174,8 @@ pub(super) fn OwnWords(context: &PageContext) -> Html {
     let onchange = context.on::<Event>(Change::Study(CourseAction::FinishWriting));
     let field = move |node: NodeRef| html! { <textarea ref={node} rows="5" maxlength="4000" oninput={&oninput} onchange={&onchange} /> };
     let onsubmit = submit(context, || CourseAction::Reveal);
-    // After the correction of a typing error in the question, the answer need not be written anew.
+    // Offer the answers to earlier versions of the step, so that the learner need not write the
+    // answer again after a typo in the question has been corrected.
     let earlier = fingerprint::kept_apart(&study.progress, &step.name);
     let earlier = earlier.iter().filter_map(|name| study.progress.typed(name));
     let earlier = Vec::from_iter(earlier.map(|words| html! { <p>{ words.to_owned() }</p> }));

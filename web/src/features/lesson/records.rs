@@ -1,4 +1,8 @@
-//! Saves a learner's progress, and reports it to a host page or a learning management system.
+//! Saves a learner's progress, and reports it to a host page or a learning management system (LMS).
+//!
+//! Progress is normally kept in local storage, and merged with what other tabs have saved. In a
+//! SCORM package it goes to the LMS instead, as a result code, through the script `lms.js`. Answers
+//! are also posted to a host page as xAPI statements, a standard format for learning records.
 
 use super::controller::Course;
 use super::storage;
@@ -53,7 +57,7 @@ pub(super) fn load_saved(curriculum: &Curriculum) -> (Progress, Ownership) {
 pub(super) fn ensure_account(journal: &mut Journal) -> bool {
     let is_new = journal.account.is_empty();
     if is_new {
-        let from_lms = Package::launched().map(|it| it.learner.id);
+        let from_lms = Package::launched().map(|package| package.learner.id);
         let random = || format!("anonymous-{:016x}", getrandom::u64().unwrap_or_default());
         journal.account = from_lms.filter(|id| !id.is_empty()).unwrap_or_else(random);
     }
@@ -75,7 +79,7 @@ fn save(study: &mut Study, before: &Progress, cause: Cause<'_>) {
         return;
     }
     if study.ownership.journal.account.is_empty() {
-        study.change_ownership(|it| _ = ensure_account(&mut it.journal));
+        study.change_ownership(|ownership| _ = ensure_account(&mut ownership.journal));
     }
     let curriculum = &study.curriculum;
     let journal = &study.ownership.journal;
@@ -105,8 +109,10 @@ pub(super) fn report_opening(study: &Study) {
     }
 }
 
-/// The message for `lms.js`: the result code, two shorter fallbacks (without runs, and also without
-/// typed answers), each lesson's completed and total steps, and the last answer.
+/// Builds the message for `lms.js`.
+///
+/// The message holds the result code, two shorter fallbacks (one without runs, and one that also
+/// lacks typed answers), each lesson's completed and total steps, and the last answer.
 fn lms_message(study: &Study, cause: Cause<'_>) -> Value {
     let progress = &*study.progress;
     let mut short = progress.clone();
@@ -142,7 +148,8 @@ impl Course<'_> {
     /// Starts listening for progress that other tabs save.
     pub(super) fn watch_other_tabs(&self) {
         let sync = move || app::send(Change::Study(CourseAction::SyncTabs));
-        OTHER_TABS.with(|it| _ = it.get_or_init(|| saving::watch(storage::PREFIXES, sync)));
+        OTHER_TABS
+            .with(|listener| _ = listener.get_or_init(|| saving::watch(storage::PREFIXES, sync)));
     }
 
     /// Merges progress saved by other tabs into this tab's. Returns whether the student name or
@@ -160,9 +167,9 @@ impl Course<'_> {
         };
         let is_renamed = tabs::owner(&progress) != tabs::owner(&study.progress);
         study.progress = Rc::new(progress);
-        // The next page loads any system that is missing for this.
+        // A failure is ignored, because the next page loads any system that is missing for this.
         let _ = edited::fit_open(study);
-        study.change_ownership(|it| it.journal = journal);
+        study.change_ownership(|ownership| ownership.journal = journal);
         is_renamed
     }
 
@@ -186,10 +193,12 @@ impl Course<'_> {
         };
         if let Some(step) = changed.as_deref().filter(|step| !is_repeated(step)) {
             let now = js_sys::Date::new_0().to_iso_string().into();
-            study.change_ownership(|it| drop(it.journal.times.insert(step.name.clone(), now)));
+            study.change_ownership(|ownership| {
+                drop(ownership.journal.times.insert(step.name.clone(), now))
+            });
         }
         match changed.as_deref().map(|step| (step, &step.task)) {
-            // A step that is only read counts as done, but is no answer.
+            // A step that is only read counts as done, but is not reported as an answer.
             None | Some((_, Task::Read)) => save(study, before, Cause::Other),
             Some((_, Task::OwnWords)) => save(study, before, Cause::Typing),
             Some((step, _)) => {
@@ -228,14 +237,16 @@ impl Course<'_> {
         self.update_study(|study| replace(study, progress));
     }
 
-    /// The saved answer to the open step in the learner's own words.
+    /// Returns the learner's saved answer to the open step, in their own words.
     pub(super) fn own_words(&self) -> Option<String> {
         let study = self.ui.place.study.as_ref()?;
         Some(study.progress.typed(&study.step()?.name)?.into())
     }
 
-    /// Saves an answer that is being typed. It continues `shown`, so any other saved text has just
-    /// come from another tab, and is kept too.
+    /// Saves an answer that is being typed.
+    ///
+    /// `shown` is the saved text that the learner was editing. If the saved text is now different,
+    /// it has just come from another tab, and is kept as well.
     pub(super) fn write(&mut self, shown: Option<&str>, words: &str) {
         match self.own_words().filter(|saved| Some(&**saved) != shown) {
             Some(other) => grading::write(self, &tabs::joined(&other, words)),
@@ -243,7 +254,7 @@ impl Course<'_> {
         }
     }
 
-    /// Reports the answer in the learner's own words.
+    /// Reports the answer in the learner's own words, once they have finished typing it.
     pub(super) fn finish_writing(&mut self) -> Option<()> {
         let study = self.ui.place.study.as_mut()?;
         let step = Rc::clone(study.step()?);

@@ -1,4 +1,8 @@
-//! A step's reply: the verdict, the explanation, the link to the evidence, and errors in the step.
+//! The reply that a step gives to the learner's answer.
+//!
+//! The reply has a verdict, the step's explanation and exhibits, a link to the event that proves
+//! the answer, and any authoring errors in the step. When a reply appears, it is scrolled into
+//! view, and takes the focus if the control that had it is gone.
 
 use super::accusation::judgement;
 use super::exhibits::exhibits;
@@ -37,7 +41,8 @@ impl Feedback {
         }
     }
 
-    /// The verdict on an answer; only the detail if none was given.
+    /// Returns the verdict on an answer. If `right` is `None`, no answer was given, and only the
+    /// detail is shown.
     fn about(right: Option<bool>, detail: Html) -> Self {
         match right {
             Some(right) => Self::graded(right, detail),
@@ -93,7 +98,7 @@ pub(super) fn Reply(context: &PageContext) -> Html {
     let explained = is_revealed && !step.explanation.is_empty();
     let figures = study
         .shown_outcome()
-        .map(|it| it.figures.clone())
+        .map(|outcome| outcome.figures.clone())
         .unwrap_or_default();
     let evidence = evidence(&page, step).filter(|_| is_revealed);
     let plot = plot::placed(context, Place::Reply).filter(|_| is_revealed);
@@ -128,13 +133,17 @@ pub(super) fn Reply(context: &PageContext) -> Html {
     }
 }
 
+/// Chooses the first lines of the reply, from the step's phase and its kind of task.
 fn verdict(page: &LessonPage<'_>, step: &Step) -> Feedback {
     let phase = page.study.phase;
     let runs = &page.study.runs;
     // While a failing run is shrunk, its first description stays.
     let failure = match phase {
         Phase::Testing => runs.rejection.as_deref(),
-        _ => runs.attempt.as_ref().and_then(|it| it.failure.as_deref()),
+        _ => runs
+            .attempt
+            .as_ref()
+            .and_then(|attempt| attempt.failure.as_deref()),
     };
     if let Some(failure) = failure {
         return Feedback {
@@ -228,7 +237,8 @@ fn reached(stars: Option<u8>) -> &'static str {
     }
 }
 
-/// The link to the event that proves the answer, if the run on stage is the one that has it.
+/// Renders the link to the event that proves the answer, if the run that has the event is still on
+/// the stage.
 fn evidence(page: &LessonPage<'_>, step: &Step) -> Option<Html> {
     let view = &page.context.view;
     let runs = &page.study.runs;
@@ -256,8 +266,8 @@ fn evidence(page: &LessonPage<'_>, step: &Step) -> Option<Html> {
     })
 }
 
-/// Authoring errors in the step. The author's failed assertions about the run could reveal the
-/// answer, so they appear only once `is_revealed`.
+/// Lists the authoring errors in the step. The author's failed assertions about the run could
+/// reveal the answer, so they appear only once `is_revealed` is set.
 fn errors(page: &LessonPage<'_>, step: &Step, is_revealed: bool) -> Option<Html> {
     let runs = &page.study.runs;
     let mut all: Vec<String> = runs.problem.iter().map(ToString::to_string).collect();
@@ -295,7 +305,9 @@ fn use_scroll_and_focus(element: &NodeRef, phase: Option<Phase>, is_lab: bool) {
         let is_reading = element.closest(".reading").ok().flatten().is_some();
         let focused = window::document().and_then(|document| document.active_element());
         let gone = "body, [data-parked], .lesson :is([hidden], :disabled, [readonly])";
-        if *phase != Some(Phase::Open) && focused.is_none_or(|it| it.matches(gone) == Ok(true)) {
+        if *phase != Some(Phase::Open)
+            && focused.is_none_or(|control| control.matches(gone) == Ok(true))
+        {
             focus(&element);
         }
         let has_failed = *phase == Some(Phase::Missed) && is_lab;
@@ -308,11 +320,12 @@ fn use_scroll_and_focus(element: &NodeRef, phase: Option<Phase>, is_lab: bool) {
     });
 }
 
-/// Whether the style sheet has moved the reply before the question, to stand right below two stages.
+/// Returns whether the style sheet has moved the reply above the question, so that it is directly
+/// below two stages.
 fn leads_the_panel(reply: &HtmlElement) -> bool {
     let question = reply
         .parent_element()
-        .and_then(|it| it.query_selector(".asks").ok()?);
+        .and_then(|parent| parent.query_selector(".asks").ok()?);
     question.is_some_and(|question| {
         reply.get_bounding_client_rect().top() < question.get_bounding_client_rect().top()
     })
@@ -342,7 +355,7 @@ fn bring_into_view(element: &HtmlElement) -> Option<()> {
     let pane = element
         .closest(".pane")
         .ok()?
-        .filter(|it| it.scroll_height() > it.client_height());
+        .filter(|pane| pane.scroll_height() > pane.client_height());
     let (scrolled, top, bottom) = if let Some(pane) = pane {
         let rect = pane.get_bounding_client_rect();
         (pane, rect.top(), rect.bottom())

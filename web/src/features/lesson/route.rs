@@ -1,4 +1,5 @@
-//! The short route: the link to it, its own front page, and its end.
+//! The short route, a selection of a course's steps. This module renders the link to the route, the
+//! route's own front page, and its end.
 
 use super::code::Code;
 use super::contents::{self, Card};
@@ -13,7 +14,7 @@ use quorumscope_engine::t;
 use quorumscope_model::study::{CourseAction, CoursePage, Study};
 use yew::prelude::*;
 
-/// The link that opens the route, if the curriculum has one.
+/// Renders the link that opens the route, if the curriculum has one.
 pub(super) fn entry(context: &PageContext, study: &Study) -> Option<Html> {
     let route = study.curriculum.route.as_ref()?;
     let minutes = route.minutes(&study.curriculum);
@@ -24,7 +25,7 @@ pub(super) fn entry(context: &PageContext, study: &Study) -> Option<Html> {
     })
 }
 
-/// The route's lessons.
+/// Renders the route's front page, with a card for each of its lessons.
 pub(super) fn list(context: &PageContext, study: &Study, route: &Route) -> Html {
     let introduction = prose(&route.introduction, &Figures::default(), &Images::default());
     let whole_course = html! {
@@ -45,7 +46,8 @@ pub(super) fn list(context: &PageContext, study: &Study, route: &Route) -> Html 
     }
 }
 
-/// The card of a lesson's steps on the route, which opens the first that is not done.
+/// Returns the card for a lesson's steps on the route. The card opens the first step that is not
+/// done.
 fn card(study: &Study, steps: &[(usize, usize)]) -> Card {
     let left = study.open_steps(steps);
     let (index, next) = *left.first().unwrap_or(&steps[0]);
@@ -62,13 +64,15 @@ fn card(study: &Study, steps: &[(usize, usize)]) -> Card {
     }
 }
 
-/// The number of the open step on the route, if it is one of its steps.
+/// Returns the number of the open step on the route, counted from 1, or `None` if the step is not
+/// on the route.
 pub(super) fn number(study: &Study) -> Option<usize> {
     let mut steps = study.route()?.steps.iter();
     Some(steps.position(|&(lesson, step)| study.page == CoursePage::Step(lesson, step))? + 1)
 }
 
-/// Where the open page stands on the route: a step's number, or the revision sheet at its end.
+/// Renders the open page's position on the route: a step's number, or the revision sheet at the
+/// route's end.
 pub(super) fn position(study: &Study) -> Option<Html> {
     let route = study.route()?;
     match study.page {

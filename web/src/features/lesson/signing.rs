@@ -1,8 +1,10 @@
-//! Signs students in and out, and closes a student's work when somebody else may be at the computer.
+//! Signs students in and out, and closes a student's work when somebody else may be at the
+//! computer.
 //!
-//! A tab remembers its visitor in its history entry, which outlasts a reload. Local storage has the
-//! student who signed in last. A tab whose visitor is not that student is signed out, so signing in
-//! or out also takes effect in all other tabs, and in the entries that Back leads to.
+//! A tab remembers its *visitor*, the person who identified themselves there, in its history entry,
+//! which survives a reload. Local storage holds the student who signed in last. A tab whose visitor
+//! is not that student is signed out. Signing in or out therefore also takes effect in all other
+//! tabs, and in the pages that the Back button leads to.
 
 use super::controller::Course;
 use super::{records, storage};
@@ -21,7 +23,8 @@ thread_local! {
     static RETURNS: OnceCell<Option<EventListener>> = const { OnceCell::new() };
 }
 
-/// Asks again who is there when Back shows a page that the browser has kept in memory.
+/// Installs a listener that asks for the student's name again when the Back button shows a page
+/// that the browser has kept in memory.
 pub(super) fn watch_returns() {
     let listen = || {
         let window = web_sys::window()?;
@@ -35,8 +38,8 @@ pub(super) fn watch_returns() {
     RETURNS.with(|listener| _ = listener.get_or_init(listen));
 }
 
-/// Gives lessons in which nobody has worked yet to the student who is signed in, so that they are
-/// not asked a second time.
+/// Assigns lessons in which nobody has worked yet to the student who is signed in, so that the
+/// student is not asked for their name a second time.
 pub(super) fn name_blank_work(study: &mut Study) {
     let ownership = &study.ownership;
     let Some(visitor) = ownership.visitor.clone().filter(|_| study.is_locked()) else {
@@ -71,8 +74,10 @@ impl Course<'_> {
         }
     }
 
-    /// Signs in the student of the open work if it has one, and otherwise an anonymous visitor. A
-    /// name on practice was then only stored, so a host page is not told it.
+    /// Signs in the student of the open work if it has one, and otherwise an anonymous visitor.
+    ///
+    /// A name on practice work has then only been read from storage, so it is not passed to a host
+    /// page.
     pub(super) fn sign_in_student(&mut self) {
         if let Some(study) = &self.ui.place.study {
             let owner = Some(Visitor::of(&study.progress));
@@ -98,8 +103,8 @@ impl Course<'_> {
         set_visitor(self, Some(visitor));
     }
 
-    /// Signs out in every tab, and shows the form. With `may_correct_id`, the form has the
-    /// student's name and ID, and their work follows a corrected ID.
+    /// Signs out in every tab, and shows the name form. With `may_correct_id`, the form is filled
+    /// in with the student's name and ID, and their work moves to a corrected ID.
     pub(super) fn sign_out(&mut self, may_correct_id: bool) {
         if Package::launched().is_none() {
             storage::set_present_student("");
@@ -125,7 +130,8 @@ impl Course<'_> {
         }
     }
 
-    /// Signs this tab out if another tab has signed somebody else in, or its student out.
+    /// Signs this tab out if another tab has signed somebody else in, or has signed this tab's
+    /// student out.
     pub(super) fn follow_present_student(&mut self) {
         let Some(present) = storage::present_student().filter(|_| Package::launched().is_none())
         else {
@@ -148,8 +154,8 @@ impl Course<'_> {
         }
     }
 
-    /// While the form is shown, reads the stored work again. Another tab may have put another
-    /// student's work in its place, and signing in must start from that.
+    /// Reads the stored work again while the name form is shown. Another tab may have replaced it
+    /// with another student's work, and signing in must start from what is stored.
     pub(super) fn reload_locked_work(&mut self) {
         self.update_study(|study| {
             if study.shows_name_form && !study.ownership.is_from_lms {

@@ -1,4 +1,5 @@
-//! The download of a learner's answers as xAPI statements.
+//! Lets a learner download their answers as xAPI statements, a standard format for learning
+//! records.
 
 use crate::browser::{chapters, tasks, window};
 use quorumscope_course::curriculum::Curriculum;
@@ -26,22 +27,26 @@ impl Props {
             .any(|step| self.progress.steps.contains_key(&step.name))
     }
 
-    /// The statements as a `data:` URL, once the lessons whose questions they quote are here.
+    /// Returns the statements as a `data:` URL. The statements quote the questions, so this returns
+    /// `None` until the attempted lessons have loaded.
     fn url(&self) -> Option<String> {
-        let curriculum = chapters::complete(&self.curriculum, &|it| self.has_attempted(it))?;
+        let curriculum =
+            chapters::complete(&self.curriculum, &|lesson| self.has_attempted(lesson))?;
         let home = window::home();
         let journal = &self.ownership.journal;
         let lessons = curriculum.lessons.iter().map(|entry| &entry.lesson);
         let statements: Value = lessons
             .flat_map(|lesson| (0..lesson.steps.len()).map(move |step| (lesson, step)))
-            .filter_map(|(it, step)| journal.statement(&self.progress, it, step, home.as_deref()))
+            .filter_map(|(lesson, step)| {
+                journal.statement(&self.progress, lesson, step, home.as_deref())
+            })
             .collect();
         let text = js_sys::encode_uri_component(&statements.to_string());
         Some(format!("data:application/json,{text}"))
     }
 }
 
-/// The link that saves the statements.
+/// The link that saves the statements. A disabled button takes its place while the lessons load.
 #[component]
 pub(super) fn Statements(props: &Props) -> Html {
     let has_failed = use_state(|| false);

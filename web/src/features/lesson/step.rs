@@ -16,7 +16,7 @@ use quorumscope_model::action::Change;
 use quorumscope_model::study::{CourseAction, Phase, StepRuns};
 use yew::prelude::*;
 
-/// The step with this index.
+/// Renders the lesson's step with the given index.
 pub(super) fn step(page: &LessonPage<'_>, index: usize) -> Html {
     let context = page.context;
     let study = page.study;
@@ -37,7 +37,8 @@ pub(super) fn step(page: &LessonPage<'_>, index: usize) -> Html {
     let done =
         matches!(study.phase, Phase::Explained(_) | Phase::Reached(_)) && !study.is_pass_outdated();
     let introduction = &page.lesson.introduction;
-    // The logs keep a place of their own when absent, so that the form and the reply stay mounted.
+    // The logs are wrapped in fragments, which keep their place when empty, so that the form and
+    // the reply stay mounted.
     html! {
         <>
             { page.head() }
@@ -73,7 +74,8 @@ fn without_pop_ups(nodes: Vec<Node>, defined: &[&str]) -> Vec<Node> {
     nodes.into_iter().flat_map(plain).collect()
 }
 
-/// What is selected, and the button that submits it.
+/// Renders a task in which the learner selects an event: the current selection, and the button that
+/// submits it.
 fn point_task(page: &LessonPage<'_>) -> Html {
     let view = &page.context.view;
     let runs = &page.study.runs;
@@ -102,7 +104,11 @@ fn point_task(page: &LessonPage<'_>) -> Html {
     }
 }
 
-/// How a goal is reached, its rules and its hint.
+/// Renders a task in which the learner changes the run to reach a goal: the instructions, the
+/// limits, the hint and any test button.
+///
+/// `fixed_runs` is the number of runs that the step declares, which the tests count along with the
+/// search's runs.
 fn goal_task(page: &LessonPage<'_>, goal: &Goal, fixed_runs: usize) -> Html {
     let how = match (goal.allows_faults(), goal.allows_settings()) {
         _ if goal.is_lab() => {
@@ -154,7 +160,7 @@ fn goal_task(page: &LessonPage<'_>, goal: &Goal, fixed_runs: usize) -> Html {
     }
 }
 
-/// Which of a lab's `all` tests is running, or that a failing run is being shrunk.
+/// Shows which of a lab's `all` tests is running, or that a failing run is being shrunk.
 fn test_progress(runs: &StepRuns, all: usize) -> Html {
     let text = match runs.attempt {
         Some(_) => t!("Shrinking the failing run…").into(),
@@ -174,7 +180,8 @@ fn test_progress(runs: &StepRuns, all: usize) -> Html {
     }
 }
 
-/// The button that opens the program in the result code, which may come from another device.
+/// Renders the button that opens the program stored in the result code, which may come from another
+/// device.
 fn saved_program(page: &LessonPage<'_>) -> Option<Html> {
     let run = page
         .study

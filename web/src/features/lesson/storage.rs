@@ -1,4 +1,12 @@
-//! Stores learners' work in local storage: the current and the archived work of each curriculum.
+//! Stores learners' work in local storage.
+//!
+//! Each curriculum has three entries: the progress of the current work, its journal, and an archive
+//! of the work that was set aside.
+//!
+//! Several tabs may write the same entries. Each tab therefore remembers what it last read or
+//! wrote, and uses that as the base for merging another tab's changes. Work that cannot be merged
+//! is archived before it is overwritten. If the browser refuses to store the work, it is kept in
+//! memory.
 
 use crate::browser::{saving, window};
 use quorumscope_course::curriculum::Curriculum;
@@ -39,7 +47,7 @@ fn set_last_synced(key: &str, work: Work) {
     LAST_SYNCED.with_borrow_mut(|all| all.insert(key.into(), work));
 }
 
-/// The storage key of the progress in a curriculum.
+/// Returns the storage key of the progress in a curriculum.
 pub(super) fn key(curriculum: &Curriculum) -> String {
     if curriculum.is_built_in {
         KEY.into()
@@ -72,21 +80,24 @@ fn stored(key: &str) -> Option<Work> {
     work(&document(key), document(&journal_key(key)))
 }
 
-/// The student who signed in last, in any tab; empty if they have signed out.
+/// Returns the student who signed in last, in any tab. The string is empty if they have signed out,
+/// and `None` means that no student has ever signed in.
 pub(super) fn present_student() -> Option<String> {
     window::stored(PRESENT)
 }
 
-/// Tells the other tabs who is at the computer. Practice leaves no mark where no student has been.
+/// Tells the other tabs who is at the computer. Anonymous practice stores nothing in a browser
+/// where no student has signed in.
 pub(super) fn set_present_student(student: &str) {
     let is_needed = !student.is_empty() || present_student().is_some();
     if is_needed && !saving::write(PRESENT, student) {
-        // The previous student's entry would sign the new one out at once.
+        // If the write fails, remove the previous student's entry, which would sign the new student
+        // out at once.
         saving::remove(PRESENT);
     }
 }
 
-/// The current and the archived progress in the built-in course, the latest first.
+/// Returns the current and the archived progress in the built-in course, the latest first.
 fn built_in_progress() -> impl Iterator<Item = Progress> {
     let all = stored(KEY)
         .into_iter()
@@ -94,8 +105,10 @@ fn built_in_progress() -> impl Iterator<Item = Progress> {
     all.map(|work| work.progress)
 }
 
-/// Whether a student has signed in to this browser. Earlier versions did not record that, so work
-/// in the built-in course and the `others` of the open lessons count too.
+/// Returns whether a student has signed in to this browser.
+///
+/// Earlier versions did not record sign-ins, so a student's work in the built-in course, or among
+/// the `others` of the open lessons, counts too.
 pub(super) fn has_students(others: &[Work]) -> bool {
     let has_student = |progress: &Progress| !work::student(progress).is_empty();
     present_student().is_some()
@@ -103,8 +116,8 @@ pub(super) fn has_students(others: &[Work]) -> bool {
         || built_in_progress().any(|progress| has_student(&progress))
 }
 
-/// The keyword of a student's work in the built-in course. Their new work gets it if no link gives
-/// one.
+/// Returns the keyword of a student's work in the built-in course. The student's new work gets this
+/// keyword if no link gives one.
 pub(super) fn usual_keyword(who: &str) -> String {
     let own = built_in_progress().find(|progress| work::belongs_to(progress, who, ""));
     own.map(|progress| progress.course).unwrap_or_default()
@@ -138,7 +151,7 @@ pub(super) fn load(key: &str) -> Work {
 pub(super) fn merged(curriculum: &Curriculum, own: &Work) -> Option<Work> {
     let key = key(curriculum);
     let base = last_synced(&key);
-    let stored = stored(&key).filter(|it| *it != base)?;
+    let stored = stored(&key).filter(|work| *work != base)?;
     let is_text = |name: &str| {
         let step = curriculum.step(name);
         step.is_some_and(|step| matches!(step.task, Task::OwnWords))
@@ -174,13 +187,14 @@ pub(super) fn save(key: &str, before: &Progress, progress: &Progress, journal: &
     }
 }
 
-/// Archives another tab's unmerged work, such as another student's; false if that fails.
+/// Archives any stored work that this tab has not merged, such as another student's. Returns
+/// `false` if that fails.
 fn archive_unmerged(key: &str, before: &Progress) -> bool {
     let is_other =
         |work: &Work| !work.progress.steps.is_empty() && work.progress != last_synced(key).progress;
     stored(key).filter(is_other).is_none_or(|other| {
         let mut all = archived(key);
-        all.retain(|it| it.progress != *before && *it != other);
+        all.retain(|work| work.progress != *before && *work != other);
         all.push(other);
         save_archived(key, &all)
     })
@@ -190,11 +204,11 @@ fn archive_unmerged(key: &str, before: &Progress) -> bool {
 pub(super) fn archived(key: &str) -> Vec<Work> {
     let all = document(&archive_key(key));
     let all = all.as_array().into_iter().flatten();
-    all.filter_map(|it| work(&it["progress"], it["journal"].clone()))
+    all.filter_map(|entry| work(&entry["progress"], entry["journal"].clone()))
         .collect()
 }
 
-/// Saves the archived work; false if the storage is full or blocked.
+/// Saves the archived work. Returns `false` if the storage is full or blocked.
 pub(super) fn save_archived(key: &str, all: &[Work]) -> bool {
     let entry =
         |work: &Work| json!({ "progress": work.progress.to_value(), "journal": work.journal });

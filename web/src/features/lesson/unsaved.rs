@@ -8,7 +8,7 @@ use quorumscope_engine::t;
 use quorumscope_model::study::{CoursePage, Study};
 use yew::prelude::*;
 
-/// Whether the open page offers the result code anyway.
+/// Returns whether the open page already offers the result code.
 pub(super) fn shows_code(study: &Study) -> bool {
     study.is_assigned() || matches!(study.page, CoursePage::Contents | CoursePage::Recap(_))
 }

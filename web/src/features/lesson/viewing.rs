@@ -8,7 +8,7 @@ use quorumscope_engine::t;
 use quorumscope_model::study::{CourseAction, Study, work};
 use yew::prelude::*;
 
-/// The banner; `None` unless a student's exported progress is being viewed.
+/// Renders the banner, or returns `None` if no exported progress is being viewed.
 pub(super) fn banner(context: &PageContext, study: &Study) -> Option<Html> {
     let own = &study.ownership.suspended.as_ref()?.progress;
     let button = |label: &'static str, action| {

@@ -1,4 +1,7 @@
-//! The address: follows a new one, and keeps it up to date with the run.
+//! Keeps the page's address in step with the run: it opens a new address, and updates the address
+//! when the run changes.
+//!
+//! The feature has no components. It only registers the controller `Links`.
 
 use crate::features::Feature;
 use quorumscope_model::state::Controller;

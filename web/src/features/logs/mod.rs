@@ -1,4 +1,9 @@
-//! The replica logs: a table of nodes by slots, with votes and conflicts.
+//! The table of replica logs, which has a row for each server and a column for each slot of the
+//! log.
+//!
+//! A cell shows the value that the server holds in that slot, how far the value has progressed, and
+//! the votes for it. Columns in which honest servers disagree are highlighted. `page` gathers the
+//! data for the visible part of the table, and this module renders it.
 
 mod page;
 mod votes;
@@ -32,7 +37,7 @@ impl Feature for Entry {
     }
 }
 
-/// The table of replica logs.
+/// Renders the table. Spacer rows stand in for the rows that are scrolled out of view.
 fn replica_logs(context: &PageContext) -> Html {
     let page = TablePage::of(&context.view);
     let space = |rows: usize| format!("height:{}rem", rows as f32 * ROW_REM);
@@ -56,7 +61,7 @@ fn replica_logs(context: &PageContext) -> Html {
     }
 }
 
-/// The first violation in the visible slots, above the table.
+/// Renders the first violation in the visible slots, above the table.
 fn violation_banner(page: &TablePage<'_>) -> Html {
     let text = match page.violations.as_slice() {
         [] => String::new(),
@@ -70,7 +75,7 @@ fn violation_banner(page: &TablePage<'_>) -> Html {
     html! { <p class="shout" hidden={text.is_empty()}>{ text }</p> }
 }
 
-/// The buttons that page through slots and sort the rows.
+/// Renders the buttons that page through the slots and sort the rows.
 fn pager(context: &PageContext) -> Html {
     let view = &context.view;
     let slot = view.present.spec.words.slot.unwrap_or(text!("slot"));
@@ -136,7 +141,7 @@ fn empty_cell() -> Html {
     html! { <span class="visually-hidden">{ t!("nothing") }</span> }
 }
 
-/// The cell of one node and slot.
+/// Renders the cell of one node and slot, as a button that opens it in the inspector.
 fn cell_button(
     context: &PageContext,
     actor: &Actor,
@@ -171,8 +176,8 @@ fn cell_button(
     }
 }
 
-/// The CSS class for how far a cell's log entry has progressed (its `Stage`, such as prepared or
-/// committed).
+/// Returns the CSS class for how far a cell's log entry has progressed (its `Stage`, such as
+/// prepared or committed).
 fn stage_class(cell: &TableCell, stages: &[Stage]) -> &'static str {
     let Some(stage) = cell.stage else {
         return "";
@@ -185,7 +190,7 @@ fn stage_class(cell: &TableCell, stages: &[Stage]) -> &'static str {
     }
 }
 
-/// Whether the focus is on this node and slot.
+/// Returns whether the selection concerns this node and slot.
 fn is_focused(context: &PageContext, node: NodeId, slot: u64) -> bool {
     let focus = context.view.focus;
     focus.node == Some(node) && focus.sequence == Some(slot)
@@ -221,7 +226,7 @@ fn describe_votes(cell: &TableCell, terms: CellTerms) -> String {
     rows.join("; ")
 }
 
-/// The region in which the table scrolls.
+/// Renders the region in which the table scrolls.
 fn scroller(context: &PageContext) -> Html {
     let is_open = context.view.ui.bottom.panel.has(BottomPanel::Table);
     let mut panels = context.view.bottom_panels().into_iter();
@@ -233,7 +238,7 @@ fn scroller(context: &PageContext) -> Html {
     }
 }
 
-/// Updates the first visible row when the replica logs scroll.
+/// Returns a handler that updates the first visible row when the table scrolls.
 fn on_logs_scroll(context: &PageContext) -> Callback<Event> {
     let act = context.act.clone();
     let shown = context.view.ui.bottom.first_row;

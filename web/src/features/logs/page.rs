@@ -1,4 +1,8 @@
-//! The data of the replica log table: visible nodes, slots and cells.
+//! Gathers the data for the visible part of the table of replica logs.
+//!
+//! A log can be long and a cluster large, so only a window of slots is built, and in a large
+//! cluster only the rows near the viewport. Each row combines the entries that the node has
+//! executed with those that are still in its log.
 
 use quorumscope_engine::model::protocol::{LogSlot, NodeId, value_name};
 use quorumscope_engine::model::spec::Stage;
@@ -28,12 +32,12 @@ pub(super) struct TablePage<'a> {
     pub(super) violations: Vec<String>,
 }
 
-/// One slot.
+/// The column of a slot.
 pub(super) struct SlotColumn {
     pub(super) slot: u64,
     /// The slot's name, if it has one.
     pub(super) name: Option<String>,
-    /// All digests that anybody accepted or voted for there, in the order of nodes.
+    /// All digests that any node accepted or voted for in this slot, in the order of the nodes.
     pub(super) digests: Vec<u64>,
     pub(super) disagreement: Disagreement,
 }
@@ -41,15 +45,15 @@ pub(super) struct SlotColumn {
 /// Whether honest nodes differ about a slot.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Disagreement {
-    /// They agree.
+    /// The honest nodes agree.
     None,
-    /// They accepted different proposals; nothing is decided by that.
+    /// The honest nodes have accepted different proposals, but have not decided differently.
     Proposals,
-    /// They have decided different values.
+    /// The honest nodes have decided different values.
     Conflict,
 }
 
-/// One node, and what it has at each slot.
+/// The row of a node, with what the node holds in each slot.
 pub(super) struct NodeRow<'a> {
     pub(super) actor: &'a Actor,
     /// The node's status label; may be empty.
@@ -57,7 +61,7 @@ pub(super) struct NodeRow<'a> {
     cells: Vec<(u64, TableCell)>,
 }
 
-/// One cell of the table.
+/// What a node holds in one slot.
 pub(super) struct TableCell {
     /// How far the slot has progressed at this node, such as prepared or committed; `None` until
     /// the node accepts a value.
@@ -69,7 +73,7 @@ pub(super) struct TableCell {
 }
 
 impl TableCell {
-    /// Whether the node has decided the value.
+    /// Returns whether the node has decided the value.
     pub(super) fn is_decided(&self) -> bool {
         self.stage.is_some_and(|stage| stage.is_final)
     }
@@ -115,7 +119,7 @@ impl<'a> TablePage<'a> {
     }
 }
 
-/// The servers with their lag, in row order.
+/// Returns the servers with their lag, in the order of the rows.
 fn sorted_servers(view: &View) -> Vec<(u64, &Actor)> {
     let servers = &view.present.actors[..view.present.servers()];
     let mut lags = view.present.lags();
@@ -127,7 +131,8 @@ fn sorted_servers(view: &View) -> Vec<(u64, &Actor)> {
     all
 }
 
-/// The index of the first rendered row, and the rendered rows.
+/// Returns the index of the first rendered row, and the rendered rows, when the table is scrolled
+/// to `row`.
 fn visible_rows<T>(servers: &[T], row: usize) -> (usize, &[T]) {
     if servers.len() <= MAX_UNWINDOWED_ROWS {
         return (0, servers);
@@ -139,7 +144,8 @@ fn visible_rows<T>(servers: &[T], row: usize) -> (usize, &[T]) {
     (top, &servers[top..end])
 }
 
-/// The violations between nodes in these slots, including nodes whose rows are not rendered.
+/// Returns the slot and description of each violation between nodes in the slots `first..=last`,
+/// including nodes whose rows are not rendered.
 fn violations(view: &View, first: u64, last: u64) -> Vec<(u64, String)> {
     if !view.ui.allows(Fact::OtherNodes) {
         return Vec::new();
@@ -160,7 +166,7 @@ fn violations(view: &View, first: u64, last: u64) -> Vec<(u64, String)> {
     found
 }
 
-/// The highest slot that any server has reached, and at least 4.
+/// Returns the highest slot that any server has reached, but at least 4.
 pub(super) fn newest(view: &View) -> u64 {
     let servers = view.present.actors.iter().filter(|actor| !actor.client);
     let summaries = servers.map(|actor| actor.summary);
@@ -170,7 +176,8 @@ pub(super) fn newest(view: &View) -> u64 {
     newest.unwrap_or(1).max(4)
 }
 
-/// The last visible slot: the one paged to, one that keeps the selection visible, or the newest.
+/// Returns the last visible slot: the one that the user paged to, or else one that keeps the
+/// selection visible, or else the newest.
 pub(super) fn last_column(view: &View) -> u64 {
     let newest = newest(view);
     let first = newest.saturating_sub(COLUMNS - 1);
@@ -183,6 +190,8 @@ pub(super) fn last_column(view: &View) -> u64 {
     wanted.unwrap_or(newest).clamp(COLUMNS.min(newest), newest)
 }
 
+/// Builds a node's row for the slots `first..=last`. An entry of the node's log replaces an
+/// executed entry for the same slot.
 fn row<'a>(view: &View, actor: &'a Actor, lag: u64, first: u64, last: u64) -> NodeRow<'a> {
     let mut row = NodeRow {
         actor,
@@ -219,7 +228,7 @@ fn row<'a>(view: &View, actor: &'a Actor, lag: u64, first: u64, last: u64) -> No
     row
 }
 
-/// A node's status label: its round, fault and lag.
+/// Returns a node's status label, with its round, fault and lag.
 fn state(view: &View, actor: &Actor, lag: u64) -> String {
     let condition = actor.status;
     let byzantine = !condition.honest && view.ui.allows(Fact::OtherNodes);
@@ -260,6 +269,8 @@ fn table_cell(view: &View, cell: LogSlot) -> TableCell {
     }
 }
 
+/// Builds a slot's column, by collecting its digests and checking whether the honest nodes in
+/// `rows` agree.
 fn column(rows: &[NodeRow<'_>], slot: u64, terms: CellTerms) -> SlotColumn {
     let mut digests: Vec<u64> = Vec::new();
     let mut note = |digest: u64| {

@@ -1,4 +1,5 @@
-//! Votes as a row of marks: who voted, and by shape and colour for which digest.
+//! Renders votes as a row of marks. A mark's number identifies the voter, and its shape and colour
+//! identify the digest that was voted for.
 
 use super::page::{SlotColumn, Votes};
 use quorumscope_engine::t;
@@ -9,7 +10,7 @@ use yew::prelude::*;
 /// With more votes than this, node ranges replace individual marks.
 const MAX_MARKS: usize = 10;
 
-/// The CSS class of a digest, by its position among the slot's digests.
+/// Returns the CSS class of a digest, according to its position among the slot's digests.
 fn class(column: &SlotColumn, digest: u64) -> &'static str {
     match column.digests.iter().position(|other| *other == digest) {
         Some(0) => "first",
@@ -18,14 +19,14 @@ fn class(column: &SlotColumn, digest: u64) -> &'static str {
     }
 }
 
-/// The mark of a cell's accepted digest, if the slot has several.
+/// Renders the mark of a cell's accepted digest, if the slot has several digests.
 pub(super) fn digest_mark(column: &SlotColumn, digest: Option<u64>) -> Html {
     let shown = digest.filter(|_| column.digests.len() > 1);
     let class = shown.map_or("", |digest| class(column, digest));
     html! { <i class={classes!("mark", class)} hidden={shown.is_none()}></i> }
 }
 
-/// One row of votes.
+/// Renders a row with all votes of one kind.
 pub(super) fn row(
     terms: CellTerms,
     kind: &'static str,
@@ -64,7 +65,7 @@ pub(super) fn row(
     html! { <span class="votes" {title} aria-hidden="true"><b>{ kind.get(..1).unwrap_or_default().to_ascii_uppercase() }</b>{ each }</span> }
 }
 
-/// Numbers in order, as ranges: `0-4 7`.
+/// Formats sorted numbers as ranges, such as `0-4 7`.
 fn ranges(numbers: &[u16]) -> String {
     let mut parts: Vec<String> = Vec::new();
     let mut rest = numbers;

@@ -66,7 +66,11 @@ fn sources(checker: &Checker, link: &Scope<Checker>) -> Html {
             </li>
         }
     };
-    let listed = checker.sources.iter().take(MAX_LISTED).map(|it| &**it);
+    let listed = checker
+        .sources
+        .iter()
+        .take(MAX_LISTED)
+        .map(|source| &**source);
     let count = checker.sources.len().saturating_sub(MAX_LISTED);
     html! {
         <>
@@ -82,8 +86,8 @@ fn sources(checker: &Checker, link: &Scope<Checker>) -> Html {
     }
 }
 
-/// Summarizes an input file or folder once it is read: "lesson file", or its number of result
-/// codes.
+/// Summarises an input file or folder once it has been read, as "lesson file" or by its number of
+/// result codes.
 fn summary(source: &Source) -> Option<String> {
     let found = source.found.get()?;
     let contents = found
@@ -91,7 +95,7 @@ fn summary(source: &Source) -> Option<String> {
         .iter()
         .map(|submission| &submission.content);
     let count = contents
-        .filter(|it| matches!(it, Content::Code(..)))
+        .filter(|content| matches!(content, Content::Code(..)))
         .count();
     Some(match found.lesson {
         Some(_) => t!("lesson file").into(),

@@ -20,17 +20,24 @@ impl Ids {
     /// Applies the chosen column to the files in which it is a candidate.
     pub(super) fn apply(submissions: &mut [Submission], chosen: Option<&str>) -> Self {
         let all = Ambiguity::find(submissions, None);
-        let mut columns: Vec<_> = all.iter().flat_map(|it| it.candidates.clone()).collect();
+        let mut columns: Vec<_> = all
+            .iter()
+            .flat_map(|ambiguity| ambiguity.candidates.clone())
+            .collect();
         let mut names = BTreeSet::new();
         columns.retain(|column| names.insert(column.name.clone()));
-        let offers = |it: &Ambiguity| {
-            it.candidates
+        let offers = |ambiguity: &Ambiguity| {
+            ambiguity
+                .candidates
                 .iter()
                 .any(|candidate| Some(&*candidate.name) == chosen)
         };
         let (resolved, unresolved): (Vec<_>, Vec<_>) = all.into_iter().partition(offers);
         for submission in submissions {
-            if resolved.iter().any(|it| it.file == submission.file) {
+            if resolved
+                .iter()
+                .any(|ambiguity| ambiguity.file == submission.file)
+            {
                 submission.identify_by(chosen.unwrap_or_default());
             }
         }
@@ -43,6 +50,8 @@ impl Ids {
     }
 }
 
+/// Renders the menu of candidate columns, with a warning for each table that is still ambiguous.
+/// Returns `None` if there is nothing to choose.
 pub(super) fn chooser(checker: &Checker, link: &Scope<Checker>) -> Option<Html> {
     checker.id_columns.first()?;
     let unresolved = match &checker.state {
@@ -53,14 +62,14 @@ pub(super) fn chooser(checker: &Checker, link: &Scope<Checker>) -> Option<Html> 
         Message::IdentifyBy(event.target_unchecked_into::<HtmlSelectElement>().value())
     });
     let chosen = checker.id_column.as_ref();
-    let option = |it: &Column| {
+    let option = |column: &Column| {
         html! {
-            <option value={it.name.clone()} selected={chosen == Some(&it.name)}>{ it.to_string() }</option>
+            <option value={column.name.clone()} selected={chosen == Some(&column.name)}>{ column.to_string() }</option>
         }
     };
     Some(html! {
         <div class={classes!("checker-ids", (!unresolved.is_empty()).then_some("warning"))}>
-            <div aria-live="polite">{ for unresolved.iter().map(|it| html! { <p>{ it.to_string() }</p> }) }</div>
+            <div aria-live="polite">{ for unresolved.iter().map(|ambiguity| html! { <p>{ ambiguity.to_string() }</p> }) }</div>
             <label class="checker-row">{ t!("Identify students by") }
                 <select {onchange}>
                     <option value="" selected={chosen.is_none()}>{ t!("Choose a column…") }</option>

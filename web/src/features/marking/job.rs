@@ -1,4 +1,9 @@
-//! Reads and marks submissions in time slices, to keep the page responsive.
+//! Runs a marking job, which turns the instructor's files into a gradebook.
+//!
+//! A job has three stages. It reads the sources and finds the result codes in them, tests the
+//! programs that were submitted for labs, and then marks each submission, replaying its runs where
+//! necessary. The work is divided into time slices, so that the page stays responsive and the job
+//! can be cancelled.
 
 use super::ids::Ids;
 use super::lessons;
@@ -37,7 +42,8 @@ pub(super) struct MarkingJob {
 pub(super) enum Refusal {
     /// The lessons to mark are unknown, or cannot be told apart. The text says which.
     Lessons(String),
-    /// The device had no memory for a program, which must not cost its author a point.
+    /// The device ran out of memory while testing a program, which must not cost the program's
+    /// author a point.
     Memory,
 }
 
@@ -45,7 +51,7 @@ pub(super) enum Refusal {
 #[derive(Clone, Copy)]
 pub(super) enum MarkingProgress {
     Reading(usize, usize),
-    /// Counts distinct programs of labs.
+    /// Counts the distinct programs that were submitted for labs.
     Testing(usize, usize),
     Marking(usize, usize),
 }
@@ -57,7 +63,8 @@ pub(super) struct TimeSlicer<'a> {
 }
 
 impl TimeSlicer<'_> {
-    /// Reports the stage and pauses if the slice is over; `None` if the job was cancelled.
+    /// Reports the progress and pauses, if the current slice is over. Returns `None` if the job was
+    /// cancelled.
     pub(super) async fn maybe_yield(&mut self, stage: MarkingProgress) -> Option<()> {
         if self.slice.passed() {
             (self.on_progress)(stage).then_some(())?;
@@ -94,7 +101,10 @@ impl MarkingJob {
         let pasted = SourceContents::pasted(&self.pasted);
         all.push(&pasted);
 
-        let files: Vec<_> = all.iter().filter_map(|it| it.lesson.as_ref()).collect();
+        let files: Vec<_> = all
+            .iter()
+            .filter_map(|contents| contents.lesson.as_ref())
+            .collect();
         let mut submissions: Vec<_> = all
             .iter()
             .flat_map(|found| found.submissions.clone())
@@ -117,10 +127,12 @@ impl MarkingJob {
         };
 
         let (courses, mut problems) = lessons::open(&bundles);
-        problems.extend(all.iter().flat_map(|it| &it.problems).cloned());
+        problems.extend(all.iter().flat_map(|contents| &contents.problems).cloned());
         Some(Ok(MarkingReport::new(book, &courses, problems, ids)))
     }
 
+    /// Loads the systems that the submissions need, tests their programs, and marks them. Returns
+    /// `None` if the job is cancelled or a system fails to load.
     async fn mark(
         &self,
         courses: &[Curriculum],
@@ -171,14 +183,15 @@ struct Systems {
 }
 
 impl Systems {
-    /// Loads all that a submission needs; false if something does not load.
+    /// Loads everything that a submission needs. Returns `false` if something fails to load.
     async fn load(&mut self, submission: &Submission) -> bool {
         let Content::Code(progress, _) = &submission.content else {
             return true;
         };
         for (name, record) in progress.steps.iter() {
             let step = self.steps.step(fingerprint::step_of(name).unwrap_or(name));
-            // The key to a number, a selection or an accusation comes from the step's run.
+            // The correct answer to a number, selection or accusation task comes from the step's
+            // run.
             let needs_run = |step: &Rc<Step>| {
                 matches!(
                     step.task,

@@ -1,4 +1,7 @@
-//! The instructor's own lessons that the checker marks against.
+//! Collects the instructor's own lessons, against which the checker marks.
+//!
+//! They come from the lesson that is open on the page, from the lesson editor's draft, and from
+//! files added to the dialog.
 
 use super::sources::Problem;
 use quorumscope_course::curriculum::{Bundle, Curriculum};
@@ -21,7 +24,7 @@ impl OnScreen {
         Self { open, draft }
     }
 
-    /// The open lesson or course, unless the draft is a newer version of it.
+    /// Returns the open lesson or course, unless the draft is a newer version of it.
     fn open_bundle(&self) -> Option<&Bundle> {
         let open = &self.open.as_ref()?.bundle;
         let id = |bundle: &Bundle| Some(bundle.open().ok()?.id);
@@ -29,7 +32,7 @@ impl OnScreen {
         (draft_id.is_none() || draft_id != id(open)).then_some(open)
     }
 
-    /// The title of each, and where it is.
+    /// Returns the title of each of these lessons, and where on the page it is.
     pub(super) fn listed(&self) -> Vec<(String, &'static str)> {
         let title = |bundle: &Bundle| {
             bundle
@@ -45,7 +48,8 @@ impl OnScreen {
         open.chain(draft).collect()
     }
 
-    /// The lessons to mark with. One that no code is for was not set: it may be next week's.
+    /// Returns the lessons to mark with. A lesson that no result code mentions is left out, since
+    /// it was not assigned; it may be next week's.
     pub(super) fn bundles(&self, submissions: &[Submission]) -> Vec<Bundle> {
         let is_for = |course: &Curriculum, submission: &Submission| match &submission.content {
             Content::Code(progress, _) => course.lessons.iter().any(|entry| {
@@ -58,7 +62,7 @@ impl OnScreen {
             _ => false,
         };
         let is_wanted = |course: Curriculum| submissions.iter().any(|code| is_for(&course, code));
-        // The error of an invalid draft is reported.
+        // An invalid draft is kept, so that its error is reported.
         let bundles = self.open_bundle().into_iter().chain(self.draft.as_deref());
         let wanted = bundles.filter(|bundle| bundle.open().map_or(true, is_wanted));
         wanted.cloned().collect()
@@ -89,7 +93,7 @@ pub(super) fn assemble(files: &[&Bundle]) -> Vec<Bundle> {
     bundles.into_iter().map(|(_, bundle)| bundle).collect()
 }
 
-/// Two different lessons with one identifier among the added files, if there are any.
+/// Finds two different lessons with the same identifier among the added files.
 pub(super) fn find_duplicate(bundles: &[Bundle]) -> Option<DuplicateLesson> {
     let valid = bundles
         .iter()
@@ -102,7 +106,8 @@ pub(super) fn find_duplicate(bundles: &[Bundle]) -> Option<DuplicateLesson> {
     }))
 }
 
-/// Parses the bundles in the current language: those that are valid, and the errors of the others.
+/// Parses the bundles in the current language. Returns those that are valid, and the errors of the
+/// others.
 pub(super) fn open(bundles: &[Bundle]) -> (Vec<Curriculum>, Vec<Problem>) {
     let mut courses = Vec::new();
     let mut problems = Vec::new();

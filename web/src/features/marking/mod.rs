@@ -1,4 +1,11 @@
-//! The grading dialog: reads students' submissions, and shows their marks to the instructor.
+//! The grading dialog, called the checker, in which an instructor marks students' work.
+//!
+//! Students hand in result codes, which encode their progress. The instructor drops in the files
+//! that contain the codes, or pastes them, and gets a table of marks and a gradebook to export. All
+//! marking happens in the browser.
+//!
+//! `Checker` holds the inputs, and starts a new `MarkingJob` whenever they change. Each job has a
+//! generation number, by which an outdated job notices that it was cancelled.
 
 mod dialog;
 mod form;
@@ -40,8 +47,8 @@ impl Feature for Entry {
     }
 }
 
-/// The contents of the checker's dialog. Reference it only from its wasm split point, so that it
-/// stays lazily loaded.
+/// Renders the contents of the checker's dialog. Reference this only from the feature's wasm split
+/// point, so that it stays lazily loaded.
 fn checker(context: &PageContext) -> Html {
     let ui = &context.view.ui;
     let open = ui.place.study.as_ref().and_then(|study| study.own.clone());
@@ -60,7 +67,7 @@ struct Checker {
     sources: Vec<Rc<Source>>,
     /// The instructor's lessons that `state` was computed with.
     own: OnScreen,
-    /// The title of each of those, and where it is.
+    /// The title of each lesson in `own`, and where on the page it is.
     listed: Vec<(String, &'static str)>,
     state: MarkingState,
     /// The gradebook's export format, if the instructor has chosen one.
@@ -245,8 +252,14 @@ impl Checker {
             return;
         }
         self.state = MarkingState::Working(MarkingProgress::Reading(0, 1));
-        let keyword = self.keyword.cast::<HtmlInputElement>().map(|it| it.value());
-        let only = self.only.cast::<HtmlInputElement>().map(|it| it.value());
+        let keyword = self
+            .keyword
+            .cast::<HtmlInputElement>()
+            .map(|field| field.value());
+        let only = self
+            .only
+            .cast::<HtmlInputElement>()
+            .map(|field| field.value());
         let job = MarkingJob {
             only: only.unwrap_or_default(),
             sources: self.sources.clone(),

@@ -1,4 +1,6 @@
-//! Tests the programs of all submissions on the worker pool, before any is marked.
+//! Tests the programs of all submissions on the pool of workers, before any submission is marked.
+//!
+//! The programs are first collected by key, so that each distinct program is tested only once.
 
 use super::job::{MarkingProgress, TimeSlicer};
 use crate::browser::lab_tests::LabTests;
@@ -16,7 +18,7 @@ pub(super) struct Programs {
 }
 
 impl Programs {
-    /// Notes the programs of a submission.
+    /// Adds the programs of a submission to those that will be tested.
     pub(super) async fn collect(&mut self, marking: &mut Marking, submission: &Submission) {
         let note = async |evaluation: &mut Evaluation| {
             self.untested
@@ -25,11 +27,12 @@ impl Programs {
         marking.test_programs(submission, note).await;
     }
 
-    /// Tests them all; `None` if the job was cancelled.
+    /// Tests all collected programs. Returns `None` if the job was cancelled.
     pub(super) async fn test(&mut self, slicer: &mut TimeSlicer<'_>) -> Option<()> {
         let (keys, programs): (Vec<_>, Vec<_>) =
             std::mem::take(&mut self.untested).into_iter().unzip();
-        // This fails if there is no program. Marking tests any that has no report itself.
+        // This fails if there is no program. The marking itself tests any program that has no
+        // report.
         let Ok(mut tests) = LabTests::with_verdicts(&programs) else {
             return Some(());
         };
@@ -44,13 +47,16 @@ impl Programs {
         Some(())
     }
 
-    /// Whether the device had no memory for one of the tests.
+    /// Returns whether the device ran out of memory in one of the tests.
     pub(super) fn lacked_memory(&self) -> bool {
-        let mut results = self.reports.values().filter_map(|it| it.result.as_ref());
+        let mut results = self
+            .reports
+            .values()
+            .filter_map(|report| report.result.as_ref());
         results.any(|result| result.as_ref().is_err_and(is_shortage))
     }
 
-    /// Tells the marking the verdicts on a submission's programs.
+    /// Gives `marking` the verdicts on a submission's programs.
     pub(super) async fn report(&self, marking: &mut Marking, submission: &Submission) {
         let adopt = async |evaluation: &mut Evaluation| {
             if let Some(report) = evaluation

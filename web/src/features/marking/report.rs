@@ -1,4 +1,8 @@
 //! The marks of a class, prepared for the checker's table and downloads.
+//!
+//! The instructor can choose the gradebook's format, and whether to include students who are left
+//! out by default. The files for every relevant combination are made once, when the job finishes,
+//! and are kept as object URLs.
 
 use super::ids::Ids;
 use super::job::in_english;
@@ -20,7 +24,7 @@ pub(super) struct MarkingReport {
     /// The lessons in the page's language; the instructor's come first.
     lessons: Vec<Rc<Lesson>>,
     pub(super) ids: Ids,
-    /// What is imported under each combination of the choices that matter, the default first.
+    /// The gradebook to import for each combination of the choices that matter, the default first.
     imports: Vec<(Choices, Import)>,
     /// The students' programs as a zip archive, if there are any.
     pub(super) programs: Option<DownloadUrl>,
@@ -30,16 +34,16 @@ pub(super) struct MarkingReport {
 /// Which of the students who are left out by default the instructor wants to import.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub(super) struct Choices {
-    /// Those with a step that was made by another version.
+    /// Whether to import students who have a step that was made by another version.
     pub(super) imports_other_versions: bool,
-    /// Those who already have a grade in the worksheet.
+    /// Whether to import students who already have a grade in the worksheet.
     pub(super) replaces_grades: bool,
 }
 
-/// A gradebook to import.
+/// A gradebook that is ready to be imported into a learning management system.
 pub(super) struct Import {
     pub(super) book: Gradebook,
-    /// Its file in each format that its sources allow.
+    /// The gradebook's file in each format that its sources allow.
     pub(super) forms: Vec<(Lms, DownloadUrl)>,
 }
 
@@ -59,7 +63,7 @@ impl MarkingReport {
             let chapters = book.chapters.iter().map(|chapter| student.points(chapter));
             [book.total(student)].into_iter().chain(chapters).collect()
         };
-        let entries = own.iter().rev().flat_map(|it| &it.lessons);
+        let entries = own.iter().rev().flat_map(|course| &course.lessons);
         let mut imports = Vec::new();
         for imports_other_versions in [false, true] {
             for replaces_grades in [false, true] {
@@ -87,7 +91,8 @@ impl MarkingReport {
         }
     }
 
-    /// Whether the totals are right enough to be imported.
+    /// Returns whether the totals can be imported: the setup has no warnings, and at least one
+    /// student is marked.
     pub(super) fn has_gradebook(&self) -> bool {
         self.book.setup_warnings().is_empty() && self.book.students.iter().any(Student::is_marked)
     }
@@ -98,13 +103,14 @@ impl MarkingReport {
         &self.imports[index.unwrap_or(0)].1
     }
 
-    /// The title of the lesson with this identifier.
+    /// Returns the title of the lesson with this identifier, or the identifier itself if the lesson
+    /// is unknown.
     pub(super) fn title<'a>(&'a self, id: &'a str) -> &'a str {
         let lesson = self.lessons.iter().find(|lesson| lesson.id == id);
         lesson.map_or(id, |lesson| &lesson.title)
     }
 
-    /// The step with this name in result codes, and its index among all steps.
+    /// Finds a step by its name in result codes. Returns its index among all steps, and the step.
     pub(super) fn step(&self, name: &str) -> Option<(usize, &Rc<Step>)> {
         let steps = self.lessons.iter().flat_map(|lesson| &lesson.steps);
         steps.enumerate().find(|(_, step)| step.name == name)
@@ -112,7 +118,7 @@ impl MarkingReport {
 }
 
 impl Choices {
-    /// These choices without those that cannot make a difference to a gradebook.
+    /// Returns these choices, with any that cannot make a difference to `book` turned off.
     fn within(self, book: &Gradebook) -> Self {
         Self {
             imports_other_versions: self.imports_other_versions && book.has_other_versions(),
@@ -138,25 +144,27 @@ impl Import {
         }
     }
 
-    /// The chosen export format if available, or else that of the LMS that the sources came from.
+    /// Returns the chosen export format if it is available, or else the format of the learning
+    /// management system that the sources came from.
     pub(super) fn form(&self, chosen: Option<Lms>) -> Lms {
-        let chosen = chosen.filter(|it| self.gradebook(*it).is_some());
+        let chosen = chosen.filter(|format| self.gradebook(*format).is_some());
         chosen.unwrap_or_else(|| self.book.lms())
     }
 
-    /// Whether the file in this format is right, and has a row for some student.
+    /// Returns whether the file in this format has no error, and has a row for at least one
+    /// student.
     pub(super) fn is_offered(&self, lms: Lms) -> bool {
         self.book.format_error(lms).is_none() && !self.book.imported(lms).is_empty()
     }
 
     pub(super) fn gradebook(&self, lms: Lms) -> Option<&DownloadUrl> {
-        let form = self.forms.iter().find(|(it, _)| *it == lms);
+        let form = self.forms.iter().find(|(format, _)| *format == lms);
         form.map(|(_, download)| download)
     }
 }
 
 impl DownloadUrl {
-    /// A zip archive of text files; `None` if there are none.
+    /// Packs text files into a zip archive. Returns `None` if there are none.
     fn of_files(files: Vec<(String, String)>) -> Option<Self> {
         files.first()?;
         let files = files.into_iter().map(|(path, text)| (path, text.into()));
@@ -166,6 +174,8 @@ impl DownloadUrl {
         Some(Self { url })
     }
 
+    /// Makes a CSV file from the result of `text`, which is called with English as the active
+    /// language.
     fn of(text: impl FnOnce() -> String) -> Self {
         let blob = download::csv(&in_english(text).into());
         let url = blob.and_then(|blob| Url::create_object_url_with_blob(&blob));

@@ -96,7 +96,8 @@ fn progress(stage: MarkingProgress, link: &Scope<Checker>) -> Html {
     }
 }
 
-/// What to know before the import, and the choices about the students who are left out.
+/// Renders what the instructor should know before the import, and the choices about the students
+/// who are left out.
 fn import_notes(checker: &Checker, report: &MarkingReport, link: &Scope<Checker>) -> Html {
     let import = report.import(checker.choices);
     let lms = import.form(checker.lms);
@@ -127,6 +128,8 @@ fn import_notes(checker: &Checker, report: &MarkingReport, link: &Scope<Checker>
     }
 }
 
+/// Renders the menu of gradebook formats, and the links that download the gradebook, the steps and
+/// the programs.
 fn downloads(
     report: &MarkingReport,
     import: &Import,
@@ -184,6 +187,7 @@ fn setup_warnings(report: &MarkingReport) -> Html {
     html! { <>{ for warnings.map(|text| html! { <p class="warning bad">{ text }</p> }) }</> }
 }
 
+/// Warns if a result code has steps that belong to none of the known lessons.
 fn unknown_steps(report: &MarkingReport) -> Option<Html> {
     let mut marks = report
         .book

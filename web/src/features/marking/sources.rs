@@ -1,4 +1,9 @@
-//! Reads the files, folders and text that the checker is given.
+//! Reads the files, folders and text that the checker is given, and finds the submissions and
+//! lessons in them.
+//!
+//! A source is read only once, and its contents are cached for later marking jobs. Submissions are
+//! parsed in English, because they end up in downloads, while problems are reported in the page's
+//! language.
 
 use super::job::{MarkingProgress, TimeSlicer, in_english};
 use crate::browser::folders::FileSource;
@@ -41,7 +46,7 @@ pub(super) struct SourceContents {
 /// An entry that cannot be read.
 #[derive(Clone)]
 pub(super) struct Problem {
-    /// Its file and row, and its student if that is known.
+    /// The entry's file and row, and its student if that is known.
     pub(super) place: String,
     pub(super) cause: String,
 }
@@ -56,7 +61,7 @@ impl Source {
         })
     }
 
-    /// The same source, to be read again in an encoding.
+    /// Returns a copy of the source that will be read again, in the given encoding.
     pub(super) fn in_encoding(&self, encoding: &'static str) -> Rc<Self> {
         Rc::new(Self {
             name: self.name.clone(),
@@ -112,7 +117,10 @@ impl SourceContents {
         found
     }
 
-    /// A lesson inside a folder may be a student's, so it is never used as the answer key.
+    /// Adds a file as a lesson or as submissions.
+    ///
+    /// A lesson inside a folder may be a student's, so only a lesson that `is_chosen_by_itself` is
+    /// used as the answer key.
     fn add_file(&mut self, path: &str, bytes: &[u8], is_chosen_by_itself: bool) {
         let text = (bytes.len() <= 2 * MAX_BYTES).then(|| Bundle::decode_file(bytes).ok());
         match text.flatten().filter(|text| is_lesson(text)) {
@@ -152,7 +160,10 @@ fn problem(submission: &Submission) -> Option<Problem> {
     };
     let whose = submission.name.as_ref().or(submission.id.as_ref());
     Some(Problem {
-        place: place(submission) + &whose.map(|it| format!(" ({it})")).unwrap_or_default(),
+        place: place(submission)
+            + &whose
+                .map(|student| format!(" ({student})"))
+                .unwrap_or_default(),
         cause: cause.clone(),
     })
 }

@@ -1,4 +1,5 @@
-//! One student's steps in the checker: each result, what was typed, and a link to each run.
+//! Lists one student's steps in the checker, with each result, what the student typed, and a link
+//! to each run.
 
 use super::job::SLICE_MS;
 use super::report::MarkingReport;
@@ -45,7 +46,9 @@ pub(super) fn steps(report: &MarkingReport, student: &Student) -> Html {
 fn row(report: &MarkingReport, student: &Student, mark: &Mark) -> Html {
     let step = report.step(&mark.step).map(|(_, step)| step);
     let title = step.map_or(&mark.step, |step| &step.title);
-    let class = mark.right.map(|it| if it { "right" } else { "missed" });
+    let class = mark
+        .right
+        .map(|is_right| if is_right { "right" } else { "missed" });
     let progress = student.progress_for(mark);
     let record = progress.and_then(|progress| progress.steps.get(&mark.step));
     let seed = progress.and_then(|progress| progress.seed(&mark.step));
@@ -89,7 +92,8 @@ impl PartialEq for AnswerProps {
     }
 }
 
-/// What a student typed, accused or selected. As a component, it runs the step only once.
+/// Shows what a student typed, accused or selected. This is a component so that the step is run
+/// only once.
 #[component]
 fn Answer(AnswerProps { step, progress }: &AnswerProps) -> Html {
     let typed = || progress.typed(&step.name).unwrap_or_default().into();
@@ -98,7 +102,7 @@ fn Answer(AnswerProps { step, progress }: &AnswerProps) -> Html {
         .into()
 }
 
-/// The number and text of an option, if the task is multiple choice.
+/// Renders the number and text of an option, if the task is multiple choice.
 fn chosen_option(step: &Rc<Step>, index: u8, seed: Option<u64>) -> Option<Html> {
     let (Task::Choice(options), index) = (&step.task, usize::from(index)) else {
         return None;
@@ -148,6 +152,8 @@ fn OptionText(props: &OptionProps) -> Html {
     props.text.plain(&figures).into()
 }
 
+/// Runs the step with the student's seed, in time slices, and returns the values for its
+/// placeholders.
 async fn compute_figures(props: &OptionProps, cancelled: &Cell<bool>) -> Option<Figures> {
     parts::fetch_for(&props.step).await.then_some(())?;
     let mut evaluation = Evaluation::of_learner(&props.step, props.seed).ok()?;
@@ -162,7 +168,7 @@ async fn compute_figures(props: &OptionProps, cancelled: &Cell<bool>) -> Option<
     None
 }
 
-/// A step's result in a few words.
+/// Describes a step's result in a few words.
 fn result(mark: &Mark, task: Option<&Task>) -> &'static str {
     let is_goal = matches!(task, Some(Task::Goal(_)));
     let is_question = task.is_some() && !is_goal;

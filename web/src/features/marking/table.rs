@@ -1,4 +1,5 @@
-//! The checker's table: a row for each student, to search, sort and unfold.
+//! The checker's table, with a row for each student. The table can be searched and sorted, and a
+//! row unfolds to show the student's steps.
 
 use super::report::MarkingReport;
 use super::steps::steps;
@@ -13,7 +14,7 @@ use web_sys::HtmlInputElement;
 use yew::html::Scope;
 use yew::prelude::*;
 
-/// The rows of one page.
+/// The number of rows on a page.
 const PAGE: usize = 100;
 
 #[derive(PartialEq, Properties)]
@@ -182,7 +183,7 @@ impl Table {
                 { cell(GradeColumn::Name, t!("Name"), None) }
                 { cell(GradeColumn::Id, t!("ID"), None) }
                 { cell(GradeColumn::Points(0), t!("Total"), Some(book.possible())) }
-                { for chapters.map(|(at, it)| cell(GradeColumn::Points(at + 1), report.title(&it.id), Some(it.possible))) }
+                { for chapters.map(|(at, chapter)| cell(GradeColumn::Points(at + 1), report.title(&chapter.id), Some(chapter.possible))) }
                 { cell(GradeColumn::Flags, t!("Flags"), None) }
             </tr>
         }
@@ -218,7 +219,8 @@ impl Table {
     }
 }
 
-/// Compares texts as the page's language does, and numbers in them by value.
+/// Returns a function that orders texts by the rules of the page's language, and numbers within
+/// them by value.
 fn collator() -> impl Fn(&str, &str) -> Ordering {
     let options = Object::new();
     let _ = Reflect::set(&options, &"numeric".into(), &JsValue::TRUE);

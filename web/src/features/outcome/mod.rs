@@ -1,4 +1,8 @@
-//! The reason for a run's outcome, below the stage: a picture, a few sentences and one next step.
+//! The panel below the stage that explains why a run had its outcome.
+//!
+//! The panel has a picture, a few sentences, and buttons for what to try next. The picture depends
+//! on the reason: a table of votes, a row of voters with the quorum marked, or bars that overrun a
+//! deadline.
 
 mod roll;
 mod timeline;
@@ -49,7 +53,7 @@ fn panel(context: &PageContext, Explanation { outcome, next }: &Explanation) -> 
         Figure::Timeline(timeline) => timeline::timeline(timeline),
     });
     let tone = Look::of(outcome.grade()).class;
-    // A lesson's run is its author's choice.
+    // A lesson's run was chosen by its author, so a lesson offers no changes.
     let mode = &view.ui.mode;
     let can_change = !mode.locked
         && !mode.has_sliders
@@ -71,7 +75,7 @@ fn panel(context: &PageContext, Explanation { outcome, next }: &Explanation) -> 
                 <div class="steps">
                     if can_change && !outcome.remedy().is_empty() { { without_button(context, outcome) } }
                     if offers_audit { <button type="button" class="button" onclick={context.on(Change::Audit(true))}>{ t!("Who can prove it?") }</button> }
-                    // It arrives last, and must not move the others.
+                    // This button arrives last, and must not move the others.
                     { next.map(|next| next_button(context, next)).unwrap_or_default() }
                 </div>
             </div>
@@ -80,13 +84,14 @@ fn panel(context: &PageContext, Explanation { outcome, next }: &Explanation) -> 
     }
 }
 
-/// Plays the run without the causes beside this one, from the instant at which the two part.
+/// Renders a button that plays the run without the outcome's causes beside this run, from the
+/// instant at which the two diverge.
 fn without_button(context: &PageContext, outcome: &Outcome) -> Html {
     let causes = outcome.remedy();
     let scenario = &context.view.scenario;
     let start = causes
         .iter()
-        .map(|it| it.action(scenario).map(|action| action.at))
+        .map(|cause| cause.action(scenario).map(|action| action.at))
         .min();
     let actions: Vec<Action> = vec![
         UiAction::Compare(Some(Variation::without(causes))).into(),
@@ -98,20 +103,22 @@ fn without_button(context: &PageContext, outcome: &Outcome) -> Html {
     html! { <button type="button" class="button" title={t!("Play the run without the cause beside this one")} onclick={context.on_all(actions)}>{ t!("Compare without the cause") }</button> }
 }
 
+/// Renders the button for the suggested next step, which runs an experiment, extends the run or
+/// opens another scenario.
 fn next_button(context: &PageContext, next: &NextStep) -> Html {
     let until = next.scenario.until;
     let mut actions: Vec<Action> = match (next.experiment, next.promise) {
         (Some(experiment), _) => vec![Change::Experiment(experiment).into()],
         (None, Promise::Finishes) => vec![
-            Action::Edit(Edit::standalone(move |it| Scenario {
+            Action::Edit(Edit::standalone(move |scenario| Scenario {
                 until,
-                ..it.clone()
+                ..scenario.clone()
             })),
             Navigation::End.into(),
         ],
         _ => vec![Change::Watch(Rc::clone(&next.scenario)).into()],
     };
-    // The button goes away with the old run, so the focus must not stay on it.
+    // The button disappears with the old run, so the focus must not stay on it.
     actions.push(UiAction::ScrollTo(PageRegion::Verdict).into());
     html! { <button type="button" class="button" onclick={context.on_all(actions)}>{ &next.title }</button> }
 }

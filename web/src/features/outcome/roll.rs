@@ -1,4 +1,6 @@
-//! The voters in a row, those that answer first, with a line where a quorum is complete.
+//! Draws the voters as a row of boxes, with a line at the point where a quorum is complete.
+//!
+//! The voters that answer come first, so the picture shows at a glance whether they reach the line.
 
 use quorumscope_engine::{t, text};
 use quorumscope_explain::outcome::OutcomeKind;
@@ -6,11 +8,11 @@ use quorumscope_explain::outcome::figure::{Presence, VoterRoll};
 use quorumscope_model::view::View;
 use yew::prelude::*;
 
-/// The most voters that show their names, and the most that have a box each.
+/// The most voters whose names are shown, and the most that get a box each.
 const MAX_NAMED: usize = 8;
 const MAX_BOXES: usize = 48;
 
-/// Each presence in the order of the row, with its class and its entry in the key.
+/// The states of a voter in the order of the row, each with its CSS class and its label in the key.
 const PRESENCES: [(Presence, &str, &str); 4] = [
     (Presence::Correct, "correct", text!("correct, answering")),
     (Presence::Traitor, "traitor", text!("Byzantine")),
@@ -20,7 +22,11 @@ const PRESENCES: [(Presence, &str, &str); 4] = [
 
 pub(super) fn roll(view: &View, roll: &VoterRoll, kind: OutcomeKind) -> Html {
     let n = roll.members.len();
-    let present = || PRESENCES.into_iter().filter(|it| roll.count(it.0) > 0);
+    let present = || {
+        PRESENCES
+            .into_iter()
+            .filter(|entry| roll.count(entry.0) > 0)
+    };
     let boxes = |(presence, class, _): (Presence, &'static str, _)| {
         if n > MAX_BOXES {
             return html! { <span style={format!("flex-grow:{}", roll.count(presence))}><i {class}></i></span> };
@@ -33,11 +39,12 @@ pub(super) fn roll(view: &View, roll: &VoterRoll, kind: OutcomeKind) -> Html {
     let key = |(presence, class, title): (Presence, &'static str, &'static str)| {
         html! { <li><i {class}></i>{ format!("{}: {}", t(title), roll.count(presence)) }</li> }
     };
-    // After a restart or a repair, the row no longer matches the stage.
+    // After a restart or a repair, the row no longer matches the stage, so a caption says which
+    // moment it shows.
     let is_past = kind == OutcomeKind::Recovered
         || roll.members.iter().any(|(node, presence)| {
             let actor = view.present.actors.get(node.index());
-            actor.is_some_and(|it| it.status.up == (*presence == Presence::Down))
+            actor.is_some_and(|actor| actor.status.up == (*presence == Presence::Down))
         });
     let when = match kind {
         OutcomeKind::Recovered => t!("During the outage"),

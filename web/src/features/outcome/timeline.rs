@@ -1,4 +1,4 @@
-//! Intervals of time, with a line at the deadline that they overrun.
+//! Draws intervals of time as bars, with a line at the deadline that they overrun.
 
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::drawing::stage::duration;

@@ -1,4 +1,4 @@
-//! A table of votes, with a frame around the voters on whom the reason turns.
+//! Renders a table of votes, with a frame around the voters that are decisive for the outcome.
 
 use quorumscope_engine::t;
 use quorumscope_explain::outcome::figure::{VoteCounts, VoteRow};
@@ -6,7 +6,7 @@ use quorumscope_model::narration::vote_columns::{Column, columns};
 use quorumscope_model::view::View;
 use yew::prelude::*;
 
-/// The most voters with a column each, on a wide page and on a narrow one.
+/// The most voters that get a column each, on a wide page and on a narrow one.
 const MAX_COLUMNS: [usize; 2] = [7, 4];
 
 pub(super) fn table(view: &View, table: &VoteCounts) -> Html {
@@ -43,7 +43,7 @@ pub(super) fn table(view: &View, table: &VoteCounts) -> Html {
     }
 }
 
-/// The votes of one column in one row. Each value has its colour and shape.
+/// Renders the votes of one column in one row. Each value has its own colour and shape.
 fn votes(table: &VoteCounts, values: &[usize], voters: usize) -> Html {
     if values.is_empty() {
         return html! { <span class="cast none"><span class="visually-hidden">{ t!("no vote") }</span></span> };
