@@ -1,4 +1,5 @@
-//! The way from the latency to the world map. It appears when the latency has been changed.
+//! The choice of distance between the nodes, which leads from the latency setting to the world map.
+//! The choice appears once the latency has been changed.
 
 use super::list;
 use crate::widgets::PageContext;
@@ -10,7 +11,8 @@ use quorumscope_model::edit::setup::regions::spread_of;
 use std::cell::Cell;
 use yew::prelude::*;
 
-/// The choice of distance, for a service with clients. A compact row has it only with regions.
+/// Renders the choice of distance, for a service with clients. The `compact` layout has the choice
+/// only if the run already has regions.
 pub(super) fn choice(context: &PageContext, compact: bool) -> Html {
     let scenario = &context.view.scenario;
     let board = &context.view.present.board;
@@ -19,7 +21,7 @@ pub(super) fn choice(context: &PageContext, compact: bool) -> Html {
     let is_changed = || {
         ![Scenario::of(scenario.spec), first_run()]
             .iter()
-            .any(|it| it.latency == scenario.latency)
+            .any(|initial| initial.latency == scenario.latency)
     };
     let is_due = has_regions || (has_room && scenario.clients() > 0 && is_changed());
     html! {
@@ -38,7 +40,8 @@ struct OnceProps {
     children: Html,
 }
 
-/// Shows its children from the first time that they are due, so that they never vanish under the focus.
+/// Shows its children from the first time that they are due, so that they never disappear while
+/// they have the focus.
 #[component]
 fn Once(props: &OnceProps) -> Html {
     let was_due = use_memo((), |()| Cell::new(false));

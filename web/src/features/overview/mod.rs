@@ -1,5 +1,7 @@
-//! A system's main settings, with the condition that its algorithm requires of them, such as
-//! n ≥ 3f + 1.
+//! A system's main settings, with the condition that its algorithm requires of them, such as n ≥ 3f + 1.
+//!
+//! The code calls that condition the *bound*. The settings are shown in full at the top of the side
+//! panel, as one compact row when space is short, or as a row of sliders in an embedded frame.
 
 mod distance;
 mod what_changed;
@@ -36,7 +38,8 @@ impl Feature for Entry {
     }
 }
 
-/// The main settings. They are compacted into one row on a narrow screen or above an open panel.
+/// Renders the main settings. They are compacted into one row on a narrow screen or above an open
+/// panel.
 fn primary_settings(context: &PageContext) -> Html {
     let is_overview = context.view.ui.shown_panel() == Some(Panel::Overview);
     let compact = !is_overview || context.view.ui.viewport.narrow;
@@ -55,19 +58,21 @@ fn primary_settings(context: &PageContext) -> Html {
         let input = input(context, field, bound)?;
         let found = (field == Field::Byzantine && is_overview).then(|| byzantine_nodes(scenario));
         let behaviour = found
-            .filter(|it| !it.is_empty())
-            .map(|it| list(&byzantine::behaviour(context, &it)));
+            .filter(|traitors| !traitors.is_empty())
+            .map(|traitors| list(&byzantine::behaviour(context, &traitors)));
         let occasion = behaviour
             .as_ref()
             .and_then(|_| systems::attack::occasion(scenario));
         let occasion =
             occasion.map(|text| html! { <p class="occasion" role="status">{ text }</p> });
         let timeouts = (field == Field::Latency).then(|| timeout_line(scenario));
-        // A fourth field would vanish with its own choice of regions.
+        // Offer the distance only if the latency is a primary field. As a fourth field, the latency
+        // would disappear once regions are chosen, and take this choice with it.
         let distance = (field == Field::Latency && Field::primary(scenario).contains(&field))
             .then(|| distance::choice(context, compact));
         let bound = bound.map(|bound| bound_line(bound, map_button(context)));
-        // Each part keeps its position, or a line that appears would replace the focused input.
+        // Each part keeps its position even when empty. Otherwise a line that appears would replace
+        // the focused input.
         let parts = [Some(input), bound, behaviour, occasion, timeouts, distance];
         Some(
             html! { <div key={format!("{} {}", spec.name, field.name(spec))}>{ for parts.map(Option::unwrap_or_default) }</div> },
@@ -81,7 +86,7 @@ fn primary_settings(context: &PageContext) -> Html {
     }
 }
 
-/// The text that the run processes.
+/// Renders the field for the text that the run processes, if the system has one.
 fn input_text(context: &PageContext) -> Option<Html> {
     let parameter = Presentation::of(&context.view.scenario).text?;
     let limit = t!(
@@ -98,7 +103,7 @@ fn input_text(context: &PageContext) -> Option<Html> {
     ))
 }
 
-/// The main settings of a frame: *Reset*, the bound, and one row of fields.
+/// Renders the main settings of an embedded frame: *Reset*, the bound, and one row of fields.
 fn sliders(context: &PageContext) -> Html {
     let scenario = &context.view.scenario;
     let spec = context.view.scenario.spec;
@@ -119,8 +124,8 @@ fn sliders(context: &PageContext) -> Html {
         .side
         .original
         .clone()
-        .filter(|it| it != scenario);
-    let onclick = original.map(|it| context.on(Change::Watch(it)));
+        .filter(|original| original != scenario);
+    let onclick = original.map(|original| context.on(Change::Watch(original)));
     html! { <>
         <button type="button" class="button bare reset" aria-label={t!("Reset")} title={t!("Reset")} aria-disabled={onclick.is_none().to_string()} {onclick}>{ icon("undo") }<span>{ t!("Reset") }</span></button>
         <section class="primary-settings compact sliders" aria-label={t!("Main settings")}>
@@ -132,17 +137,18 @@ fn sliders(context: &PageContext) -> Html {
 
 /// Explains the mark on the latency's slider, once the latency is beyond it.
 fn timeout_line(scenario: &Scenario) -> Html {
-    let mark = timeout_mark(scenario).filter(|it| latency::mean(&scenario.latency) > *it);
+    let mark =
+        timeout_mark(scenario).filter(|threshold| latency::mean(&scenario.latency) > *threshold);
     html! { if let Some(mark) = mark { <p class="late" role="status">{ icon("clock") }{ timeout_warning(mark) }</p> } }
 }
 
-/// Says whether the bound holds.
+/// Renders the line that says whether the bound holds.
 fn bound_line(bound: &Bound, button: Option<Html>) -> Html {
     let sign = icon(if bound.holds { "check" } else { "broken" });
     html! { <p class={classes!("bound", (!bound.holds).then_some("bad"))}>{ sign }<span><span class="condition">{ &bound.description }</span>{ " " }{ button }</span></p> }
 }
 
-/// The button that opens the map of n and f, where the page has one.
+/// Renders the button that opens the map of n and f, if the page has such a map.
 fn map_button(context: &PageContext) -> Option<Html> {
     let command = commands::bound_map(&context.view);
     command.enabled.then(|| {

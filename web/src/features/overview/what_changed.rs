@@ -1,4 +1,8 @@
-//! The line that says at rest what a main setting has changed.
+//! The line that says what effect the change of a main setting has had, shown once playback has
+//! paused.
+//!
+//! A `Baseline` notices which setting has moved. The sentence comes from replays of the run, which
+//! are done in time slices in the background.
 
 use crate::browser::environment::Window;
 use crate::browser::tasks;
@@ -21,7 +25,8 @@ pub(super) fn WhatChanged(context: &PageContext) -> Html {
     let kept = use_mut_ref(|| None);
     let mut baseline = kept.take().unwrap_or_else(|| Baseline::new(&context.view));
     let moved = baseline.follow(&context.view);
-    // After a failure, the point of an account states the cost, and a second number would rival it.
+    // After a failure, the closing caption of the run's account already states the cost. A second
+    // number would compete with it, so show none.
     let explanation = context.view.explanation.as_deref();
     let is_normal = explanation.is_some_and(|found| found.outcome.kind() == OutcomeKind::Normal);
     let moved = moved.filter(|_| is_normal || !context.view.shows_written_point);
@@ -40,20 +45,23 @@ pub(super) fn WhatChanged(context: &PageContext) -> Html {
         }
         move || drop(interest)
     });
-    let found = found.as_ref().filter(|it| Some(&it.0) == moved.as_ref());
-    // Without a fault, the figure says more than the reason, and takes its place in the caption.
+    let found = found
+        .as_ref()
+        .filter(|described| Some(&described.0) == moved.as_ref());
+    // In a run without a fault, this line's number says more than the reason for the outcome, and
+    // replaces it in the caption.
     let reason = context.view.outcome_in_caption();
-    // A frame has room for only one of the two.
+    // A frame has room only for this line or for the caption.
     let is_framed_result = context.view.ui.mode.has_sliders && !context.view.clock.playing;
     let alone = reason
         .map_or(
             is_framed_result && Presentation::of(&context.view.scenario).plays_whole(),
-            |it| it.kind() == OutcomeKind::Normal,
+            |outcome| outcome.kind() == OutcomeKind::Normal,
         )
         .then_some("alone");
     let pair = moved.as_ref().is_some_and(Moved::is_pair).then_some("pair");
-    let text = found.map(|it| it.1.clone());
-    // A live region must be there before its text.
+    let text = found.map(|described| described.1.clone());
+    // A live region is announced only if it exists before its text, so it is always rendered.
     html! {
         <>
             <p class="visually-hidden" aria-live="polite" aria-atomic="true">{ text.clone() }</p>
@@ -62,7 +70,8 @@ pub(super) fn WhatChanged(context: &PageContext) -> Html {
     }
 }
 
-/// Does the replays in slices, as long as the `interest` lasts.
+/// Computes the sentence by running the replays in time slices. Returns `None` once `interest` has
+/// been dropped.
 async fn describe(moved: &Moved, interest: Weak<()>) -> Option<String> {
     let mut work = moved.describe();
     loop {

@@ -1,4 +1,8 @@
-//! *Present*: the run on the stage as a figure that fills the window.
+//! The command *Present*, which shows the run on the stage as a figure that fills the window.
+//!
+//! The figure is a second copy of the page, in a frame inside a dialog. This module acts as its
+//! host page: it forwards the keys of a presenter's remote control, and listens for the figure's
+//! events. When the dialog closes, the main page moves to the step at which the figure was left.
 
 use crate::browser::window;
 use crate::features::{Feature, Slot};
@@ -27,7 +31,7 @@ impl Feature for Entry {
     }
 }
 
-/// An event of the figure.
+/// An event that the figure has posted.
 #[derive(Deserialize)]
 struct FigureEvent {
     event: String,
@@ -56,10 +60,12 @@ struct StepCount {
     count: i32,
 }
 
-/// Passes on the keys that the dialog gets: before the figure has the focus, or on *Close*.
+/// Forwards to the figure the key presses that the dialog gets instead, which happens before the
+/// figure has the focus or while *Close* has it.
 struct Remote {
     frame: NodeRef,
-    /// The directions of the presses so far; `None` once the figure can take them.
+    /// The directions of the presses that are waiting for the figure to load; `None` once the
+    /// figure can take them.
     waiting: RefCell<Option<Vec<i32>>>,
 }
 
@@ -69,6 +75,7 @@ impl Remote {
         window.is_object().then(|| window.unchecked_into())
     }
 
+    /// Moves the figure by `count` steps, or queues the press if the figure is not ready.
     fn press(&self, count: i32) -> Option<()> {
         if let Some(mut waiting) = self.waiting.take() {
             waiting.push(count);
@@ -89,7 +96,7 @@ impl Remote {
         self.window()?.post_message(&call, "*").ok()
     }
 
-    /// Gives the figure the presses that have waited, and the focus.
+    /// Sends the queued presses to the figure, and gives it the focus.
     fn hand_over(&self) -> Option<()> {
         for count in self.waiting.take().unwrap_or_default() {
             self.press(count);
@@ -115,7 +122,8 @@ fn Presentation(context: &PageContext) -> Html {
     }
 }
 
-/// The figure. When it goes, the page moves to the step at which it was left.
+/// The frame with the figure. When the frame is removed, the page moves to the step at which the
+/// figure was left.
 #[component]
 fn Slide(context: &PageContext) -> Html {
     let frame = use_node_ref();
@@ -174,7 +182,8 @@ fn forward_keys(remote: Rc<Remote>) -> Option<EventListener> {
     ))
 }
 
-/// Gives the figure the keys once it is drawn, and follows its steps and its Escape.
+/// Listens for the figure's events. The listener hands over the keys once the figure is drawn,
+/// records each step's time in `left_at`, and calls `close` on Escape.
 fn listen(
     remote: Rc<Remote>,
     left_at: Rc<Cell<Option<Time>>>,

@@ -1,5 +1,7 @@
-//! The replays that find a run's steps: for the clicker, and for a figure whose steps the build has
-//! not stored.
+//! Finds the steps of a run by replaying it. The steps are needed by a presenter's clicker, and by
+//! a figure whose steps the build has not stored.
+//!
+//! The feature has no components. It only registers the controller `Replaying`.
 
 use crate::features::Feature;
 use quorumscope_model::state::Controller;

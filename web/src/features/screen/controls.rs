@@ -1,4 +1,5 @@
-//! The controls of a screen: its choices, and the way on.
+//! The controls of a screen: the buttons for its choices, and the button that continues to the next
+//! step.
 
 use super::ScreenPage;
 use crate::browser::window;
@@ -7,7 +8,8 @@ use quorumscope_engine::t;
 use quorumscope_model::study::{CourseAction, Phase};
 use yew::prelude::*;
 
-/// The rows below the stage. A listed choice is never strong, since that would look chosen.
+/// Renders the rows of buttons below the stage. A listed choice never has the `strong` style, which
+/// would make it look chosen.
 pub(super) fn controls(page: &ScreenPage<'_>) -> Html {
     let screen = page.screen;
     let runs = &page.study.runs;
@@ -16,7 +18,7 @@ pub(super) fn controls(page: &ScreenPage<'_>) -> Html {
     let has_rows = rows.len() > 1;
     if !is_listed {
         let is_told = runs.screen.has_cards
-            && (runs.given.as_ref()).is_some_and(|it| !screen.addressed(it).is_empty());
+            && (runs.given.as_ref()).is_some_and(|scenario| !screen.addressed(scenario).is_empty());
         let prompt = match screen.prompt.as_str() {
             "" if is_told => t!("Tap a message to change it."),
             prompt => prompt,
@@ -26,7 +28,8 @@ pub(super) fn controls(page: &ScreenPage<'_>) -> Html {
     }
     let is_open = page.study.phase == Phase::Open;
     let button = |&(label, choice): &(&str, usize)| {
-        // A press in one row keeps the entry of the other, so that is marked from the start.
+        // With several rows, a press in one row keeps the choice of the other, so the current
+        // choices are marked from the start.
         let is_chosen = (has_rows || !is_open) && runs.choice == choice;
         let pressed = is_listed.then(|| is_chosen.to_string());
         let class = classes!("button", (!is_listed && is_open).then_some("strong"));
@@ -45,7 +48,8 @@ pub(super) fn controls(page: &ScreenPage<'_>) -> Html {
     html! { <div class={classes!("screen-controls", has_rows.then_some("rows"))}>{ for rows }{ next_button(page) }</div> }
 }
 
-/// The way on. It is strong after the first result, which is the one that the screen is about.
+/// Renders the button that continues. The button is emphasised once the learner reaches the
+/// screen's first listed result, which is the one that the screen is about.
 fn next_button(page: &ScreenPage<'_>) -> Html {
     let view = &page.context.view;
     let screen = page.screen;

@@ -1,4 +1,8 @@
-//! A lesson's step in the plain layout: a text, a plain stage and the step's own controls.
+//! Shows a lesson's step as a *screen*, a plain layout that replaces the whole page.
+//!
+//! A screen has only a text, a simplified stage and the step's own buttons. The learner makes a
+//! choice, the run plays, and the result replaces the question. The tour is a lesson made of such
+//! screens.
 
 mod controls;
 mod painter;
@@ -74,13 +78,13 @@ impl<'a> ScreenPage<'a> {
         self.act(CourseAction::Open(CoursePage::Step(self.place.0, step)))
     }
 
-    /// The outcome of the learner's choice, once the run has come to it.
+    /// Returns the outcome of the learner's choice, once playback has reached it.
     fn result(&self) -> Option<&'a Outcome> {
         let is_shown = matches!(self.study.phase, Phase::Explained(_));
         self.study.runs.attempt.as_deref().filter(|_| is_shown)
     }
 
-    /// A dot for each step, and the way out.
+    /// Renders a dot for each step, and the button or link that leaves the screens.
     fn bar(&self) -> Html {
         let steps = &self.lesson.steps;
         let dot = |(index, step): (usize, &Rc<Step>)| {
@@ -97,9 +101,9 @@ impl<'a> ScreenPage<'a> {
             html! { <li><button type="button" {class} aria-label={label} aria-current={current} onclick={self.open(index)}></button></li> }
         };
         let mut later = steps.iter().enumerate().skip(self.place.1);
-        let skip = match later.find(|it| it.1.screen().is_none()) {
+        let skip = match later.find(|entry| entry.1.screen().is_none()) {
             _ if self.study.is_tour() => self.act(CourseAction::GoTo(Section::Explore)),
-            found => self.open(found.map_or(steps.len(), |it| it.0)),
+            found => self.open(found.map_or(steps.len(), |entry| entry.0)),
         };
         html! {
             <div class="screen-bar">
@@ -113,7 +117,7 @@ impl<'a> ScreenPage<'a> {
         }
     }
 
-    /// The question, until a result replaces it. Only the result is in the live region.
+    /// Renders the question, until a result replaces it. Only the result is in the live region.
     fn text(&self) -> Html {
         let runs = &self.study.runs;
         let none = Figures::default();
@@ -143,7 +147,7 @@ impl<'a> ScreenPage<'a> {
     }
 }
 
-/// One step. Its text takes the focus.
+/// The screen of one step. Its text takes the focus when it opens.
 #[component]
 fn OneScreen(context: &PageContext) -> Html {
     let text = use_node_ref();

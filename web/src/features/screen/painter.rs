@@ -1,4 +1,7 @@
-//! Paints the links and the messages of the plain stage, wherever the page has put its cards.
+//! Paints the links and messages of the plain stage, on a canvas behind the nodes' cards.
+//!
+//! The cards are HTML elements that the browser lays out, so their positions are measured from the
+//! page before each painting.
 
 use crate::browser::surface::Surface;
 use crate::browser::theme::Theme;
@@ -21,15 +24,15 @@ thread_local! {
     static SECOND: RefCell<SecondRun> = RefCell::default();
 }
 
-/// The screen's second run at an instant, if it shows two.
+/// Returns the screen's second run at the time `now`, if the screen shows two runs.
 pub(super) fn second_run(runs: &StepRuns, now: Time) -> Option<(PlainRun, Present)> {
     let scenario = runs.screen.second.as_ref()?;
-    Some(SECOND.with_borrow_mut(|it| it.at(scenario, now)))
+    Some(SECOND.with_borrow_mut(|second| second.at(scenario, now)))
 }
 
-/// The `ref` of the canvas.
+/// Returns the `ref` of the canvas.
 pub(super) fn canvas() -> NodeRef {
-    SURFACE.with_borrow(|it| it.node.clone())
+    SURFACE.with_borrow(|surface| surface.node.clone())
 }
 
 pub(super) fn paint(state: &State, theme: &Rc<Theme>) {
@@ -41,16 +44,17 @@ pub(super) fn paint(state: &State, theme: &Rc<Theme>) {
     });
 }
 
+/// Builds the scene for each shown run, from the measured positions of its cards.
 fn scene(state: &State, theme: &Theme, canvas: &NodeRef) -> Option<Scene> {
     let stage = canvas.cast::<Element>()?.parent_element()?;
     let origin = stage.get_bounding_client_rect();
     let bounds = |element: &Element| {
-        let it = element.get_bounding_client_rect();
+        let measured = element.get_bounding_client_rect();
         let edges = [
-            it.x() - origin.x(),
-            it.y() - origin.y(),
-            it.width(),
-            it.height(),
+            measured.x() - origin.x(),
+            measured.y() - origin.y(),
+            measured.width(),
+            measured.height(),
         ];
         let [x, y, w, h] = edges.map(|length| length as f32 / theme.scale);
         rect(x, y, w, h)

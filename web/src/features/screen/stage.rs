@@ -1,4 +1,5 @@
-//! The plain stage: the cards, and the messages that the learner chooses for a traitor.
+//! The plain stage of a screen: a card for each node, and buttons with which the learner chooses
+//! the messages that a traitor sends.
 
 use super::{ScreenPage, painter};
 use crate::browser::icons::icon;
@@ -12,16 +13,16 @@ use quorumscope_scene::description::describe;
 use quorumscope_session::present::Present;
 use yew::prelude::*;
 
-/// In a longer row, the count of votes has fewer words.
+/// The most cards in a row that have the full wording for their count of votes.
 const MAX_WIDE_CARDS: usize = 4;
 
-/// The classes that give an element the colour and the shape of a request.
+/// Returns the CSS classes that give an element the colour and shape of a request.
 fn look(request: &PlainRequest) -> Classes {
     let shape = request.is_round().then_some("round");
     classes!(format!("hue-{}", request.hue.0), shape)
 }
 
-/// The cards of each shown run, in front of the canvas with their links.
+/// Renders the cards of each shown run, in front of the canvas with their links.
 pub(super) fn stage(page: &ScreenPage<'_>, is_busy: bool) -> Html {
     let view = &page.context.view;
     let runs = &page.study.runs;
@@ -33,12 +34,17 @@ pub(super) fn stage(page: &ScreenPage<'_>, is_busy: bool) -> Html {
         |run: &PlainRun, present: &Present| run.cards(present, &page.screen.details, has_begun);
     let first = cards(&view.plain_run(), &view.present);
     let all = || first.iter().flatten();
-    let has_lies = all().any(|it| it.is_traitor) && all().any(|it| it.votes.is_some());
-    let addressed = runs.given.as_ref().map(|it| page.screen.addressed(it));
+    let has_lies = all().any(|card| card.is_traitor) && all().any(|card| card.votes.is_some());
+    let addressed = runs
+        .given
+        .as_ref()
+        .map(|scenario| page.screen.addressed(scenario));
     let addressed = addressed.unwrap_or_default();
     let mut columns = first[1].len().max(1);
+    // Each addressed node has one bit of the choice, which selects the client whose request the
+    // traitor sends to it.
     let message = |card: &Card| {
-        let bit = addressed.iter().position(|it| *it == card.node)?;
+        let bit = addressed.iter().position(|node| *node == card.node)?;
         let client = runs.choice >> bit & 1;
         let request = view.plain_run().request(client, &view.present);
         let class = classes!(look(&request), is_busy.then_some("sent"));
@@ -71,7 +77,8 @@ pub(super) fn stage(page: &ScreenPage<'_>, is_busy: bool) -> Html {
     }
 }
 
-/// The room for the page's own stage. That is inert here, so this speaks for it.
+/// Renders the space for the page's ordinary stage. That stage is inert on a screen, so this
+/// element describes it to screen readers.
 fn ordinary(page: &ScreenPage<'_>) -> Html {
     let view = &page.context.view;
     let labels = view
@@ -83,13 +90,13 @@ fn ordinary(page: &ScreenPage<'_>) -> Html {
         <section class="screen-stage ordinary" aria-label={t!("Stage")}>
             <div class="visually-hidden">
                 <p>{ describe(&view.present, None) }</p>
-                { for labels.map(|it| html! { <p>{ it }</p> }) }
+                { for labels.map(|label| html! { <p>{ label }</p> }) }
             </div>
         </section>
     }
 }
 
-/// One of two runs, under its label and its verdict.
+/// Renders one of two runs, under its label and its verdict.
 fn labelled(page: &ScreenPage<'_>, index: usize, rows: Html) -> Html {
     let result = page.result().and_then(|result| result.result);
     let verdict = result.and_then(|result| page.screen.verdicts(result).get(index));
@@ -102,8 +109,8 @@ fn labelled(page: &ScreenPage<'_>, index: usize, rows: Html) -> Html {
 
 fn rows(cards: &[Vec<Card>], present: &Present, message: &dyn Fn(&Card) -> Option<Html>) -> Html {
     let is_narrow = cards.iter().any(|row| row.len() > MAX_WIDE_CARDS);
-    let node = |it: &Card| {
-        html! { <li key={it.node.0.to_string()}>{ message(it) }{ card(it, it.spoken(present), is_narrow) }</li> }
+    let node = |shown: &Card| {
+        html! { <li key={shown.node.0.to_string()}>{ message(shown) }{ card(shown, shown.spoken(present), is_narrow) }</li> }
     };
     let row = |cards: &Vec<Card>| html! { <ul>{ for cards.iter().map(node) }</ul> };
     cards.iter().map(row).collect()
@@ -115,26 +122,27 @@ fn card(card: &Card, spoken: String, is_narrow: bool) -> Html {
         card.is_traitor.then_some("traitor"),
         card.is_down.then_some("down")
     );
-    let timer = card.timer.map(|it| {
-        let style = format!("--passed:{:.2}", it.passed_ms / it.length_ms.max(1.0));
-        html! { <span class="timer"><i {style}></i>{ it.text().unwrap_or_else(|| t!("timer").into()) }</span> }
+    let timer = card.timer.map(|timer| {
+        let style = format!("--passed:{:.2}", timer.passed_ms / timer.length_ms.max(1.0));
+        html! { <span class="timer"><i {style}></i>{ timer.text().unwrap_or_else(|| t!("timer").into()) }</span> }
     });
     let record = match card.executed.as_ref().filter(|_| !card.is_down) {
-        Some(it) => html! { <b class={look(it)}>{ icon("check") }{ &it.name }</b> },
+        Some(request) => html! { <b class={look(request)}>{ icon("check") }{ &request.name }</b> },
         None => card.state.into(),
     };
     html! {
         <div {class} data-node={card.node.0.to_string()} role="img" aria-label={spoken}>
             <span class="name">{ &card.name }</span>
             <span class="role">{ card.role }</span>
-            { card.votes.as_ref().map(|it| votes(it, is_narrow)) }
+            { card.votes.as_ref().map(|ballot| votes(ballot, is_narrow)) }
             { timer }
             if !card.is_traitor { <span class="record">{ record }</span> }
         </div>
     }
 }
 
-/// A box for each vote of a quorum. A traitor's vote has its dark colour inside.
+/// Renders a box for each vote of a quorum. A traitor's vote is filled with the traitor's dark
+/// colour.
 fn votes(votes: &Votes, is_narrow: bool) -> Html {
     let look = votes.request.as_ref().map(look);
     let slot = |index: usize| {

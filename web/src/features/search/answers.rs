@@ -11,13 +11,14 @@ use quorumscope_model::action::Change;
 use quorumscope_model::study::CourseAction;
 use yew::prelude::*;
 
-/// Whether its answer can be opened here, and is not among the commands already.
+/// Returns whether the question's answer can be opened here, and is not already listed among the
+/// commands.
 pub(super) fn is_offered(props: &Props, question: &Question) -> bool {
     let table = &props.failure_table;
     question.answer != Answer::FailureModels || table.enabled && !props.commands.contains(table)
 }
 
-/// A common question, with the place of its answer.
+/// Renders a common question, with the place of its answer.
 pub(super) fn question(props: &Props, question: &Question) -> Option<Html> {
     let (place, actions) = match question.answer {
         Answer::Step(id, number) => {
@@ -44,7 +45,7 @@ pub(super) fn question(props: &Props, question: &Question) -> Option<Html> {
     ))
 }
 
-/// A step of the course, by the indices of its chapter and of itself.
+/// Renders a step of the course, given the indices of its chapter and of the step.
 pub(super) fn step(props: &Props, chapter: usize, index: usize) -> Option<Html> {
     let lesson = &props.course.as_ref()?.lessons.get(chapter)?.lesson;
     let title = &lesson.steps.get(index)?.title;
@@ -54,7 +55,7 @@ pub(super) fn step(props: &Props, chapter: usize, index: usize) -> Option<Html> 
     Some(row(title, t!("Lesson"), &place, t!("Open the step"), open))
 }
 
-/// A section of the primer at this URL, or the whole primer.
+/// Renders a section of the primer at `url`, or the whole primer if the section has no anchor.
 pub(super) fn section(url: &str, section: PrimerSection) -> Html {
     let title = t(primer::opening().heading);
     let anchor = section.anchor;
@@ -71,7 +72,7 @@ pub(super) fn section(url: &str, section: PrimerSection) -> Html {
     }
 }
 
-/// The manual or the gallery of figures, which is at this URL.
+/// Renders the manual or the gallery of figures, which is at `url`.
 pub(super) fn companion(url: &str, companion: Companion) -> Html {
     html! {
         <li class="result">

@@ -9,7 +9,8 @@ use yew::prelude::*;
 /// Query words shorter than this are ignored, unless they are an abbreviation such as "QR".
 const MIN_LETTERS: usize = 3;
 
-/// Whether each word of the query begins a word of the command, in English or the current language.
+/// Returns whether each word of the query begins a word of the command, in English or the current
+/// language.
 fn matches(command: &Command, query: &str) -> bool {
     let own = [
         command.title,
@@ -35,7 +36,7 @@ fn matches(command: &Command, query: &str) -> bool {
     words.peek().is_some() && words.all(known)
 }
 
-/// Whether the query is the command's whole title, in English or the current language.
+/// Returns whether the query is the command's whole title, in English or the current language.
 pub(super) fn has_title(command: &Command, query: &str) -> bool {
     let plain = |text: &str| text.trim_matches(['…', ' ']).to_lowercase();
     [command.title, t(command.title)]
@@ -43,7 +44,8 @@ pub(super) fn has_title(command: &Command, query: &str) -> bool {
         .contains(&plain(query))
 }
 
-/// The available commands that a query finds, first the one with that title.
+/// Returns the available commands that match a query. A command whose title equals the query comes
+/// first.
 pub(super) fn find(view: &View, query: &str) -> Vec<Command> {
     let mut found = commands::all(view);
     found.retain(|command| matches(command, query));
@@ -53,18 +55,18 @@ pub(super) fn find(view: &View, query: &str) -> Vec<Command> {
     found
 }
 
-/// A command as a result.
+/// Renders a command as a search result.
 pub(super) fn result(command: &Command, act: &Callback<Action>) -> Html {
     let onclick = after_closing(act, command.actions.clone());
     html! {
         <li class="result">
-            <h2><button type="button" class="button open" aria-pressed={command.checked.map(|it| it.to_string())} {onclick}>{ t(command.title) }</button></h2>
+            <h2><button type="button" class="button open" aria-pressed={command.checked.map(|is_checked| is_checked.to_string())} {onclick}>{ t(command.title) }</button></h2>
             <span class="kind">{ t!("Command") }</span>
         </li>
     }
 }
 
-/// A click handler that closes the dialog, and then performs these actions.
+/// Returns a click handler that closes the dialog, and then performs `actions`.
 pub(super) fn after_closing(act: &Callback<Action>, actions: Vec<Action>) -> Callback<MouseEvent> {
     let act = act.clone();
     Callback::from(move |_| {

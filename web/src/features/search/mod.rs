@@ -1,5 +1,9 @@
-//! The search dialog: terms, questions, systems, presets, chapters, steps, settings, commands and the
-//! primer. Without a query it lists the glossary. It also opens for `?term=` in the address, and for a click on a term in a text.
+//! The search dialog, which finds terms, common questions, systems, presets, chapters, steps,
+//! settings, commands and sections of the primer.
+//!
+//! Without a query, the dialog lists the glossary. It also opens for `?term=` in the address, and
+//! when a term in a text is clicked. The other systems and the course's outline are downloaded only
+//! once the user starts to type.
 
 mod answers;
 mod commands;
@@ -46,7 +50,8 @@ fn Search(context: &PageContext) -> Html {
             if let Some(id) = id.as_deref() {
                 let name = glossary::find(id).map_or(id.as_str(), |term| t(term.name));
                 let name: String = name.chars().take(MAX_QUERY).collect();
-                // The next effect selects the field's text, before the new query is rendered.
+                // Set the field directly, because the next effect selects its text before the new
+                // query is rendered.
                 if let Some(field) = field.cast::<HtmlInputElement>() {
                     field.set_value(&name);
                 }
@@ -98,7 +103,8 @@ fn Search(context: &PageContext) -> Html {
     }
 }
 
-/// The outline of the course with the titles of its steps, which loads once somebody types.
+/// Returns the outline of the course with the titles of its steps, which is loaded once the user
+/// has typed.
 #[hook]
 fn use_course(typed: bool) -> Option<Shared<Curriculum>> {
     let course = use_state(|| None);
@@ -130,7 +136,8 @@ fn fetch_systems(typed: bool, rerender: &UseForceUpdateHandle) {
     }
 }
 
-/// Enter in the field opens the best result; the arrow keys move between the field and the results.
+/// Handles keys in the dialog. Enter in the field opens the best result, and the arrow keys move
+/// between the field and the results.
 #[expect(clippy::needless_pass_by_value, reason = "a listener owns its event")]
 fn navigate(event: KeyboardEvent) {
     let target = event.target_unchecked_into::<Element>();

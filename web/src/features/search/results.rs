@@ -1,4 +1,7 @@
-//! The results of a search, and what opening each of them does.
+//! Lists the results of a search, and opens the one that the user chooses.
+//!
+//! Hits come from the course's search index, and are merged with the page's commands. Opening a
+//! result may play a preset, switch the system, open a chapter or focus a setting.
 
 use super::{answers, commands};
 use crate::browser::{language, primer, tasks};
@@ -29,7 +32,7 @@ const MAX_RESULTS: usize = 30;
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct Props {
     pub(super) query: String,
-    /// How many systems are loaded: each adds presets and settings.
+    /// The number of loaded systems. Each system adds presets and settings to the results.
     pub(super) loaded: usize,
     /// The system on the stage.
     pub(super) system: &'static str,
@@ -71,7 +74,7 @@ pub(super) fn Results(props: &Props) -> Html {
     let commands: Vec<Html> = props
         .commands
         .iter()
-        .map(|it| commands::result(it, &props.act))
+        .map(|command| commands::result(command, &props.act))
         .collect();
     let (status, quiet) = status(query, &found, commands.len());
     let mut results = found.iter().take(MAX_RESULTS).filter_map(|hit| match *hit {
@@ -92,7 +95,7 @@ pub(super) fn Results(props: &Props) -> Html {
     }
 }
 
-/// The sentence above the results, and whether only screen readers need it.
+/// Returns the sentence above the results, and whether only screen readers need it.
 fn status(query: &str, found: &[Hit], commands: usize) -> (String, bool) {
     let count = found.len() + commands;
     match found.first() {
@@ -129,8 +132,10 @@ fn status(query: &str, found: &[Hit], commands: usize) -> (String, bool) {
     }
 }
 
-/// How many hits precede the commands. Enter opens the first row, so the best definition comes
-/// before the commands that share its word, unless the query is a command's whole title.
+/// Returns how many hits are listed before the commands.
+///
+/// Enter opens the first row, so the best definition comes before the commands that share its word,
+/// unless the query is a command's whole title.
 fn leading(props: &Props, found: &[Hit]) -> usize {
     let is_command = props
         .commands
@@ -144,7 +149,7 @@ fn leading(props: &Props, found: &[Hit]) -> usize {
     leading.count()
 }
 
-/// All terms by topic.
+/// Renders all glossary terms, by topic.
 fn glossary(props: &Props) -> Html {
     let term = |term: &'static Term| {
         html! { <li><button type="button" class="button" onclick={props.ask.reform(|_| t(term.name).into())}>{ t(term.name) }</button></li> }
@@ -173,7 +178,7 @@ fn result(props: &Props, entry: SearchEntry) -> Html {
     row(t(title), &kind, t(text), label, open_callback(props, entry))
 }
 
-/// A result with its title, its kind and its description, and the button that opens it.
+/// Renders a result with its title, kind and description, and the button that opens it.
 pub(super) fn row(
     title: &str,
     kind: &str,
@@ -214,7 +219,8 @@ fn definition(props: &Props, term: &'static Term) -> Html {
     }
 }
 
-/// Closes the dialog and opens an entry; anything but a chapter or a step leaves the course.
+/// Returns a callback that closes the dialog and opens `entry`. Opening anything but a chapter or a
+/// step leaves the course.
 fn open_callback(props: &Props, entry: SearchEntry) -> Callback<MouseEvent> {
     let act = props.act.clone();
     let in_course = props.in_course;
@@ -286,7 +292,8 @@ fn run_figure(act: &Callback<Action>, example: Example, term: &'static Term) {
     });
 }
 
-/// Plays a run with this panel. The example of a term has the usual panel otherwise.
+/// Plays a run with `panel` open. If no panel is given, the example of a `term` gets the scenario's
+/// default panel.
 fn play(
     act: &Callback<Action>,
     scenario: Scenario,
@@ -308,13 +315,13 @@ fn play(
     act.emit(UiAction::ScrollTo(PageRegion::Stage).into());
 }
 
-/// The chart to which a preset's English viewing hint refers.
+/// Returns the chart to which a preset's English viewing hint refers.
 fn chart_named_in(hint: &str, system: &str) -> Option<BottomPanel> {
     let mut charts = registry::system(system).charts().iter();
-    let chart = charts.find(|it| {
+    let chart = charts.find(|chart| {
         hint.split(" chart")
             .next()
-            .is_some_and(|before| before.ends_with(it.title))
+            .is_some_and(|before| before.ends_with(chart.title))
     })?;
     BottomPanel::named(chart.name, system)
 }

@@ -13,7 +13,7 @@ use quorumscope_model::edit::setup::check;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The fields of the selected latency model.
+/// Renders the menu of latency models, and the fields of the selected model.
 pub(super) fn latency_fields(context: &PageContext) -> Html {
     let latency = &context.view.scenario.latency;
     let options: Rc<[(AttrValue, AttrValue)]> = [
@@ -73,7 +73,7 @@ fn with_model(scenario: &Scenario, chosen: &str, known: &[Latency]) -> Scenario 
     })
 }
 
-/// The latency model of this name, with a typical delay of `middle`.
+/// Returns the latency model with the given name, with a typical delay of `middle`.
 fn model(name: &str, middle: Span, nodes: u16) -> Latency {
     let part = |of: u64| Span((middle.0 * of / 100 / 1000).max(1) * 1000);
     match name {
@@ -99,9 +99,12 @@ fn model(name: &str, middle: Span, nodes: u16) -> Latency {
     }
 }
 
-/// One field: its id, name, value and what it changes.
+/// A number field of a latency model: its id, label and value, and the function that sets the
+/// value.
 type LatencyField = (&'static str, &'static str, Span, fn(&mut Latency, Span));
 
+/// Returns the fields of a latency model. A minimum and a maximum push each other along, so that
+/// the range stays valid.
 fn fields(latency: &Latency) -> Vec<LatencyField> {
     match latency {
         Latency::Constant(span) => vec![("latency", text!("One-way delay"), *span, |l, v| {
@@ -180,7 +183,7 @@ fn numbers(context: &PageContext, latency: &Latency) -> Html {
         });
         let name = id.strip_prefix("latency-").map(|name| format!("{name}_"));
         let plot = plot::against(context, format!("latency.{}ms", name.unwrap_or_default()));
-        // A slider for whole milliseconds; the field takes microseconds.
+        // The slider moves in whole milliseconds, while the field accepts microseconds.
         html! {
             <NumberField key={format!("{id}-{label}")} {id} {plot} label={t(label)} unit="ms" value={span.ms()} min={if id == "latency-sd" || id == "latency-mean" { 0.001 } else { 0.0 }}
                 max=1e6 reach={(span.ms() * 1.5).max(200.0).ceil()} step=0.001 {change} leave={context.on(UiAction::LeaveField)} />
@@ -189,7 +192,7 @@ fn numbers(context: &PageContext, latency: &Latency) -> Html {
     html! { <>{ for fields(latency).into_iter().map(field) }</> }
 }
 
-/// The distribution as a small curve over the time from zero on.
+/// Draws the latency's distribution as a small curve, on a time axis that starts at zero.
 fn density_plot(latency: &Latency) -> Html {
     const W: f64 = 320.0;
     const H: f64 = 48.0;
@@ -228,7 +231,8 @@ fn density_plot(latency: &Latency) -> Html {
     }
 }
 
-/// The density curve as (milliseconds, weight) points; a single point if the latency is constant.
+/// Returns the density curve as (milliseconds, weight) points. A constant latency has a single
+/// point.
 fn density_points(latency: &Latency) -> Vec<(f64, f64)> {
     match latency {
         Latency::Constant(span) => vec![(span.ms(), 1.0)],

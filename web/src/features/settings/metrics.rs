@@ -8,7 +8,7 @@ use quorumscope_engine::text::language::numeral;
 use quorumscope_session::visibility::Fact;
 use yew::prelude::*;
 
-/// A row for each metric: its name, what it means, its value at this instant.
+/// Renders a row for each metric, with its name, its meaning and its value at the present instant.
 pub(super) fn metrics(context: &PageContext) -> Html {
     let metrics = registry::system(context.view.scenario.spec.name).metrics();
     html! {
@@ -26,14 +26,16 @@ fn row(context: &PageContext, metric: &'static Metric) -> Html {
         throughput_caveat(&context.view.scenario).filter(|_| metric.name == THROUGHPUT.name);
     html! {
         <tr key={metric.name}>
-            <th scope="row">{ t(metric.title) }<span class="means">{ t(metric.description) }{ for caveat.map(|it| format!(" {it}")) }</span></th>
+            <th scope="row">{ t(metric.title) }<span class="means">{ t(metric.description) }{ for caveat.map(|caveat| format!(" {caveat}")) }</span></th>
             <td>{ value(context, metric) }</td>
         </tr>
     }
 }
 
-/// The value with its unit, or why there is none. Metrics are global knowledge, and some count
-/// traitors, so a node's local view and an exercise have none.
+/// Renders a metric's value with its unit, or says why there is none.
+///
+/// Metrics are global knowledge, and some count traitors, so they are hidden in a node's local view
+/// and in an exercise.
 fn value(context: &PageContext, metric: &Metric) -> Html {
     let view = &context.view;
     let Some(measured) = view.world_for(Fact::GlobalState, metric.measure) else {

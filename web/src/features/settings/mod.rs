@@ -1,4 +1,8 @@
-//! The settings panel: the scenario's parameters, and its properties in theory and in this run.
+//! The Settings panel, with all of the scenario's parameters.
+//!
+//! The system's main settings come first, followed by a comparison of its properties in theory and
+//! in this run, the other settings by section, and the metrics. The fields are generated from the
+//! system's declarations. Lessons embed some of the same fields as an inset.
 
 mod latency;
 mod metrics;
@@ -35,7 +39,7 @@ impl Feature for Entry {
     }
 }
 
-/// The Settings tab: the system's main settings first, then all others by section.
+/// Renders the panel: the system's main settings first, and then all others by section.
 fn settings(context: &PageContext) -> Html {
     let spec = context.view.scenario.spec;
     let first = Field::first(spec);
@@ -73,7 +77,7 @@ fn settings(context: &PageContext) -> Html {
     }
 }
 
-/// Several fields; `leading` marks main settings.
+/// Renders several fields. `leading` marks them as main settings.
 fn field_list(context: &PageContext, these: &[Field], leading: bool) -> Html {
     let scenario = &context.view.scenario;
     let spec = scenario.spec;
@@ -86,7 +90,7 @@ fn field_list(context: &PageContext, these: &[Field], leading: bool) -> Html {
     html! { <div class="fields">{ for each }</div> }
 }
 
-/// One field; `leading` marks a main setting.
+/// Renders a field. `leading` marks it as a main setting.
 fn field(context: &PageContext, field: Field, leading: bool) -> Html {
     let spec = context.view.scenario.spec;
     match field {
@@ -116,7 +120,7 @@ fn field(context: &PageContext, field: Field, leading: bool) -> Html {
     }
 }
 
-/// The system selector, if there are several systems.
+/// Renders the menu of systems, if there are several.
 fn system(context: &PageContext) -> Html {
     let listed = systems::titles();
     if listed.len() < 2 {

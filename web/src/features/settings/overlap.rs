@@ -1,4 +1,8 @@
-//! The quorum intersection figure, which explains the quorum size.
+//! The quorum intersection figure, which explains why a quorum has the size that it has.
+//!
+//! The figure draws the nodes in a row, with two quorums that overlap as little as possible. A
+//! quorum size is safe if that overlap must contain a correct node. The user can switch to a
+//! contrasting size, and watch a preset in which an unsafe size fails.
 
 use crate::widgets::{PageContext, collapsible};
 use quorumscope_engine::base::quorum::Quorums;
@@ -37,18 +41,18 @@ impl QuorumPair {
         Self { votes, byzantine }
     }
 
-    /// The size of the intersection.
+    /// Returns the number of nodes in the intersection.
     fn shared(self) -> u32 {
         u32::try_from(self.votes.overlap()).unwrap_or(0)
     }
 
-    /// Whether the intersection always contains a correct node.
+    /// Returns whether the intersection always contains a correct node.
     fn holds(self) -> bool {
         self.votes.safe_with(self.byzantine)
     }
 
-    /// A contrasting case: the safe quorum if this one is unsafe, or else a quorum of 2f + 1 (with
-    /// one more node if that is already the quorum).
+    /// Returns a contrasting case. If this quorum is unsafe, that is the safe quorum. Otherwise it
+    /// is a quorum of 2f + 1, in a cluster with one more node if 2f + 1 is already the quorum.
     fn other(self) -> Self {
         if !self.holds() {
             let votes = Quorums::byzantine(self.votes.n);
@@ -64,7 +68,8 @@ impl QuorumPair {
         Self { votes, ..self }
     }
 
-    /// What the picture shows, in words.
+    /// Describes the picture in words. `one` and `many` are the singular and plural names of the
+    /// nodes.
     fn description(self, one: &str, many: &str) -> String {
         let Quorums { n, quorum, .. } = self.votes;
         let byzantine = self.byzantine;
@@ -111,7 +116,7 @@ pub(super) struct OverlapProps {
     votes: Quorums,
 }
 
-/// The figure, if the system uses quorums.
+/// Renders the figure, if the system uses quorums.
 pub(super) fn overlap(context: &PageContext) -> Html {
     let votes = context.view.scenario.quorums();
     let one = |votes| html! { <Overlap context={context.clone()} {votes} /> };
@@ -151,7 +156,7 @@ fn Overlap(props: &OverlapProps) -> Html {
     collapsible(&props.context, "overlap", question(run), answer)
 }
 
-/// The question that the figure answers.
+/// Returns the question that the figure answers.
 fn question(run: QuorumPair) -> String {
     let quorum = run.votes.quorum;
     let plain = 2 * run.votes.f + 1;
@@ -166,7 +171,8 @@ fn question(run: QuorumPair) -> String {
     }
 }
 
-/// A button that opens a prepared run in which such a quorum fails.
+/// Renders a button that opens a preset in which the `shown` quorum fails, if there is such a
+/// preset.
 fn failing_run_button(context: &PageContext, shown: QuorumPair) -> Html {
     let fails = |preset: &&'static Preset| {
         let votes = preset.scenario().quorums();
@@ -226,7 +232,7 @@ fn picture(pair: QuorumPair) -> Html {
     }
 }
 
-/// One node: outside the intersection, correct within it, or Byzantine within it.
+/// Draws a node, which is outside the intersection, correct within it, or Byzantine within it.
 fn voter(pair: QuorumPair, index: u32, step: f32) -> Html {
     let radius = (step * 0.4).min(MAX_RADIUS);
     let translate = format!("translate({:.2} 40)", (index as f32 + 0.5) * step);

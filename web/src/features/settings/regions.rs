@@ -1,4 +1,4 @@
-//! The region of each node, for the latency model by region.
+//! The fields that set the region of each node, when the latency model is "By region".
 
 use crate::widgets::fields::edit;
 use crate::widgets::{Choice, PageContext, collapsible};
@@ -15,7 +15,7 @@ use yew::prelude::*;
 /// The maximum number of servers listed.
 const MAX_ROWS: u16 = 16;
 
-/// A row for each node: its region and its latency from node 0.
+/// Renders a row for each node, with its region and its latency from node 0.
 pub(super) fn region_fields(context: &PageContext, latency: &Latency) -> Html {
     let Latency::Regions(regions) = latency else {
         return Html::default();

@@ -13,8 +13,8 @@ use quorumscope_session::visibility::Fact;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-/// The dropdown of removable rules. Hidden if the system has none, or in an exercise that conceals
-/// the faults.
+/// Renders the dropdown of removable rules. Renders nothing if the system has none, or in an
+/// exercise that conceals the faults.
 pub(super) fn field(context: &PageContext, parameter: &'static Parameter) -> Html {
     let scenario = &context.view.scenario;
     let spec = scenario.spec;
@@ -28,7 +28,10 @@ pub(super) fn field(context: &PageContext, parameter: &'static Parameter) -> Htm
         html! { <option key={name} value={name} selected={name == chosen}>{ rules::title(spec, name) }</option> }
     };
     let change = edit(context, SETTING, |scenario, name: &String| {
-        rules::without(scenario, rules::find(scenario.spec, name).map(|it| it.name))
+        rules::without(
+            scenario,
+            rules::find(scenario.spec, name).map(|rule| rule.name),
+        )
     });
     let rule = rules::removed(scenario);
     let onchange =

@@ -1,4 +1,5 @@
-//! Each property: whether theory guarantees it for this cluster, and its verdict in this run.
+//! Compares theory with practice: for each property, whether theory guarantees it for this cluster,
+//! and whether it has held in this run.
 
 use super::overlap::overlap;
 use crate::browser::icons::icon;
@@ -14,7 +15,8 @@ use quorumscope_model::view::View;
 use quorumscope_session::visibility::Fact;
 use yew::prelude::*;
 
-/// A table of each property's theoretical guarantee and its status in this run.
+/// Renders the table of properties, together with the quorum formula and any warning about the
+/// fault assumptions.
 pub(super) fn theory(context: &PageContext) -> Html {
     let view = &context.view;
     let assumptions = view.world_for(Fact::Faults, FaultAssumptions::of);
@@ -52,7 +54,7 @@ pub(super) fn theory(context: &PageContext) -> Html {
     }
 }
 
-/// One property: its theoretical guarantee and its status in this run.
+/// Renders a property's row, with its theoretical guarantee and its status in this run.
 fn row(view: &View, state: &PropertyStatus, Verdict { status, given }: Verdict) -> Html {
     let property = state.promise;
     let given = match given {
@@ -89,7 +91,7 @@ fn row(view: &View, state: &PropertyStatus, Verdict { status, given }: Verdict) 
     }
 }
 
-/// A verdict with its reason.
+/// Adds the reason to a verdict, as a tooltip.
 fn with_reason(property: &str, why: String, verdict: Html) -> Html {
     with_tooltip(&format!("given {property}"), verdict, why)
 }
@@ -103,6 +105,8 @@ fn unless_local_view(view: &View, shown: Html) -> Html {
     }
 }
 
+/// Renders a verdict with its icon. The text is `no` for a bad verdict, and `yes` for a good or an
+/// undecided one.
 fn verdict(good: Option<bool>, yes: &str, no: &str) -> Html {
     let (class, sign, word) = match good {
         Some(true) => ("good", "check", yes),

@@ -1,11 +1,12 @@
-//! The QR code of a link or, if the link is too long, an error and a button to shorten it.
+//! Shows the QR code of a link. If the link is too long for a code, shows an error and a button
+//! that shortens the link.
 
 use super::ShareOptions;
 use crate::widgets::qr::{QrState, square};
 use quorumscope_engine::{t, text};
 use yew::prelude::*;
 
-/// The QR code, or its error.
+/// Renders the QR code, or its error.
 pub(super) fn qr(code: &QrState, chosen: &UseStateHandle<ShareOptions>) -> Html {
     match &**code {
         None => html! { <div hidden=true></div> },

@@ -1,4 +1,7 @@
-//! The run as a figure in a web page or in notes: the kinds of embedding, and the figure's fields.
+//! The share dialog's controls for sharing the run as a figure, in a web page or in Markdown notes.
+//!
+//! The user chooses how the figure is embedded, which setting its reader can change, and which
+//! picture it shows.
 
 use super::ShareState;
 use super::options::{Embedding, InNotes, ShareOptions, change};
@@ -27,10 +30,10 @@ const KINDS_IN_NOTES: [(InNotes, &str); 3] = [
     (InNotes::Link, text!("Only a link")),
 ];
 
-/// The address of a figure, with its forms or with the reason why there are none.
+/// The address of a figure, with the drawn figure or the reason why it could not be drawn.
 pub(super) type Written = (String, Result<Drawn, String>);
 
-/// The radio buttons that choose what a web page or a note gets.
+/// Renders the radio buttons that choose how the run is embedded in a web page or in notes.
 pub(super) fn kinds(sharing: &ShareState) -> Html {
     let chosen = &sharing.chosen;
     match chosen.form {
@@ -77,7 +80,7 @@ fn radios<T: Copy + PartialEq + 'static>(
     }
 }
 
-/// A list of titled values, which writes the chosen one into the options.
+/// Renders a dropdown of titled values. Choosing a value writes it into the options with `set`.
 fn list<T: Clone + PartialEq + 'static>(
     sharing: &ShareState,
     id: &'static str,
@@ -105,7 +108,7 @@ fn list<T: Clone + PartialEq + 'static>(
     }
 }
 
-/// The fields of a figure: its setting and its picture.
+/// Renders the fields of a figure: its setting and its picture.
 pub(super) fn fields(view: &View, sharing: &ShareState) -> Html {
     let figure = &sharing.chosen.figure;
     let spec = view.scenario.spec;
@@ -146,13 +149,15 @@ pub(super) fn fields(view: &View, sharing: &ShareState) -> Html {
     }
 }
 
-/// The further positions are values of the former setting, so another setting starts without any.
+/// Changes the figure's setting. The further positions were values of the previous setting, so they
+/// are cleared.
 fn choose_setting(chosen: &mut ShareOptions, name: String) {
     chosen.figure.setting = name;
     chosen.figure.then.clear();
 }
 
-/// The field for what the figure does with its control after the last step.
+/// Renders the field for the further positions, to which the figure moves its own control after the
+/// last step.
 fn further_positions(view: &View, sharing: &ShareState) -> Html {
     let figure = &sharing.chosen.figure;
     if figure.setting == "none" {
@@ -203,7 +208,7 @@ pub(super) struct Props {
     pub(super) written: UseStateHandle<Option<Written>>,
 }
 
-/// Has a figure drawn. The code for that is in the feature `export`.
+/// An invisible component that draws the figure, using the code of the feature `export`.
 #[component]
 pub(super) fn Writer(props: &Props) -> Html {
     let has_failed = loader::use_feature(Id::Export);

@@ -1,4 +1,5 @@
-//! The picture of a figure's line of Markdown: on the site, or in a file that the author saves.
+//! Builds the line of Markdown that shows a figure as a linked picture. The picture is either
+//! published on the site, or in a file that the author saves.
 
 use crate::browser::download;
 use crate::widgets::published::{Published, use_published};
@@ -6,7 +7,8 @@ use quorumscope_engine::t;
 use quorumscope_model::state::snippet::Drawn;
 use yew::prelude::*;
 
-/// The line, once it is known where its picture is, and what saves that picture if the site lacks it.
+/// Returns the line, once the picture's location is known, and a button that saves the picture if
+/// the site does not have it.
 #[hook]
 pub(super) fn use_line(drawn: Option<&Drawn>) -> (Option<String>, Html) {
     let name = |drawn: &Drawn| format!("{}.svg", drawn.name);

@@ -1,4 +1,11 @@
-//! The share dialog: the link to the run or to the page of the course, in several forms, with a choice of what it restores.
+//! The share dialog, which turns the run, or the open page of the course, into a link.
+//!
+//! The link is offered in several formats, such as plain text, HTML, Markdown or a QR code, and the
+//! user chooses what it restores. Playback continues behind the dialog, so the time and layout are
+//! captured in a `ViewSnapshot` when the dialog opens.
+//!
+//! A link is not possible if the run is too long or the page is a local file. The dialog then
+//! suggests saving a file instead.
 
 mod code;
 mod figure;
@@ -50,7 +57,8 @@ struct ShareState {
     status: UseStateHandle<String>,
 }
 
-/// The dialog's state; opening it clears the QR code, the status and what was chosen for one run.
+/// Returns the dialog's state. Opening the dialog clears the QR code, the status and the options
+/// that applied only to the previous run.
 #[hook]
 fn use_sharing(view: &View, open: bool) -> ShareState {
     let sharing = ShareState {
@@ -97,7 +105,7 @@ fn use_snapshot(view: &View, open: bool) -> Rc<ViewSnapshot> {
     })
 }
 
-/// The page of the course that is shared, unless the run alone is.
+/// Returns the page of the course that is shared, or `None` if only the run is shared.
 fn shared_page<'a>(view: &'a View, chosen: &ShareOptions) -> Option<&'a Study> {
     view.ui
         .place
@@ -106,21 +114,22 @@ fn shared_page<'a>(view: &'a View, chosen: &ShareOptions) -> Option<&'a Study> {
         .filter(|_| !(chosen.run_alone && offers_run_alone(view)))
 }
 
-/// The open step, if it has a run whose script is no secret.
+/// Returns the state of the course, if its open step has a run whose script is not secret.
 fn step_with_run(view: &View) -> Option<&Study> {
     let study = view.ui.place.study.as_ref()?;
     let has_run = study.runs.given.is_some() && !study.step()?.withheld;
     (has_run && view.ui.allows(Fact::Script)).then_some(study)
 }
 
-/// Whether that step asks nothing more of its run. It is answered while the run still plays.
+/// Returns whether the open step's run may be shared alone, because the step asks nothing more
+/// about it. A step counts as answered while its run is still playing.
 fn offers_run_alone(view: &View) -> bool {
     step_with_run(view).is_some_and(|study| {
         view.ui.allows(Fact::Future) || matches!(study.phase, Phase::Running(_))
     })
 }
 
-/// The checkbox for a step's run, or when it will be there.
+/// Renders the checkbox for sharing only a step's run, or says when that will become possible.
 fn run_alone(view: &View, sharing: &ShareState) -> Html {
     match step_with_run(view) {
         None => Html::default(),
@@ -133,7 +142,8 @@ fn run_alone(view: &View, sharing: &ShareState) -> Html {
     }
 }
 
-/// The link with the selected options, or why there is none; empty while the dialog is closed.
+/// Returns the link with the selected options, or the reason why there is none. The link is empty
+/// while the dialog is closed.
 #[hook]
 fn use_link(
     view: &View,
@@ -171,7 +181,7 @@ fn use_link(
     )
 }
 
-/// The link's title and description; those of an exercise do not reveal the faults.
+/// Returns the link's title and description. For an exercise, they do not reveal the faults.
 fn title_and_description(view: &View, chosen: &ShareOptions) -> (String, String) {
     if let Some(study) = shared_page(view, chosen) {
         return (study.title.to_string(), format!("{}.", study.title));
@@ -221,7 +231,8 @@ fn heading(view: &View, is_page: bool, refused: Option<&'static str>) -> Html {
     }
 }
 
-/// The text to copy, with its buttons. Without one, the still of a figure is being drawn.
+/// Renders the text to copy, with its buttons. A `text` of `None` means that the still picture of a
+/// figure is being drawn.
 #[hook]
 fn use_output(
     dialog: &NodeRef,
@@ -325,7 +336,7 @@ fn Share(context: &PageContext) -> Html {
     }
 }
 
-/// `navigator` and its `share` function, if the browser has one.
+/// Returns `navigator` and its `share` function, if the browser has one.
 fn web_share_api() -> Option<(JsValue, Function)> {
     let navigator: JsValue = web_sys::window()?.navigator().into();
     let share = Reflect::get(&navigator, &"share".into()).ok()?;
@@ -336,6 +347,7 @@ fn has_web_share() -> bool {
     web_share_api().is_some()
 }
 
+/// Returns a callback that opens the browser's own share sheet, and reports the result in `status`.
 fn web_share(
     title: String,
     text: String,

@@ -1,4 +1,8 @@
-//! The share dialog's options for the link and the embedded frame.
+//! The share dialog's options, and the controls that set them.
+//!
+//! `ShareOptions` holds what the user has chosen. Its methods work out what follows from those
+//! choices, such as whether a figure is shared, where the link begins to play, and how large a
+//! frame is.
 
 use super::{ShareState, ViewSnapshot};
 use crate::widgets::NumberField;
@@ -12,7 +16,7 @@ use quorumscope_model::ui::BottomPanel;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// What a web page gets.
+/// The way in which a run is embedded in a web page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Embedding {
     /// A figure with its still, which needs a script.
@@ -23,7 +27,7 @@ pub(super) enum Embedding {
     Player,
 }
 
-/// What notes in Markdown get.
+/// The way in which a run is embedded in Markdown notes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum InNotes {
     /// A picture that links to the live figure.
@@ -37,9 +41,9 @@ pub(super) enum InNotes {
 /// The options selected in the dialog.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct ShareOptions {
-    /// Whether the link restores the time, once the user has said so.
+    /// Whether the link restores the time; `None` until the user has chosen.
     pub(super) moment: Option<bool>,
-    /// Whether it restores the layout, and the selection.
+    /// Whether the link restores the layout. `selection` says the same of the selection.
     pub(super) tabs: bool,
     pub(super) selection: bool,
     /// The height of a frame, once the user has typed one.
@@ -56,7 +60,8 @@ pub(super) struct ShareOptions {
     pub(super) frame: Frame,
     pub(super) embedding: Embedding,
     pub(super) in_notes: InNotes,
-    /// Those of a figure. Its sentence is the remark of every other form.
+    /// The options of a figure. Its caption also serves as the sender's remark in every other
+    /// format.
     pub(super) figure: FigureOptions,
 }
 
@@ -84,12 +89,14 @@ impl ShareOptions {
         self.has_note() || self.moment.unwrap_or(snapshot.is_chosen)
     }
 
-    /// Whether a remark becomes a note. The link must then open at its moment.
+    /// Returns whether the sender's remark becomes a note in the run. The link must then open at
+    /// the note's moment.
     fn has_note(&self) -> bool {
         !self.is_figure() && !self.figure.caption.trim().is_empty()
     }
 
-    /// The options for the next time that the dialog opens, when the run may be another.
+    /// Returns the options for the next time that the dialog opens, when the run may be a different
+    /// one.
     pub(super) fn for_another_run(&self, figure: FigureOptions) -> Self {
         Self {
             moment: None,
@@ -98,7 +105,7 @@ impl ShareOptions {
         }
     }
 
-    /// The options in effect. A page of the course has no figure.
+    /// Returns the options that are in effect. A page of the course cannot be shared as a figure.
     pub(super) fn applied_to(&self, is_page: bool) -> Self {
         let mut applied = self.clone();
         if is_page {
@@ -107,18 +114,19 @@ impl ShareOptions {
         applied
     }
 
-    /// Whether a figure is shared, in any form.
+    /// Returns whether a figure is shared, in any format.
     pub(super) fn is_figure(&self) -> bool {
         self.form == Format::WebPage && self.embedding != Embedding::Player
             || self.form == Format::Markdown && self.in_notes != InNotes::Link
     }
 
-    /// Whether that form needs the figure's still, or the short link that is written with it.
+    /// Returns whether the format needs the figure's still picture, or the short link that is
+    /// written with it.
     pub(super) fn is_drawn(&self) -> bool {
         self.is_figure() && (self.form == Format::Markdown || self.embedding == Embedding::Figure)
     }
 
-    /// Whether it is a linked picture.
+    /// Returns whether the figure is shared as a line of Markdown with a linked picture.
     pub(super) fn is_line(&self) -> bool {
         self.form == Format::Markdown && self.in_notes == InNotes::Picture
     }
@@ -127,14 +135,15 @@ impl ShareOptions {
         self.frame().is_some_and(|frame| frame.exercise)
     }
 
-    /// Where the link begins, if it plays a failure. In an exercise, that would give the fault away.
+    /// Returns the time just before the failure, if the link is to start playing there. An exercise
+    /// never does, since that would give the fault away.
     fn start(&self, snapshot: &ViewSnapshot) -> Option<Time> {
         snapshot
             .before_failure
             .filter(|_| !self.has_moment(snapshot) && !self.is_exercise() && !self.is_figure())
     }
 
-    /// What the link restores.
+    /// Returns the view that the link restores.
     pub(super) fn view(&self, snapshot: &ViewSnapshot) -> LinkView {
         let kept = |moment| {
             snapshot.shown.clone().keeping(KeptParts {
@@ -145,7 +154,8 @@ impl ShareOptions {
         };
         match self.start(snapshot) {
             Some(start) => kept(true).playing_from(start),
-            // A view omits the start of a run, from which the link would play past the note.
+            // Set the moment explicitly. A view omits a moment at the start of a run, and the link
+            // would then play past the note.
             None if self.has_note() => LinkView {
                 moment: Some(snapshot.now),
                 ..kept(true)
@@ -156,7 +166,8 @@ impl ShareOptions {
         }
     }
 
-    /// The size of a frame. A table, such as that of the failure models, needs room below the stage.
+    /// Returns the size of the frame. A table, such as that of the failure models, needs extra room
+    /// below the stage.
     pub(super) fn size(&self, snapshot: &ViewSnapshot) -> (u16, u16) {
         const WITH_TABLE: u16 = 960;
         if self.is_figure() {
@@ -174,14 +185,14 @@ impl ShareOptions {
         )
     }
 
-    /// The embedding options, if the link is for a frame.
+    /// Returns the embedding options, if the link is for a frame.
     pub(super) fn frame(&self) -> Option<&Frame> {
-        // A picture shows the stage as it is, so it cannot be an exercise's.
+        // A picture shows the stage as it is, so it cannot hide the faults as an exercise does.
         let framed = self.embed && self.form != Format::Picture || self.is_markup();
         (framed && !self.is_figure()).then_some(&self.frame)
     }
 
-    /// The format in use. A page of the course has no picture.
+    /// Returns the format in use. A page of the course cannot be shared as a picture.
     pub(super) fn format(&self, is_page: bool) -> Format {
         match self.form {
             Format::Picture if is_page => Format::Link,
@@ -189,13 +200,13 @@ impl ShareOptions {
         }
     }
 
-    /// Whether the format produces an iframe.
+    /// Returns whether the format produces an iframe.
     pub(super) fn is_markup(&self) -> bool {
         matches!(self.form, Format::WebPage | Format::Jupyter)
     }
 }
 
-/// A callback that edits the options and clears the outdated QR code.
+/// Returns a callback that edits the options and clears the outdated QR code.
 pub(super) fn change<E: 'static>(
     sharing: &ShareState,
     how: impl Fn(&mut ShareOptions, E) + 'static,
@@ -227,7 +238,7 @@ fn checkbox(
     }
 }
 
-/// The checkboxes for the state that the link restores.
+/// Renders the checkboxes for the state that the link restores.
 pub(super) fn boxes(sharing: &ShareState, snapshot: &ViewSnapshot) -> Html {
     let chosen = &sharing.chosen;
     let moment = chosen.has_moment(snapshot);
@@ -274,7 +285,7 @@ pub(super) fn boxes(sharing: &ShareState, snapshot: &ViewSnapshot) -> Html {
     }
 }
 
-/// The checkbox that shares a step's run instead of the step.
+/// Renders the checkbox that shares a step's run instead of the step.
 pub(super) fn run_alone(sharing: &ShareState) -> Html {
     let label = t!("Only this run, without the lesson").into();
     checkbox(
@@ -287,7 +298,8 @@ pub(super) fn run_alone(sharing: &ShareState) -> Html {
     )
 }
 
-/// The format buttons. The rare ones follow *More*, and the chosen one is always there.
+/// Renders the format buttons. The rare formats are behind *More*, but the chosen one is always
+/// visible.
 pub(super) fn forms(sharing: &ShareState, is_page: bool) -> Html {
     let offers_rare = sharing.chosen.offers_rare;
     let one = |form: Format| {
@@ -307,7 +319,7 @@ pub(super) fn forms(sharing: &ShareState, is_page: bool) -> Html {
     }
 }
 
-/// The fields of the embedding options. A page of the course has only a size.
+/// Renders the fields of the embedding options. A page of the course has only a size.
 pub(super) fn frame(sharing: &ShareState, (width, height): (u16, u16), is_page: bool) -> Html {
     let Frame {
         size: _,

@@ -1,4 +1,4 @@
-//! The run as a picture or an animation, for hosts in which no frame runs.
+//! Shares the run as a picture or an animation, for sites that cannot show a frame.
 
 use crate::features::{Id, Inset, loader};
 use crate::widgets::PageContext;

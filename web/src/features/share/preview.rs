@@ -1,10 +1,11 @@
-//! The frame as a host page will show it.
+//! A live preview of the embedded frame, as a host page will show it.
 
 use gloo_timers::callback::Timeout;
 use quorumscope_engine::t;
 use yew::prelude::*;
 
-/// How long a link must stay before the frame loads it, so that typing does not load it for each key.
+/// How long the link must stay unchanged before the frame loads it, so that typing does not reload
+/// the frame for each key.
 const DELAY_MS: u32 = 300;
 
 #[derive(PartialEq, Properties)]

@@ -7,7 +7,10 @@ use quorumscope_model::address::figure::MAX_CAPTION;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// Its field. If the run `has_link` no longer, the remark may be the cause, and so it stays.
+/// Renders the remark's field.
+///
+/// Without a link (`has_link` is false), the field is hidden only if it is empty, because the
+/// remark may be what made the link too long.
 pub(super) fn field(sharing: &ShareState, has_link: bool) -> Html {
     let oninput = change(sharing, |chosen, event: InputEvent| {
         chosen.figure.caption = event.target_unchecked_into::<HtmlInputElement>().value();

@@ -1,5 +1,8 @@
-//! The chart of a sweep. The pointer or arrow keys select a point, to show its value or open its
-//! run.
+//! The interactive chart of a sweep.
+//!
+//! The chart is an SVG that is drawn again to fit its element. The pointer or the arrow keys select
+//! a data point, which is then described in a line below the chart. A click or Enter opens the
+//! point's run.
 
 use super::{ShownSweep, cell_name, table};
 use quorumscope_engine::t;
@@ -10,12 +13,13 @@ use wasm_bindgen::closure::Closure;
 use web_sys::{Element, ResizeObserver};
 use yew::prelude::*;
 
-/// The least size at which the chart is drawn, in pixels.
+/// The smallest size at which the chart is drawn, in pixels.
 const MIN_SIZE: (f64, f64) = (240.0, 180.0);
 /// The weight of horizontal over vertical distance when finding a line chart's point nearest the
 /// pointer.
 const X_WEIGHT: f64 = 1000.0;
-/// The cursor's outline, as a relative path.
+/// The cursor's outline as a relative SVG path: around a point of a line chart, and around a number
+/// of a heat map.
 const AROUND_POINT: &str = "m-9 0a9 9 0 1 0 18 0a9 9 0 1 0-18 0";
 const AROUND_NUMBER: &str = "m-10-10a10 10 0 0 0 0 20h20a10 10 0 0 0 0-20z";
 
@@ -26,12 +30,13 @@ pub(super) struct Props {
     /// Whether results are still arriving. Screen readers then do not announce the selected point's
     /// value.
     pub(super) is_busy: bool,
-    /// Whether it stands outside the dialog.
+    /// Whether the chart is shown outside the sweep's dialog.
     #[prop_or_default]
     pub(super) is_inline: bool,
 }
 
-/// The size of an element, as it changes.
+/// Returns the size of an element, but at least `MIN_SIZE`. The component renders again when the
+/// size changes.
 #[hook]
 pub(super) fn use_size(node: NodeRef) -> (f64, f64) {
     let size = use_state_eq(|| (0, 0));
@@ -123,7 +128,8 @@ pub(super) fn Chart(props: &Props) -> Html {
     }
 }
 
-/// Draws no marks for violations, which would look like a series in a small chart.
+/// Draws the figure without the marks for violations, which would look like another series in a
+/// small chart.
 fn draw_unmarked(figure: Figure<'_>) -> Drawing {
     let mut points = figure.points.to_vec();
     points.iter_mut().for_each(|point| point.violating = 0);
@@ -145,13 +151,14 @@ fn hint(shown: &ShownSweep) -> &'static str {
 /// property, if any.
 fn open(shown: &ShownSweep, cell: Option<usize>, violating: bool) {
     let point = cell.and_then(|cell| shown.points.get(cell));
-    let run = point.and_then(|it| it.violating_run.filter(|_| violating).or(it.run));
+    let run = point.and_then(|point| point.violating_run.filter(|_| violating).or(point.run));
     if let Some((run, open)) = run.zip(shown.open.as_ref()) {
         open.emit(run);
     }
 }
 
-/// Left and right move along the first field, up and down along the second.
+/// Returns the chart's key handler. Left and right move along the first varied field, and up and
+/// down along the second.
 fn keys(props: &Props) -> Callback<KeyboardEvent> {
     let shown = Rc::clone(&props.shown);
     let selected = props.selected.clone();
@@ -160,7 +167,7 @@ fn keys(props: &Props) -> Callback<KeyboardEvent> {
             .sweep()
             .varied()
             .get(1)
-            .map_or(1, |it| it.values.len());
+            .map_or(1, |varied| varied.values.len());
         let last = (shown.points.len() / rows).saturating_sub(1);
         let (column, row) = selected.map_or((0, 0), |cell| (cell / rows, cell % rows));
         let step = usize::from(selected.is_some());
@@ -202,7 +209,7 @@ fn reading(shown: &ShownSweep, cell: usize) -> String {
     parts.extend(
         point
             .theory
-            .map(|it| t!("Closed form: {value}.", value = text(it))),
+            .map(|predicted| t!("Closed form: {value}.", value = text(predicted))),
     );
     if let Some((value, formula)) = point.second_theory {
         parts.push(format!("{formula}: {}.", text(value)));

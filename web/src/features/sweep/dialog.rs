@@ -1,4 +1,5 @@
-//! The dialog around a sweep, which first loads the metrics of its system, and the way back to it.
+//! The dialog around a sweep, and the banner that leads back to it after one of its runs was
+//! opened. The dialog first loads the metrics of the sweep's system.
 
 use crate::browser::{parts, tasks, window};
 use crate::widgets::dialog::{dismissed, use_dialog};
@@ -17,7 +18,7 @@ pub(super) fn SweepDialog(context: &PageContext) -> Html {
     let dialog = use_dialog(open);
     let request = context.view.ui.dialogs.sweep.as_ref();
     let missing = request.and_then(|request| {
-        // A sweep may turn the audit on.
+        // A sweep may turn the audit on, so the auditor is loaded too.
         let auditor =
             systems::absent_auditor().filter(|_| audit::is_offered(request.scenario.spec));
         registry::system(request.scenario.spec.name)
@@ -55,7 +56,7 @@ pub(super) fn SweepDialog(context: &PageContext) -> Html {
     }
 }
 
-/// The banner that leads back to the sweep from which a run was opened.
+/// Renders the banner that leads back to the sweep from which a run was opened.
 pub(super) fn return_banner(context: &PageContext) -> Html {
     let ui = &context.view.ui;
     let opened = ui

@@ -14,7 +14,7 @@ use yew::prelude::*;
 /// The iframe's size in the embed code, in pixels.
 const FRAME: (u16, u16) = (800, 560);
 
-/// The download buttons for the results; disabled while the sweep is running.
+/// Renders the buttons that download the results. They are disabled while the sweep is running.
 pub(super) fn downloads(shown: &Rc<ShownSweep>, job: &SweepJob) -> Html {
     let is_running = job.is_running();
     let job = job.clone();
@@ -49,7 +49,7 @@ pub(super) fn downloads(shown: &Rc<ShownSweep>, job: &SweepJob) -> Html {
     }
 }
 
-/// The link to the sweep, and the frame that embeds it.
+/// Shows the link to the sweep, and the HTML of a frame that embeds it.
 #[component]
 pub(super) fn Links(props: &Props) -> Html {
     let fields = [use_node_ref(), use_node_ref()];

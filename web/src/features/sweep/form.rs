@@ -1,4 +1,7 @@
-//! The form of a sweep: the metric, one or two fields with their values, the seeds and the title.
+//! The form of a sweep, with the metric, one or two varied fields and their values, the number of
+//! seeds and the title.
+//!
+//! A sweep is described by a JSON document, which every control edits directly.
 
 use super::{Plan, Props};
 use crate::widgets::Choice;
@@ -15,11 +18,12 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// A callback that changes the sweep's document. An invalid one is kept, and its error is shown.
+/// Returns a callback that applies `change` to the sweep's document. An invalid document is kept,
+/// and its error is shown.
 fn edit<T: 'static>(props: &Props, change: impl Fn(&mut Value, T) + 'static) -> Callback<T> {
     let request = Rc::clone(&props.request);
     props.context.act.reform(move |value| {
-        // Drops the fields of a linked document that the form cannot show.
+        // Rebuild the document, dropping any fields from a link that the form cannot show.
         let mut document = json!({ "vary": entries(&request) });
         for name in ["seeds", "metrics", "heat_map", "title"] {
             if let Some(kept) = request.document.get(name) {
@@ -35,10 +39,13 @@ fn edit<T: 'static>(props: &Props, change: impl Fn(&mut Value, T) + 'static) -> 
     })
 }
 
-/// The first two entries of `vary`.
+/// Returns the first two entries of the document's `vary` list.
 fn entries(request: &SweepRequest) -> Vec<Value> {
     let all = request.document["vary"].as_array().into_iter().flatten();
-    all.filter(|it| it.is_object()).take(2).cloned().collect()
+    all.filter(|entry| entry.is_object())
+        .take(2)
+        .cloned()
+        .collect()
 }
 
 pub(super) fn form(props: &Props, plan: &Result<Rc<Plan>, Problem>) -> Html {
@@ -59,21 +66,23 @@ pub(super) fn form(props: &Props, plan: &Result<Rc<Plan>, Problem>) -> Html {
         Ok(plan) => (plan.metric.name.to_owned(), t(plan.metric.description)),
         Err(_) => (written(&request.document["metrics"][0]), ""),
     };
-    let metric = edit(props, |it, name: String| it["metrics"] = json!([name]));
+    let metric = edit(props, |document, name: String| {
+        document["metrics"] = json!([name])
+    });
     let seeds = request
         .document
         .get("seeds")
         .map_or(DEFAULT_SEEDS.to_string(), written);
-    let set_seeds = edit(props, |it, text: String| {
-        it["seeds"] = text.trim().parse::<u64>().map_or(text.into(), Value::from);
+    let set_seeds = edit(props, |document, text: String| {
+        document["seeds"] = text.trim().parse::<u64>().map_or(text.into(), Value::from);
     });
     let second = plan
         .as_ref()
         .ok()
         .and_then(|plan| plan.empty.sweep().varied().get(1));
-    let has_choice = second.is_some_and(|it| it.values.len() <= MAX_LINES);
-    let onchange = edit(props, |it, event: Event| {
-        it["heat_map"] = event
+    let has_choice = second.is_some_and(|varied| varied.values.len() <= MAX_LINES);
+    let onchange = edit(props, |document, event: Event| {
+        document["heat_map"] = event
             .target_unchecked_into::<HtmlInputElement>()
             .checked()
             .into();
@@ -83,7 +92,9 @@ pub(super) fn form(props: &Props, plan: &Result<Rc<Plan>, Problem>) -> Html {
         .get("title")
         .map(written)
         .unwrap_or_default();
-    let set_title = edit(props, |it, text: String| it["title"] = text.into());
+    let set_title = edit(props, |document, text: String| {
+        document["title"] = text.into()
+    });
     let problem = plan.as_ref().err();
     html! {
         <div class="sweep-form" role="group" aria-label={t!("What to plot")}>
@@ -94,18 +105,18 @@ pub(super) fn form(props: &Props, plan: &Result<Rc<Plan>, Problem>) -> Html {
                 <label class="box"><input type="checkbox" checked={request.document["heat_map"] == true} {onchange} />{ t!("Heat map") }</label>
             }
             <TextField id="sweep-seeds" label={t!("Seeds")} value={seeds} change={set_seeds} hint={t!("Runs for each point.")}
-                is_invalid={problem.is_some_and(|it| it.path == "seeds")} />
+                is_invalid={problem.is_some_and(|problem| problem.path == "seeds")} />
             <TextField id="sweep-title" label={t!("Title")} value={title} change={set_title} hint=""
-                is_invalid={problem.is_some_and(|it| it.path == "title")} />
+                is_invalid={problem.is_some_and(|problem| problem.path == "title")} />
         </div>
     }
 }
 
-/// The first or the second varied field, and its values.
+/// Renders the controls for the first (`index` 0) or the second varied field and its values.
 fn varied(props: &Props, index: usize, problem: Option<&Problem>) -> Html {
     let scenario = &props.request.scenario;
     let entries = entries(&props.request);
-    let path_at = |index: usize| entries.get(index).and_then(|it| it["field"].as_str());
+    let path_at = |index: usize| entries.get(index).and_then(|entry| entry["field"].as_str());
     let path = path_at(index).unwrap_or_default().to_owned();
     let applies = |field: &SweepField| {
         let parameter = field.path.strip_prefix("workload.");
@@ -116,24 +127,26 @@ fn varied(props: &Props, index: usize, problem: Option<&Problem>) -> Html {
     for given in (0..2).filter_map(|index| SweepField::find(scenario, path_at(index)?).ok()) {
         if let Some(listed) = all
             .iter_mut()
-            .find(|it| it.standard_path() == given.standard_path())
+            .find(|field| field.standard_path() == given.standard_path())
         {
             *listed = given;
         }
     }
-    all.retain(|it| it.path == path || applies(it) && path_at(1 - index) != Some(it.path.as_str()));
-    let own = all.iter().find(|it| it.path == path);
+    all.retain(|field| {
+        field.path == path || applies(field) && path_at(1 - index) != Some(field.path.as_str())
+    });
+    let own = all.iter().find(|field| field.path == path);
     let none = (index == 1).then(|| (String::new(), t!("None").into()));
     let other = (own.is_none() && !path.is_empty()).then(|| (path.clone(), path.clone()));
     let options = none
         .into_iter()
         .chain(other)
-        .chain(all.iter().map(|it| (it.path.clone(), it.label())));
+        .chain(all.iter().map(|field| (field.path.clone(), field.label())));
     let options: Rc<[(AttrValue, AttrValue)]> = options
         .map(|(path, title)| (path.into(), title.into()))
         .collect();
-    let choose = edit(props, move |it, path: String| {
-        if let Some(vary) = it["vary"].as_array_mut() {
+    let choose = edit(props, move |document, path: String| {
+        if let Some(vary) = document["vary"].as_array_mut() {
             let replaced = index.min(vary.len())..(index + 1).min(vary.len());
             vary.splice(
                 replaced,
@@ -143,13 +156,13 @@ fn varied(props: &Props, index: usize, problem: Option<&Problem>) -> Html {
     });
     let given = entries
         .get(index)
-        .and_then(|it| it.get("values"))
+        .and_then(|entry| entry.get("values"))
         .map(written);
     let values = given
-        .or(own.map(|it| it.suggested.clone()))
+        .or(own.map(|field| field.suggested.clone()))
         .unwrap_or_default();
-    let change = edit(props, move |it, text: String| {
-        if let Some(entry) = it["vary"].get_mut(index) {
+    let change = edit(props, move |document, text: String| {
+        if let Some(entry) = document["vary"].get_mut(index) {
             entry["values"] = text.into();
         }
     });
@@ -161,7 +174,8 @@ fn varied(props: &Props, index: usize, problem: Option<&Problem>) -> Html {
         ),
         _ => (t!("Second setting"), t!("Values of the second setting"), ""),
     };
-    let is_invalid = problem.is_some_and(|it| it.message.starts_with(&format!("{path}:")));
+    let is_invalid =
+        problem.is_some_and(|problem| problem.message.starts_with(&format!("{path}:")));
     html! {
         <>
             <Choice id={format!("sweep-field-{index}")} {label} {options} value={path.clone()} stack=true change={choose} />

@@ -1,4 +1,7 @@
 //! Runs a sweep on the pool of workers, keeps its results, and shows its progress.
+//!
+//! The results outlive the workers. A sweep that was cancelled, or whose dialog was closed, can
+//! therefore continue from where it stopped.
 
 use crate::browser::pool::Pool;
 use crate::browser::window::deadline;
@@ -17,12 +20,12 @@ const REDRAW: f64 = 150.0;
 struct SweepProgress {
     document: Rc<Value>,
     results: Results,
-    /// How long its runs have taken, in milliseconds.
+    /// The time that the sweep's runs have taken so far, in milliseconds.
     elapsed: f64,
     is_cancelled: bool,
 }
 
-/// The latest valid sweep.
+/// A handle to the progress of the latest valid sweep.
 #[derive(Clone)]
 pub(super) struct SweepJob {
     state: Rc<RefCell<Option<SweepProgress>>>,
@@ -64,7 +67,7 @@ pub(super) fn use_job(empty: Option<&Results>, is_open: bool) -> SweepJob {
 }
 
 impl SweepJob {
-    /// The sweep's document, which identifies it.
+    /// Returns the sweep's document, which identifies the sweep.
     pub(super) fn key(&self) -> Option<Rc<Value>> {
         self.state
             .borrow()
@@ -94,10 +97,11 @@ impl SweepJob {
             .is_some_and(|state| !state.is_cancelled && is_due(state))
     }
 
-    /// Does the remaining runs. Results arrive in the order of jobs, so their count is the next job.
+    /// Simulates the remaining runs. Results arrive in the order of their jobs, so the number of
+    /// results is also the index of the next job.
     async fn run(self, document: Rc<Value>, is_over: Rc<Cell<bool>>) {
         let jobs = self
-            .read(|it| it.done()..it.sweep().runs())
+            .read(|results| results.done()..results.sweep().runs())
             .unwrap_or_default();
         let Ok(mut pool) = Pool::start("sweep", &document, jobs) else {
             return;
@@ -127,7 +131,7 @@ impl SweepJob {
         self.redraw.force_update();
     }
 
-    /// How far the sweep is and how fast it runs, with the button that cancels or continues it.
+    /// Renders the sweep's progress and speed, with the button that cancels or continues it.
     pub(super) fn progress(&self) -> Html {
         let state = self.state.borrow();
         let Some(state) = state.as_ref() else {

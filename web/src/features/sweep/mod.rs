@@ -1,4 +1,11 @@
-//! The view of a parameter sweep: its form, its chart as the runs arrive, its table and its exports.
+//! Parameter sweeps, which plot a metric while one or two settings vary.
+//!
+//! A `SweepRequest` from the page's state is validated into a `Plan`. `job` then simulates every
+//! combination of values with several seeds, and the chart fills in as the results arrive. Every
+//! metric is measured in the same runs, so choosing another metric needs no new simulation.
+//!
+//! The feature provides the sweep's dialog, and insets that show a chart in a lesson or in the
+//! comparison panel.
 
 mod chart;
 mod dialog;
@@ -45,7 +52,7 @@ impl Feature for Entry {
     }
 }
 
-/// The contents of the sweep's dialog.
+/// Renders the contents of the sweep's dialog.
 fn contents(context: &PageContext) -> Html {
     match context.view.ui.dialogs.sweep.clone() {
         Some(request) => html! { <SweepView context={context.clone()} {request} /> },
@@ -60,6 +67,8 @@ struct Plan {
     heat_map: bool,
 }
 
+/// Validates a request. The sweep is built without the request's `metrics`, so that it measures all
+/// of them.
 fn plan(request: &SweepRequest) -> Result<Plan, Problem> {
     let scenario = &request.scenario;
     let mut document = request.document.clone();
@@ -75,11 +84,13 @@ fn plan(request: &SweepRequest) -> Result<Plan, Problem> {
     })
 }
 
-/// The plan of a request, and whether a system that it names is still loading.
+/// Returns the plan of a request, and whether a system that the request names is still loading.
 #[hook]
 fn use_plan(request: Rc<SweepRequest>) -> (Rc<Result<Rc<Plan>, Problem>>, bool) {
-    let plan = use_memo((request, known().len()), |(it, _)| plan(it).map(Rc::new));
-    let is_loading = loader::use_system((*plan).as_ref().err().and_then(|it| it.absent));
+    let plan = use_memo((request, known().len()), |(request, _)| {
+        plan(request).map(Rc::new)
+    });
+    let is_loading = loader::use_system((*plan).as_ref().err().and_then(|problem| problem.absent));
     (plan, is_loading)
 }
 
@@ -108,7 +119,7 @@ impl ShownSweep {
         figure
     }
 
-    /// A button that opens a run, if there is one and that is allowed.
+    /// Renders a button that opens `run`, if there is a run and the page may open it.
     fn opener(&self, run: Option<u64>, label: &str) -> Html {
         let Some((run, open)) = run.zip(self.open.as_ref()) else {
             return Html::default();
@@ -130,7 +141,8 @@ fn cell_name(sweep: &Sweep, cell: u64) -> String {
     pairs.collect::<Vec<_>>().join(", ")
 }
 
-/// Closes the dialog and plays a run, as one change that can be undone.
+/// Returns a callback that closes the dialog and plays a run of the sweep, as one change that can
+/// be undone.
 fn open_run(props: &Props, plan: &Rc<Plan>) -> Callback<u64> {
     let act = props.context.act.clone();
     let request = props.request.clone();
@@ -170,7 +182,7 @@ fn SweepView(props: &Props) -> Html {
     let is_open = context.view.ui.place.dialog == Some(Dialog::Sweep);
     let (plan, is_loading) = use_plan(request.clone());
     let valid = plan.as_ref().as_ref().ok();
-    let job = use_job(valid.map(|it| &it.empty), is_open);
+    let job = use_job(valid.map(|plan| &plan.empty), is_open);
     let selected = use_state_eq(|| None::<usize>);
     use_effect_with(job.key(), {
         let selected = selected.clone();

@@ -13,8 +13,8 @@ pub(super) struct Props {
     pub(super) shown: Rc<ShownSweep>,
 }
 
-/// Sentences that explain missing data at a point: an invalid scenario, runs without a value, or
-/// runs cut short.
+/// Returns sentences that explain missing data at a point: an invalid scenario, runs without a
+/// value, or runs that were cut short.
 pub(super) fn remarks(point: &Point) -> Vec<String> {
     let runs = point.runs;
     let missing = point.runs - point.measured;
@@ -54,7 +54,7 @@ fn table(shown: &ShownSweep) -> Html {
     let second = shown.points.iter().find_map(|point| point.second_theory);
     let has_median = metric.name != VIOLATIONS.name;
     let medians = [t!("Median"), t!("10th percentile"), t!("90th percentile")];
-    let fields = sweep.varied().iter().map(|it| it.field.label());
+    let fields = sweep.varied().iter().map(|varied| varied.field.label());
     let names = medians
         .into_iter()
         .filter(|_| has_median)
@@ -69,7 +69,7 @@ fn table(shown: &ShownSweep) -> Html {
         let values = sweep
             .values(cell)
             .into_iter()
-            .map(|it| numeral(&written(it)));
+            .map(|value| numeral(&written(value)));
         let numbers = [
             point.value,
             point.band.map(|band| band[0]),
@@ -80,7 +80,11 @@ fn table(shown: &ShownSweep) -> Html {
             .filter(|_| has_median)
             .chain(has_theory.then_some(point.theory))
             .chain(second.map(|_| point.second_theory.map(|(value, _)| value)));
-        let numbers = numbers.map(|it| it.map(|it| with_unit(metric.unit, it)).unwrap_or_default());
+        let numbers = numbers.map(|number| {
+            number
+                .map(|value| with_unit(metric.unit, value))
+                .unwrap_or_default()
+        });
         let violating = (point.runs > 0)
             .then(|| t!("{part} of {all}", part = point.violating, all = point.runs));
         html! {

@@ -1,4 +1,5 @@
-//! Throughput against n for systems that run side by side: a sweep of each, in one chart.
+//! Plots throughput against the number of servers for the systems that run side by side. Each
+//! system gets its own sweep, and all share one chart.
 
 use super::chart::use_size;
 use super::job::use_job;
@@ -24,8 +25,8 @@ struct Props {
     runs: Vec<Rc<Scenario>>,
 }
 
-/// A sweep's results so far. It starts when the one `before` is complete, so that one pool of workers
-/// runs at a time.
+/// Runs a sweep, and returns its results so far. The sweep starts only when the one `before` it is
+/// complete, so that one pool of workers runs at a time.
 #[hook]
 fn use_series(empty: Option<&Results>, before: Option<&Series>) -> Option<Series> {
     let is_due = before.is_none_or(Series::is_complete);
@@ -96,12 +97,12 @@ fn table(all: &[Series]) -> Html {
     let row = |n: u16| {
         let rates = all
             .iter()
-            .map(|it| it.at(n).map_or("—".into(), |rate| decimal(rate, 1)));
+            .map(|series| series.at(n).map_or("—".into(), |rate| decimal(rate, 1)));
         html! { <tr><th scope="row">{ n }</th>{ for rates.map(|rate| html! { <td>{ rate }</td> }) }</tr> }
     };
     html! {
         <table class="verdicts" aria-label={t!("responses per second")}>
-            <thead><tr><th scope="col">{ "n" }</th>{ for all.iter().map(|it| html! { <th scope="col">{ it.title() }</th> }) }</tr></thead>
+            <thead><tr><th scope="col">{ "n" }</th>{ for all.iter().map(|series| html! { <th scope="col">{ series.title() }</th> }) }</tr></thead>
             <tbody>{ for SIZES.map(row) }</tbody>
         </table>
     }

@@ -1,4 +1,5 @@
-//! The reasons to distribute a system, each of which opens its demo.
+//! The list "Why distribute?", which gives reasons to distribute a system. Each reason opens a
+//! demo.
 
 use crate::browser::tasks;
 use crate::widgets::{PageContext, preset, topic};
@@ -6,7 +7,7 @@ use quorumscope_engine::{t, text};
 use quorumscope_model::action::{Change, UiAction};
 use yew::prelude::*;
 
-/// The preset and the question of each. The demos themselves load with their systems.
+/// The preset and the question of each demo. The demos themselves are loaded with their systems.
 const DEMOS: [[&str; 2]; 5] = [
     ["scaling", text!("What if one server cannot keep up?")],
     ["availability", text!("What if the server crashes?")],

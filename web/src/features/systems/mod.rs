@@ -43,7 +43,7 @@ fn Systems(context: &PageContext) -> Html {
     }
 }
 
-/// The systems of one topic.
+/// Renders the systems of one topic.
 fn group(context: &PageContext, topic: Topic, title: &'static str) -> Html {
     let systems = LISTED
         .iter()
@@ -69,7 +69,7 @@ fn card(context: &PageContext, listed: &'static Listed) -> Html {
     }
 }
 
-/// A thumbnail of the system's opening run, with bars in place of text.
+/// Returns a thumbnail of the system's opening run, which has bars in place of text.
 fn picture(listed: &Listed) -> Html {
     let mut pictures = LISTED.iter().zip(PICTURES.split("\n\n"));
     let own = pictures.find(|(other, _)| other.name == listed.name);

@@ -1,4 +1,6 @@
-//! The tally of votes, for the tables that show them.
+//! Counts the votes of a run (the *tally*), for the tables that show them.
+//!
+//! The feature has no components. It only registers the controller `Tallies`.
 
 use crate::features::Feature;
 use quorumscope_model::state::Controller;

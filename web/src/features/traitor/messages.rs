@@ -1,4 +1,8 @@
-//! The copies of a Byzantine node's held message, as buttons on their links.
+//! The buttons with which the user chooses what a Byzantine node sends to each recipient.
+//!
+//! The node's message is held back, with one copy for each recipient. Each copy is a button that
+//! cycles through the possible contents. The buttons lie on the links of the stage if there is
+//! room, and are repeated in a row for the keyboard.
 
 use crate::widgets::PageContext;
 use crate::widgets::tell::content_button;
@@ -15,14 +19,15 @@ use yew::prelude::*;
 /// The room for a button, in CSS pixels at the default text size.
 const BUTTON: (f32, f32) = (92.0, 48.0);
 
-/// What each recipient is to get; at first, the genuine message.
+/// Returns the content that is chosen for each recipient. At first, that is the genuine message.
 pub(super) fn chosen(view: &View) -> Vec<&'static str> {
     let pending = first(view.pending_choices());
     let id = pending.first().map(|held| held.transit.message);
-    // Another run may hold a message with the same number.
+    // Another run may hold a message with the same number, so check that the stored choices fit
+    // this message.
     let fits = |choices: &[&'static str]| {
         let mut pairs = pending.iter().zip(choices);
-        choices.len() == pending.len() && pairs.all(|(held, it)| held.choices.contains(it))
+        choices.len() == pending.len() && pairs.all(|(held, choice)| held.choices.contains(choice))
     };
     match &view.ui.tools.chosen_contents {
         Some((about, choices)) if Some(*about) == id && fits(choices) => choices.clone(),
@@ -30,7 +35,7 @@ pub(super) fn chosen(view: &View) -> Vec<&'static str> {
     }
 }
 
-/// A button for each recipient, with that recipient's short name. It steps through the choices.
+/// Returns each recipient's short name and button. A click on the button moves to the next choice.
 fn buttons(context: &PageContext) -> Vec<(String, Html)> {
     let view = &context.view;
     let pending = first(view.pending_choices());
@@ -63,7 +68,7 @@ fn buttons(context: &PageContext) -> Vec<(String, Html)> {
     (0..pending.len()).map(button).collect()
 }
 
-/// Where the buttons lie on the stage, if it has room for them.
+/// Returns the position of each button on the stage, or `None` if the stage has no room for them.
 fn places(view: &View) -> Option<Vec<Rect>> {
     let pending = first(view.pending_choices());
     let from = pending.first()?.transit.from;
@@ -74,7 +79,8 @@ fn places(view: &View) -> Option<Vec<Rect>> {
         .filter(|_| !view.ui.mode.hidden.contains(&Part::Stage))
 }
 
-/// The buttons on the stage, for the pointer. The keyboard and screen readers have [`in_row`].
+/// Renders the buttons on the stage, for the pointer. The keyboard and screen readers use
+/// [`in_row`].
 pub(super) fn on_stage(context: &PageContext) -> Option<Html> {
     let view = &context.view;
     let places = places(&context.view)?;
@@ -83,14 +89,15 @@ pub(super) fn on_stage(context: &PageContext) -> Option<Html> {
             std::rc::Rc::make_mut(tag).add_attribute("tabindex", "-1");
         }
         let middle = [place.center().x, place.center().y];
-        let [x, y] = middle.map(|it| hundredths(it * view.ui.viewport.scale));
+        let [x, y] = middle.map(|coordinate| hundredths(coordinate * view.ui.viewport.scale));
         html! { <div style={format!("left:{x}px;top:{y}px")} data-to={name}>{ button }</div> }
     };
     let all = buttons(context).into_iter().zip(places).map(placed);
     Some(html! { <div class="told" aria-hidden="true">{ for all }</div> })
 }
 
-/// The same buttons in a row. While the stage has them, the row appears only with the focus.
+/// Renders the buttons in a row. While the stage also shows them, the row appears only when it has
+/// the focus.
 pub(super) fn in_row(context: &PageContext) -> Html {
     let class = classes!("told", places(&context.view).map(|_| "spare"));
     let named = |(name, button)| html! { <div data-to={name}>{ button }</div> };

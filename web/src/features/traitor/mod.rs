@@ -1,4 +1,7 @@
-//! The user chooses on the stage what a Byzantine node sends to each recipient, and then sends it.
+//! Lets the user play a Byzantine node.
+//!
+//! When a node under the user's control is about to send a message, the message is held back and a
+//! prompt appears. The user chooses on the stage what each recipient gets, and then sends it.
 
 mod messages;
 
@@ -35,7 +38,7 @@ impl Feature for Entry {
 /// The hint that the choice can be postponed.
 const MAY_WAIT: &str = text!("Or press play: until you decide, it sends nothing.");
 
-/// The question, and the buttons that send the answer.
+/// The prompt, with its question and the buttons that send the answer.
 #[component]
 fn ByzantinePrompt(props: &PageContext) -> Html {
     let awaited = props.view.pending_choices();
@@ -77,10 +80,10 @@ fn ByzantinePrompt(props: &PageContext) -> Html {
     }
 }
 
-/// Whether the Byzantine node can still violate a property. Hidden before its first move and in a
-/// lesson, where it would give the answer away.
+/// Says whether the Byzantine node can still violate a property. This is not revealed before the
+/// node's first move, nor in a lesson, where it would give the answer away.
 fn win_status(context: &PageContext) -> Html {
-    // Also hidden once the user has won.
+    // The status is also hidden once the user has won.
     let present = &context.view.present;
     let won = present
         .properties
@@ -105,7 +108,7 @@ fn win_status(context: &PageContext) -> Html {
     html! { <p class="odds" aria-live={live} hidden={text.is_none()}>{ text }</p> }
 }
 
-/// Answers the question with these choices.
+/// Returns a callback that sends the held message, with the given content for each recipient.
 fn send(props: &PageContext, choices: Vec<&'static str>) -> Callback<()> {
     let view = Rc::clone(&props.view);
     let act = props.act.clone();
@@ -117,7 +120,8 @@ fn send(props: &PageContext, choices: Vec<&'static str>) -> Callback<()> {
 
 /// Scrolls the prompt into view, and focuses it if no other element has the focus.
 fn scroll_and_focus(element: &HtmlElement) {
-    // Either would scroll the page around a frame, which its visitor may be reading.
+    // In a frame that is not in use, scrolling or focusing would move the host page, which the
+    // visitor may be reading.
     let is_in_use = window::document().is_some_and(|document| document.has_focus() == Ok(true));
     if window::parent().is_some() && !is_in_use {
         return;
@@ -130,7 +134,7 @@ fn scroll_and_focus(element: &HtmlElement) {
     }
 }
 
-/// Whether the element is partly outside the viewport.
+/// Returns whether the element is partly outside the viewport.
 fn is_off_screen(element: &HtmlElement) -> bool {
     let root = web_sys::window()
         .and_then(|window| window.document())

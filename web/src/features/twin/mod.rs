@@ -1,4 +1,5 @@
-//! The picture of a figure with two runs.
+//! The picture of a figure that shows two runs side by side, which the code calls twins. This
+//! feature owns the canvas, and has it painted and described.
 
 use crate::browser::surface::Surface;
 use crate::browser::theme::Theme;

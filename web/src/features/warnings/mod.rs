@@ -1,4 +1,5 @@
-//! The banner that names the settings and arguments which the run ignores.
+//! The banner that names the settings and arguments that the run ignores. Closing it dismisses the
+//! warnings shown, and reveals any further ones.
 
 use crate::features::{Feature, Slot};
 use crate::widgets::PageContext;
@@ -23,19 +24,20 @@ fn Warnings(context: &PageContext) -> Html {
         .view
         .may_warn_of_inputs()
         .then_some(context.view.scenario.clone());
-    let all = use_memo(scenario, |it| {
-        it.as_deref()
+    let all = use_memo(scenario, |scenario| {
+        scenario
+            .as_deref()
             .map(ignored::ignored_inputs)
             .unwrap_or_default()
     });
     let closed = use_state(Vec::new);
-    let open = all.iter().filter(|it| !closed.contains(*it));
+    let open = all.iter().filter(|warning| !closed.contains(*warning));
     let shown: Vec<_> = open.take(MOST).cloned().collect();
     if shown.is_empty() {
         return Html::default();
     }
-    let lines = shown.iter().map(|it| {
-        html! { <li><code>{ it.path.clone() }</code>{ ": " }{ it.reason.clone() }</li> }
+    let lines = shown.iter().map(|warning| {
+        html! { <li><code>{ warning.path.clone() }</code>{ ": " }{ warning.reason.clone() }</li> }
     });
     let lines: Html = lines.collect();
     let close = move |_| closed.set([&closed[..], &shown[..]].concat());
