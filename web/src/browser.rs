@@ -1,6 +1,6 @@
-//! Wrappers of browser APIs: canvas, theme, icons, files, languages, lazy loading and the window.
+//! Wraps the browser's APIs: canvas, theme, icons, files, languages, lazy loading and the window.
 //!
-//! It may import `scene`, but no component.
+//! These modules may import `scene`, but no component.
 
 pub(crate) mod app;
 pub(crate) mod archive;

@@ -1,4 +1,4 @@
-//! Start-up: plays the run on the static page, and hands it over to the player.
+//! Starts the page, by playing the run on the static page and then handing it over to the player.
 
 pub mod boot;
 mod startup;

@@ -1,4 +1,5 @@
-//! The way into the player for event listeners and asynchronous tasks.
+//! Lets event listeners and asynchronous tasks send actions to the player, without holding a
+//! reference to it.
 
 use quorumscope_model::action::Action;
 use std::cell::RefCell;
@@ -13,7 +14,7 @@ pub(crate) fn connect(dispatch: Callback<Action>) {
     DISPATCH.set(dispatch);
 }
 
-/// Dispatches an action, after the one that is being applied.
+/// Dispatches an action. If another action is being applied, the new action follows it.
 pub(crate) fn send(action: impl Into<Action>) {
     DISPATCH.with_borrow(Clone::clone).emit(action.into());
 }

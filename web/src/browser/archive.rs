@@ -8,7 +8,7 @@ use zip::{CompressionMethod, ZipWriter};
 /// A file's path and contents.
 pub(crate) type ArchiveEntry = (String, Vec<u8>);
 
-/// A zip archive of these files; an error if a path occurs twice.
+/// Returns a zip archive of these files, or an error if a path occurs twice.
 pub(crate) fn zip(all: &[ArchiveEntry]) -> Result<Vec<u8>, String> {
     let options = SimpleFileOptions::default()
         .compression_method(CompressionMethod::Deflated)

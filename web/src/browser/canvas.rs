@@ -1,4 +1,9 @@
-//! Paints scenes on a canvas: the only place that touches a drawing context.
+//! Paints scenes on a canvas. This is the only place that touches a drawing context.
+//!
+//! A scene is a list of marks, which are paths and texts. The stage is painted in every frame, so
+//! the code avoids work where it can. It repaints only the damaged area, copies unchanged long
+//! paths from a cached backdrop, strokes consecutive lines of one style as a single path, and does
+//! not set a style that is already set.
 
 use crate::browser::theme::Theme;
 use quorumscope_scene::damage::Damage;
@@ -9,7 +14,7 @@ use std::cell::Cell;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
-/// A higher device pixel ratio is slower without looking sharper.
+/// The highest device pixel ratio that is used. A higher ratio is slower without looking sharper.
 const MAX_PIXEL_RATIO: f64 = 2.0;
 /// A filled path with more segments takes longer to paint than a copy of the canvas.
 const LONG_PATH: usize = 400;
@@ -18,7 +23,7 @@ const LONG_PATH: usize = 400;
 pub struct SceneCanvas {
     canvas: HtmlCanvasElement,
     context: CanvasRenderingContext2d,
-    /// A picture of the scene's first marks, and their number.
+    /// A cached picture of the scene's first marks, and the number of those marks.
     backdrop: (HtmlCanvasElement, Cell<usize>),
     state: ContextState,
 }
@@ -28,7 +33,7 @@ pub struct SceneCanvas {
 struct ContextState {
     fill: Cell<Option<Ink>>,
     stroke: Cell<Option<Ink>>,
-    /// Size, and whether it is bold.
+    /// The font's size, and whether it is bold.
     font: Cell<Option<(f32, bool)>>,
     align: Cell<Option<Align>>,
 }
@@ -47,18 +52,19 @@ fn update<T: Copy + PartialEq>(last: &Cell<Option<T>>, value: T) -> bool {
     last.replace(Some(value)) != Some(value)
 }
 
-/// The pixels of a canvas for each CSS pixel.
+/// Returns the number of canvas pixels per CSS pixel.
 pub(super) fn pixel_ratio() -> f64 {
     let ratio = web_sys::window().map_or(1.0, |window| window.device_pixel_ratio());
     ratio.clamp(1.0, MAX_PIXEL_RATIO)
 }
 
-/// The CSS font of a scene's text.
+/// Returns the CSS font for a scene's text.
 pub(super) fn font(size: f32, bold: bool, theme: &Theme) -> String {
     let weight = if bold { 650 } else { 450 };
     format!("{weight} {}px {}", hundredths(size), theme.font)
 }
 
+/// Returns whether a mark is so slow to paint that it is worth caching in the backdrop.
 fn is_long(mark: &Mark) -> bool {
     matches!(mark, Mark::Path { segs, fill: Some(_), .. } if segs.len() > LONG_PATH)
 }
@@ -97,7 +103,7 @@ impl LineStyle {
 }
 
 impl SceneCanvas {
-    /// Wraps a canvas element; `None` if it has no 2D context.
+    /// Wraps a canvas element. Returns `None` if the element has no 2D context.
     pub fn new(canvas: HtmlCanvasElement) -> Option<Self> {
         let backdrop = (canvas.clone_node().ok()?.dyn_into().ok()?, Cell::new(0));
         Some(Self {
@@ -108,13 +114,13 @@ impl SceneCanvas {
         })
     }
 
-    /// The element that it paints on.
+    /// Returns the canvas element.
     #[must_use]
     pub const fn element(&self) -> &HtmlCanvasElement {
         &self.canvas
     }
 
-    /// The size of the canvas in scene units, each of which covers `scale` CSS pixels.
+    /// Returns the size of the canvas in scene units, each of which covers `scale` CSS pixels.
     #[must_use]
     pub fn size(&self, scale: f32) -> (f32, f32) {
         (
@@ -123,8 +129,8 @@ impl SceneCanvas {
         )
     }
 
-    /// Replaces the picture, or only its part within `damage`. `before` is what the canvas shows,
-    /// if that has the same size and theme.
+    /// Paints `marks` in place of the current picture, or only the part within `damage`. `before`
+    /// holds the marks that the canvas shows, if they were painted with the same size and theme.
     pub fn paint(
         &self,
         marks: &[Mark],
@@ -133,6 +139,8 @@ impl SceneCanvas {
         theme: &Theme,
         scale: f32,
     ) {
+        // The backdrop covers the unchanged marks at the start of the scene, up to the last long
+        // path among them.
         let kept = marks
             .iter()
             .zip(before)
@@ -160,7 +168,7 @@ impl SceneCanvas {
         self.context.set_line_cap("round");
         self.context.set_line_join("round");
         self.context.set_text_baseline("alphabetic");
-        // Otherwise some browsers round each letter's width to whole pixels.
+        // Without this setting, some browsers round each letter's width to whole pixels.
         let _: Result<bool, JsValue> = js_sys::Reflect::set(
             &self.context,
             &"textRendering".into(),
@@ -168,7 +176,7 @@ impl SceneCanvas {
         );
         if needs_backdrop {
             self.draw(&marks[..kept], None, theme);
-            // Setting the size also clears it.
+            // Setting the size also clears the backdrop.
             backdrop.set_width(self.canvas.width());
             backdrop.set_height(self.canvas.height());
             if let Some(copy) = context_of(backdrop) {
@@ -193,7 +201,7 @@ impl SceneCanvas {
         self.context.clip();
     }
 
-    /// Paints over what the canvas shows, in its own pixels.
+    /// Paints marks over the current picture. Their coordinates are in the canvas's own pixels.
     pub(super) fn paint_over(&self, marks: &[Mark], theme: &Theme) {
         self.context.save();
         self.state.reset();
@@ -254,6 +262,7 @@ impl SceneCanvas {
         }
     }
 
+    /// Strokes the lines that have been collected in the current path, if there are any.
     fn flush_lines(&self, line: Option<LineStyle>, theme: &Theme) {
         if let Some(line) = line {
             self.context.set_global_alpha(f64::from(line.alpha));

@@ -1,6 +1,9 @@
-//! The files of the built-in course, by the identifiers of their outlines and lessons.
+//! Loads the prebuilt files of the built-in course.
 //!
-//! The split page downloads them. Any other build has the library, and makes them when asked.
+//! A curriculum has one file for its outline, and one for each lesson's text and runs. A file is
+//! named by the identifier of its outline or lesson, and is cached here once it has arrived. The
+//! split page, whose code arrives in parts, downloads the files. Any other build contains the
+//! course's library, and makes the files on demand.
 
 use super::{app, language, loader, parts, tasks, window};
 use js_sys::{Array, Reflect, Uint8Array};
@@ -21,35 +24,37 @@ thread_local! {
     static FILES: RefCell<Vec<(String, Rc<[u8]>)>> = const { RefCell::new(Vec::new()) };
 }
 
-/// A file, unless it must be [fetched](fetch) first.
+/// Returns the file with this identifier, or `None` if it must be [fetched](fetch) first.
 fn file(id: &str) -> Option<Rc<[u8]>> {
-    let known = FILES.with_borrow(|all| Some(Rc::clone(&all.iter().find(|it| it.0 == id)?.1)));
+    let known = FILES.with_borrow(|all| Some(Rc::clone(&all.iter().find(|file| file.0 == id)?.1)));
     #[cfg(not(feature = "split"))]
     let known = known.or_else(|| Some(keep(id, prebuilt::write(id)?)));
     known
 }
 
+/// Adds a file to the cache, and returns its contents.
 fn keep(id: &str, bytes: Vec<u8>) -> Rc<[u8]> {
     let bytes = Rc::from(bytes);
     FILES.with_borrow_mut(|all| all.push((id.into(), Rc::clone(&bytes))));
     bytes
 }
 
-/// Decodes a file. A damaged one is dropped, so that it is downloaded again.
+/// Decodes a file. A damaged file is dropped from the cache, so that it is downloaded again.
 fn read<T>(id: &str, decode: impl FnOnce(&[u8]) -> Option<T>) -> Option<T> {
     let value = decode(&file(id)?);
     if value.is_none() {
-        FILES.with_borrow_mut(|all| all.retain(|it| it.0 != id));
+        FILES.with_borrow_mut(|all| all.retain(|file| file.0 != id));
     }
     value
 }
 
-/// An outline, if its file is here.
+/// Returns the outline of a curriculum, if its file has arrived.
 pub(crate) fn outline(id: &str) -> Option<Curriculum> {
     read(id, prebuilt::read_outline)
 }
 
-/// As [`outline`], but a missing file is downloaded, and the wanted page is then opened again.
+/// Returns an outline like [`outline`]. If the file is missing, this also starts its download,
+/// after which the wanted page is opened again.
 pub(crate) fn outline_or_retry(id: &'static str) -> Option<Curriculum> {
     let found = outline(id);
     if found.is_none() {
@@ -69,23 +74,24 @@ pub(crate) fn retry_after(download: impl Future<Output = bool> + 'static) {
     });
 }
 
-/// Downloads an outline; false if that fails.
+/// Downloads an outline, and returns whether that succeeded.
 pub(crate) async fn fetch_outline(id: &str) -> bool {
-    // Making the tour's file plays its runs.
+    // Making the tour's file plays the tour's runs, so their system must be loaded first.
     #[cfg(not(feature = "split"))]
     parts::fetch(Absent::Whole(quorumscope_systems::first().name)).await;
     fetch(&[id.into()]).await;
     outline(id).is_some()
 }
 
-/// Selects lessons by their outlines.
+/// A filter that selects lessons by their outlines.
 pub(crate) type Wanted<'a> = &'a dyn Fn(&Lesson) -> bool;
 
 fn is_missing(entry: &Entry, wanted: Wanted<'_>) -> bool {
     prebuilt::is_outline(entry) && wanted(&entry.lesson)
 }
 
-/// A curriculum with the text and runs of the wanted lessons, if their files are here.
+/// Returns the curriculum with the text and runs of the wanted lessons filled in, or `None` if one
+/// of their files has not arrived.
 pub(crate) fn complete(curriculum: &Curriculum, wanted: Wanted<'_>) -> Option<Curriculum> {
     let mut whole = curriculum.clone();
     for entry in whole
@@ -98,7 +104,8 @@ pub(crate) fn complete(curriculum: &Curriculum, wanted: Wanted<'_>) -> Option<Cu
     Some(whole)
 }
 
-/// As [`complete`], but downloads the files; `None` if that fails.
+/// Downloads the wanted lessons, and then [completes](complete) the curriculum. Returns `None` if a
+/// download fails.
 pub(crate) async fn fetch_lessons(
     curriculum: &Curriculum,
     wanted: Wanted<'_>,
@@ -107,7 +114,12 @@ pub(crate) async fn fetch_lessons(
         .lessons
         .iter()
         .filter(|lesson| is_missing(lesson, wanted));
-    fetch(&missing.map(|it| it.lesson.id.clone()).collect::<Vec<_>>()).await;
+    fetch(
+        &missing
+            .map(|entry| entry.lesson.id.clone())
+            .collect::<Vec<_>>(),
+    )
+    .await;
     complete(curriculum, wanted)
 }
 
@@ -121,17 +133,17 @@ pub(crate) fn report_failure() {
 
 /// Closes the notice if it reports a failed download.
 pub(crate) fn dismiss_failure(notice: &mut Option<Notice>) {
-    notice.take_if(|it| it.is_lesson_failure);
+    notice.take_if(|shown| shown.is_lesson_failure);
 }
 
-/// What to say when a download has failed.
+/// Returns the message that reports a failed download.
 pub(crate) fn failure() -> String {
     window::with_cause(t!(
         "The lesson could not be loaded. Check the connection, and try again."
     ))
 }
 
-/// Downloads those of the files that are missing, all at once. A failure leaves its file missing.
+/// Downloads the missing files among `ids`, all at once. A file whose download fails stays missing.
 pub(crate) async fn fetch(ids: &[String]) {
     let language = language::current();
     let request = |id| JsFuture::from(loader::load_file(&format!("{language}-{id}.lesson.bin")));
@@ -144,7 +156,8 @@ pub(crate) async fn fetch(ids: &[String]) {
     }
 }
 
-/// A field of `chapter` in `web/boot/chapter.js`, which describes the page in the address.
+/// Returns a field of `chapter`, the object in `web/boot/chapter.js` that describes the page in the
+/// address.
 fn addressed(field: &str) -> JsValue {
     Reflect::get(&loader::property("chapter"), &field.into()).unwrap_or_default()
 }
@@ -154,17 +167,19 @@ fn addressed_list(field: &str) -> Vec<String> {
     items.iter().filter_map(|item| item.as_string()).collect()
 }
 
-/// The link to the run of the step in the address, if it may be shown before the app.
+/// Returns the link to the run of the lesson step in the address, if that run may be shown before
+/// the app has loaded.
 pub(crate) fn early_run() -> Option<String> {
     addressed("run").as_string()
 }
 
-/// Whether the address names a step whose run only the app may show.
+/// Returns whether the address names a step whose run only the fully loaded app may show.
 pub(crate) fn is_run_withheld() -> bool {
     early_run().is_none() && (!addressed_list("systems").is_empty() || awaits_feature("screen"))
 }
 
-/// What the visitor has chosen on the tour's early screen. Only the first call returns it.
+/// Returns what the visitor chose on the tour's first screen before the app had loaded. Only the
+/// first call returns the choice.
 pub(crate) fn take_early_press() -> Option<CourseAction> {
     let choice = addressed("choice").as_f64()? as usize;
     Reflect::set(
@@ -180,9 +195,11 @@ pub(crate) fn take_early_press() -> Option<CourseAction> {
     })
 }
 
-/// Whether the static page keeps room for the feature with this name.
+/// Returns whether the static page reserves room for the feature with this name.
 pub(crate) fn awaits_feature(name: &str) -> bool {
-    addressed_list("features").iter().any(|it| it == name)
+    addressed_list("features")
+        .iter()
+        .any(|feature| feature == name)
 }
 
 /// Loads the files and systems of the page in the address, so that the app opens with it.
@@ -190,7 +207,8 @@ pub(crate) async fn fetch_addressed() {
     fetch(&addressed_list("files")).await;
     for name in addressed_list("systems") {
         if let Some(system) = LISTED.iter().find(|listed| listed.name == name) {
-            // The lesson reports a system that is still missing.
+            // A failure can be ignored here, because the lesson reports any system that is still
+            // missing.
             parts::fetch(Absent::Whole(system.name)).await;
         }
     }

@@ -1,8 +1,8 @@
-//! Texts by key in IndexedDB, which has room for far more than local storage.
+//! Stores texts by key in IndexedDB, which has far more room than local storage.
 //!
 //! A change is first kept in memory, where reads already see it. [`Database::flush`] writes all
 //! pending changes in one transaction, so they are stored together or not at all. After a failure
-//! they stay pending, and the next flush tries them again.
+//! the changes stay pending, and the next flush tries them again.
 
 use super::js::method;
 use js_sys::{Array, Promise, Reflect};
@@ -31,7 +31,8 @@ fn field(object: &JsValue, name: &str) -> Result<JsValue, JsValue> {
     Reflect::get(object, &name.into())
 }
 
-/// Waits until a request or a transaction calls one of two handlers.
+/// Waits until a request or a transaction calls its handler named `success` or its handler named
+/// `failure`.
 async fn outcome(target: &JsValue, success: &str, failure: &str) -> Result<JsValue, JsValue> {
     let promise = Promise::new(&mut |resolve, reject| {
         drop(Reflect::set(target, &success.into(), &resolve));
@@ -40,12 +41,13 @@ async fn outcome(target: &JsValue, success: &str, failure: &str) -> Result<JsVal
     JsFuture::from(promise).await
 }
 
-/// The result of a request.
+/// Waits for the result of a request.
 async fn result(request: &JsValue) -> Result<JsValue, JsValue> {
     outcome(request, "onsuccess", "onerror").await?;
     field(request, "result")
 }
 
+/// Opens the database, and creates its object store on first use.
 async fn connect() -> Result<JsValue, JsValue> {
     let factory = field(&js_sys::global(), "indexedDB")?;
     let request = method(&factory, "open", &[NAME.into()])?;
@@ -62,13 +64,14 @@ async fn connect() -> Result<JsValue, JsValue> {
     result(&request).await
 }
 
-/// The range of the keys that begin with a prefix.
+/// Returns the range of the keys that begin with a prefix.
 fn range(prefix: &str) -> Result<JsValue, JsValue> {
     let bounds = [prefix.into(), format!("{prefix}\u{ffff}").into()];
     method(&field(&js_sys::global(), "IDBKeyRange")?, "bound", &bounds)
 }
 
-/// The keys (with `getAllKeys`) or the texts (with `getAll`) of the entries with a prefix.
+/// Lists the keys (if `getter` is `getAllKeys`) or the texts (if it is `getAll`) of the entries
+/// with a prefix.
 async fn list(store: &JsValue, getter: &str, prefix: &str) -> Result<Vec<String>, JsValue> {
     let all = result(&method(store, getter, &[range(prefix)?])?).await?;
     let all = Array::from(&all).to_vec().into_iter();
@@ -92,8 +95,8 @@ impl Database {
         method(&transaction?, "objectStore", &[STORE.into()])
     }
 
-    /// The entries whose keys begin with a prefix. If the storage is blocked, only the pending
-    /// ones are found.
+    /// Returns the entries whose keys begin with a prefix. If the storage is blocked, only the
+    /// pending entries are found.
     pub(crate) async fn read(&self, prefix: &str) -> BTreeMap<String, String> {
         let mut entries = self.stored(prefix).await.unwrap_or_default();
         for (key, change) in self.pending.borrow().iter() {
@@ -114,8 +117,8 @@ impl Database {
         Ok(keys.into_iter().zip(texts).collect())
     }
 
-    /// Deletes the entries with the prefix `parts` whose keys no text with the prefix `owners`
-    /// contains. One transaction reads and deletes, so no other tab can write in between.
+    /// Deletes the entries under the prefix `parts` whose keys occur in no text under the prefix
+    /// `owners`. A single transaction reads and deletes, so no other tab can write in between.
     pub(crate) async fn delete_unused(&self, parts: &str, owners: &str) -> Result<(), JsValue> {
         let store = self.begin("readwrite").await?;
         let owners = list(&store, "getAll", owners).await?;
@@ -127,12 +130,12 @@ impl Database {
         Ok(())
     }
 
-    /// Sets the text of a key, with the next flush.
+    /// Sets the text of a key. The next flush stores the change.
     pub(crate) fn put(&self, key: &str, text: &str) {
         self.change(key, Some(text.into()));
     }
 
-    /// Deletes a key, with the next flush.
+    /// Deletes a key. The next flush stores the change.
     pub(crate) fn delete(&self, key: &str) {
         self.change(key, None);
     }
@@ -143,12 +146,12 @@ impl Database {
         self.pending.replace(pending);
     }
 
-    /// Whether closing the page now would lose a text.
+    /// Returns whether closing the page now would lose a text.
     pub(crate) fn has_unsaved(&self) -> bool {
         self.pending.borrow().values().any(Option::is_some)
     }
 
-    /// Whether the browser refused the last flush.
+    /// Returns whether the browser refused the last flush.
     pub(crate) fn has_failed(&self) -> bool {
         self.has_failed.get()
     }
@@ -174,6 +177,7 @@ impl Database {
         is_written
     }
 
+    /// Writes `changes` in one transaction, which is aborted if any of them fails.
     async fn write(&self, changes: &Changes) -> Result<(), JsValue> {
         let store = self.begin("readwrite").await?;
         let transaction = field(&store, "transaction")?;

@@ -6,11 +6,11 @@ use js_sys::{Array, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, Url};
 
-/// How long a download may take to begin, in milliseconds. A browser may first ask the user, and
-/// tells the page nothing.
+/// How long a download may take to begin, in milliseconds. A browser may ask the user first, and
+/// does not tell the page when the download starts.
 const START_MS: u32 = 60_000;
 
-/// A file with these contents.
+/// Returns a `Blob` with these contents and this media type.
 pub(crate) fn blob(bytes: &[u8], media_type: &str) -> Result<Blob, JsValue> {
     let options = BlobPropertyBag::new();
     options.set_type(media_type);
@@ -52,10 +52,10 @@ pub(crate) fn save_or_explain(name: &str, text: &str) {
     }
 }
 
-/// The start of every CSV file. Without it, Excel does not read one as UTF-8.
+/// The start of every CSV file. Without this mark, Excel does not read the file as UTF-8.
 pub(crate) const BYTE_ORDER_MARK: &str = "\u{feff}";
 
-/// A CSV file for a spreadsheet, from a string or a blob.
+/// Returns a CSV file for a spreadsheet. `table` is a string or a blob.
 pub(crate) fn csv(table: &JsValue) -> Result<Blob, JsValue> {
     let options = BlobPropertyBag::new();
     options.set_type("text/csv");

@@ -1,4 +1,8 @@
-//! Keeps the drafts of programs in local storage, or in memory while that is full, blocked or unreadable.
+//! Keeps the drafts of students' programs in local storage.
+//!
+//! If the storage is full, blocked or unreadable, the drafts stay in memory instead, and the
+//! browser asks before the page is closed. Each draft has an owner, so that students who share a
+//! browser see only their own drafts.
 
 use super::lms::Package;
 use super::{saving, window};
@@ -10,21 +14,24 @@ use std::cell::{OnceCell, RefCell};
 
 thread_local! {
     static UNSAVED: RefCell<Vec<ProgramDraft>> = const { RefCell::new(Vec::new()) };
-    /// An unsaved draft outlasts its lab, so the question before closing must do so too.
+    /// The listener that asks before the page is closed. It lives here because an unsaved draft
+    /// outlasts its lab.
     static UNLOAD_GUARD: OnceCell<Option<EventListener>> = const { OnceCell::new() };
 }
 
-/// `None` if the entry is unreadable; such an entry is never overwritten.
+/// Returns the stored drafts, or `None` if the entry is unreadable. An unreadable entry is never
+/// overwritten.
 fn stored() -> Option<Drafts> {
     serde_json::from_str(window::stored(KEY).as_deref().unwrap_or("[]")).ok()
 }
 
 fn with_unsaved(mut drafts: Drafts) -> Drafts {
-    UNSAVED.with_borrow(|all| all.iter().rev().for_each(|it| drafts.save(it, None)));
+    UNSAVED.with_borrow(|all| all.iter().rev().for_each(|draft| drafts.save(draft, None)));
     drafts
 }
 
-/// Who owns the drafts that go with some progress.
+/// Returns the owner of the drafts that belong with this course progress. A learner ID from a
+/// learning management system takes precedence over the student in the progress.
 pub(crate) fn owner(progress: &Progress) -> String {
     let learner = Package::launched().map(|package| package.learner.id);
     match learner.filter(|id| !id.is_empty()) {
@@ -33,12 +40,12 @@ pub(crate) fn owner(progress: &Progress) -> String {
     }
 }
 
-/// The drafts of one owner, including those of other tabs.
+/// Returns the drafts of one owner, including those that other tabs have stored.
 pub(crate) fn read(owner: &str) -> Drafts {
     with_unsaved(stored().unwrap_or_default()).of(owner)
 }
 
-/// Whether drafts in lessons go with some progress.
+/// Returns whether the owner of this course progress has any drafts in lessons.
 pub(crate) fn has_any(progress: &Progress) -> bool {
     read(&owner(progress))
         .0
@@ -54,29 +61,32 @@ pub(crate) fn adopt(progress: &Progress) {
     }
 }
 
-/// Gives the drafts that go with some progress to the owner of other progress, for good.
+/// Permanently gives the drafts of the owner of `from` to the owner of `to`.
 pub(crate) fn transfer(from: &Progress, to: &Progress) {
     if has_any(from) {
         update(|drafts| drafts.transfer(&owner(from), &owner(to)));
     }
 }
 
-/// Changes the drafts and stores them.
+/// Applies `change` to the drafts and stores them. Drafts that cannot be stored stay in memory.
 pub(crate) fn update(change: impl FnOnce(&mut Drafts)) {
     let before = stored();
     let mut drafts = with_unsaved(before.clone().unwrap_or_default());
     change(&mut drafts);
     let write = |drafts: &[ProgramDraft]| {
-        before.is_some() && serde_json::to_string(drafts).is_ok_and(|it| saving::write(KEY, &it))
+        before.is_some()
+            && serde_json::to_string(drafts).is_ok_and(|json| saving::write(KEY, &json))
     };
     let is_saved = write(&drafts.0);
     let before = before.unwrap_or_default();
-    drafts.0.retain(|it| !is_saved && !before.0.contains(it));
+    drafts
+        .0
+        .retain(|draft| !is_saved && !before.0.contains(draft));
     UNSAVED.set(drafts.0);
     UNLOAD_GUARD.with(|guard| _ = guard.get_or_init(|| saving::guard_unload(has_unsaved)));
 }
 
-/// Whether a draft would be lost with this page.
+/// Returns whether closing the page would lose a draft.
 pub(crate) fn has_unsaved() -> bool {
     UNSAVED.with_borrow(|all| !all.is_empty())
 }

@@ -1,4 +1,5 @@
-//! The browser as the model reads it.
+//! Implements the model's `Environment` for the browser. The model reads the clock, the address,
+//! the storage and the user's preferences only through this trait.
 
 use super::{theme, window};
 use quorumscope_model::state::Environment;

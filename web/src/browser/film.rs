@@ -1,4 +1,9 @@
-//! Records a run as a video or GIF, by having the page render each frame.
+//! Records a run as a video or a GIF, by having the page render each frame.
+//!
+//! The caller describes a [`Clip`], a list of instants with durations and captions. For each frame,
+//! this module makes the page seek to the instant and waits until the stage is painted. It then
+//! copies the stage onto a canvas of its own, and adds the phase bar and the captions. A GIF is
+//! encoded frame by frame, and a video is recorded in real time by the browser's `MediaRecorder`.
 
 mod captions;
 mod gif_encoder;
@@ -29,16 +34,17 @@ use web_sys::{
     Window,
 };
 
-/// In pixels.
+/// The maximum width of a stage in a film, in pixels. The two heights below are in pixels too.
 const MAX_STAGE_WIDTH: f64 = 720.0;
 const CAPTION_HEIGHT: f64 = 44.0;
 const TITLE_HEIGHT: f64 = 26.0;
-/// The least time of a GIF's frame, in milliseconds.
+/// The duration below which the frames of a GIF are merged, in milliseconds.
 const GIF_FRAME_MS: u32 = 100;
 const VIDEO_FPS: f64 = 30.0;
 const CAPTION_FONT: &str = "15px";
 
-/// Whether the browser can record video. GIFs are encoded in this module, so they always work.
+/// Returns whether the browser can record video. GIFs are encoded in this module, so they always
+/// work.
 pub(crate) fn can_record_video() -> bool {
     let has = |of: &JsValue, name: &str| Reflect::has(of, &name.into()).unwrap_or(false);
     let canvas = Reflect::get(&js_sys::global(), &"HTMLCanvasElement".into());
@@ -47,13 +53,13 @@ pub(crate) fn can_record_video() -> bool {
         && canvas.is_ok_and(|canvas| has(&canvas, "captureStream"))
 }
 
-/// One picture of a film.
+/// A single picture of a film.
 #[derive(Clone)]
 pub(crate) struct Frame {
     pub(crate) at: Time,
-    /// For how long it stays, in milliseconds.
+    /// How long the picture stays, in milliseconds.
     pub(crate) ms: u32,
-    /// Its caption; `None` for that of the paused page.
+    /// The frame's caption, or `None` to use the caption that the paused page shows.
     pub(crate) caption: Option<Rc<str>>,
 }
 
@@ -63,7 +69,7 @@ pub(crate) struct Clip<'a> {
     pub(crate) stages: Vec<(HtmlCanvasElement, String)>,
     /// The scenario's notes, shown as captions.
     pub(crate) notes: Vec<Note>,
-    /// In order, and at least one.
+    /// The frames in order. There must be at least one.
     pub(crate) frames: Vec<Frame>,
     /// Makes the page render an instant.
     pub(crate) seek: &'a dyn Fn(Time),
@@ -72,15 +78,16 @@ pub(crate) struct Clip<'a> {
 }
 
 impl Clip<'_> {
-    /// The first and the last instant, in microseconds.
+    /// Returns the first and the last instant of the clip, in microseconds.
     fn range(&self) -> (f64, f64) {
-        let [from, to] =
-            [self.frames.first(), self.frames.last()].map(|it| it.map_or(0, |it| it.at.0));
+        let [from, to] = [self.frames.first(), self.frames.last()]
+            .map(|frame| frame.map_or(0, |frame| frame.at.0));
         (from as f64, to as f64)
     }
 
-    /// Makes the page render an instant at this progress, and waits until it is painted. An exact
-    /// frame also waits for a long seek and for the verdict.
+    /// Reports `progress`, makes the page render the instant `at`, and waits until it is painted.
+    /// If `is_exact` is true, this also waits for a long seek and for the verdict. Fails if the
+    /// user cancels.
     async fn show(&self, at: Time, progress: f64, is_exact: bool) -> Result<(), JsValue> {
         PAINTED.take();
         (self.seek)(at);
@@ -101,7 +108,8 @@ thread_local! {
     static PAINTED: RefCell<(Option<Rc<View>>, bool)> = RefCell::default();
 }
 
-/// Notes what the page has painted. Films are made only from dialogs.
+/// Records what the page has just painted. The view is kept only while a dialog is open, because
+/// films are made only from dialogs.
 pub(crate) fn note_paint(state: &State) {
     let view = state.ui.place.dialog.map(|_| Rc::clone(&state.view));
     PAINTED.set((view, still::is_view_final(state)));
@@ -137,7 +145,7 @@ struct Compositor {
 }
 
 impl Compositor {
-    /// Shows the first frame, and measures it.
+    /// Shows the clip's first frame, and measures the page to choose the size of the film.
     async fn start(clip: &Clip<'_>) -> Result<Self, JsValue> {
         clip.show(clip.frames.first().ok_or("no frame")?.at, 0.0, true)
             .await?;
@@ -242,17 +250,17 @@ impl Compositor {
     }
 }
 
-/// Whether a line in the context's font leaves a margin on its canvas.
+/// Returns whether a line of text in the context's font fits on the canvas with a margin.
 fn fits(context: &CanvasRenderingContext2d, line: &str) -> bool {
     let room = context
         .canvas()
-        .map_or(0.0, |canva| f64::from(canva.width()) - 24.0);
+        .map_or(0.0, |canvas| f64::from(canvas.width()) - 24.0);
     context
         .measure_text(line)
         .is_ok_and(|size| size.width() <= room)
 }
 
-/// The time and the caption below the page's stage.
+/// Returns the time and the caption that the page shows below its stage.
 fn page_caption() -> Result<String, JsValue> {
     let document = window()?.document().ok_or("no document")?;
     let text = |part| document.query_selector(part).ok()??.text_content();
@@ -260,7 +268,8 @@ fn page_caption() -> Result<String, JsValue> {
     Ok(parts.join("  ").trim().into())
 }
 
-/// The frames of a GIF: one that is too short takes the time of the next, if that has its caption.
+/// Returns the frames for a GIF. A frame that is too short absorbs the next one, if that is short
+/// too and has the same caption.
 fn thinned(frames: &[Frame]) -> Vec<Frame> {
     let mut all: Vec<Frame> = Vec::new();
     for frame in frames {
@@ -296,11 +305,12 @@ pub(crate) async fn gif(clip: &Clip<'_>) -> Result<Blob, JsValue> {
     download::blob(&encoder.finish().map_err(to_js)?, "image/gif")
 }
 
-/// Draws the frames as their time comes. A slow device skips some, but the last has all its time.
+/// Draws the frames in real time. A slow device skips some frames, but the last frame always gets
+/// its full duration.
 async fn perform(clip: &Clip<'_>, compositor: &Compositor) -> Result<(), JsValue> {
     let (last, earlier) = clip.frames.split_last().ok_or("no frame")?;
     let clock = window()?.performance().ok_or("no clock")?;
-    let length = f64::from(earlier.iter().map(|it| it.ms).sum::<u32>());
+    let length = f64::from(earlier.iter().map(|frame| frame.ms).sum::<u32>());
     let began = clock.now();
     let mut end = 0.0;
     for frame in earlier {

@@ -1,4 +1,5 @@
-//! The files and folders that a user drops or chooses, with the files inside each folder.
+//! Lists the files that a user drops on the page or chooses in a file picker, including the files
+//! inside folders.
 
 use super::js::method;
 use js_sys::{Array, Promise, Reflect};
@@ -21,7 +22,8 @@ pub(crate) enum FileSource {
 }
 
 impl FileSource {
-    /// The files and folders of a drop or paste. They are only accessible during the event.
+    /// Returns the files and folders of a drop or a paste. Call this during the event, since the
+    /// browser gives no access afterwards.
     pub(crate) fn from_transfer(data: &DataTransfer) -> Vec<Self> {
         let item = |item: JsValue| match method(&item, "webkitGetAsEntry", &[]) {
             Ok(entry) if is_folder(&entry) => Some(Self::Dropped(entry)),
@@ -34,7 +36,7 @@ impl FileSource {
         items.iter().filter_map(item).collect()
     }
 
-    /// The selection of a file or folder picker.
+    /// Returns the selection of a file or folder picker.
     pub(crate) fn picked(list: &FileList) -> Vec<Self> {
         let files: Vec<File> = (0..list.length()).filter_map(|at| list.get(at)).collect();
         if files.first().is_some_and(|file| !path(file).is_empty()) {
@@ -55,9 +57,10 @@ impl FileSource {
         }
     }
 
-    /// Its files with their paths, in the order of the names and without hidden ones.
+    /// Returns the files with their paths, sorted by name and without hidden files. A file is
+    /// `None` if the browser cannot open it.
     ///
-    /// A file is `None` if the browser cannot open it.
+    /// Fails if a folder has too many entries.
     pub(crate) async fn files(&self) -> Result<Vec<(String, Option<File>)>, String> {
         let mut files = match self {
             Self::File(file) => vec![(file.name(), Some(file.clone()))],
@@ -74,6 +77,7 @@ impl FileSource {
     }
 }
 
+/// Collects the visible files in a dropped folder and its subfolders.
 async fn walk(folder: &JsValue) -> Result<Vec<(String, Option<File>)>, String> {
     let mut stack = vec![(text(folder, "name"), folder.clone())];
     let mut files = Vec::new();
@@ -101,7 +105,7 @@ async fn walk(folder: &JsValue) -> Result<Vec<(String, Option<File>)>, String> {
     Ok(files)
 }
 
-/// The entries of a folder, which the browser gives in batches.
+/// Reads all entries of a folder, which the browser delivers in batches.
 async fn entries(folder: &JsValue) -> Option<Vec<JsValue>> {
     let reader = method(folder, "createReader", &[]).ok()?;
     let mut all = Vec::new();
@@ -131,7 +135,7 @@ fn too_many_files() -> String {
     )
 }
 
-/// Whether an entry is hidden, or the metadata that macOS adds to archives.
+/// Returns whether an entry is hidden, or is the metadata that macOS adds to archives.
 fn is_hidden(name: &str) -> bool {
     name.starts_with('.') || name == "__MACOSX"
 }

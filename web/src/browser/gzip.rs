@@ -9,7 +9,7 @@ use web_sys::{
     Blob, ReadableStream, ReadableStreamDefaultReader, ReadableStreamReadResult, Response,
 };
 
-/// Whether the browser has `CompressionStream`.
+/// Returns whether the browser has `CompressionStream`.
 pub(crate) fn is_supported() -> bool {
     Reflect::has(&js_sys::global(), &"CompressionStream".into()).unwrap_or(false)
 }
@@ -21,7 +21,8 @@ pub(crate) async fn compress(file: &Blob) -> Result<Blob, JsValue> {
     JsFuture::from(compressed.blob()?).await?.dyn_into()
 }
 
-/// The bytes of a file that may be compressed with gzip.
+/// Reads the bytes of a file, and decompresses them if they are in gzip format. Fails if the result
+/// would be too large.
 pub(crate) async fn bytes_of(file: Blob) -> Result<Vec<u8>, JsValue> {
     let too_long = || JsValue::from(t!("is longer than 64 MB: record a shorter time range"));
     let limit = MAX_BYTES as f64;
@@ -36,7 +37,7 @@ pub(crate) async fn bytes_of(file: Blob) -> Result<Vec<u8>, JsValue> {
     Ok(Uint8Array::new(&JsFuture::from(plain.array_buffer()).await?).to_vec())
 }
 
-/// Decompresses a file; `None` as soon as the output exceeds `limit` bytes.
+/// Decompresses a file. Returns `None` as soon as the output exceeds `limit` bytes.
 async fn gunzip(file: &Blob, limit: f64) -> Result<Option<Blob>, JsValue> {
     let stream = pipe_through_gzip(file, "DecompressionStream")?;
     let reader: ReadableStreamDefaultReader = stream.get_reader().unchecked_into();

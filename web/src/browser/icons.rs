@@ -5,7 +5,7 @@ use quorumscope_scene::shapes::{colour, letter_offset, letter_size, shape, style
 use quorumscope_session::marks::TickKind;
 use yew::prelude::*;
 
-/// A decorative line icon, by name.
+/// Returns the decorative line icon with this name. An unknown name yields an empty icon.
 pub fn icon(name: &str) -> Html {
     let path = match name {
         "play" => "M7 4.5v15l12-7.5z",
@@ -49,7 +49,7 @@ pub fn icon(name: &str) -> Html {
     }
 }
 
-/// The icon of a message kind: its shape, colour and letter.
+/// Returns the icon of a message kind, with its shape, colour and letter.
 pub fn message_icon(spec: &Spec, kind: u8, letter: char) -> Html {
     let (hue, kind) = style(spec, kind);
     let points = svg_points(&shape(kind), 12.0, 9.0);
@@ -69,8 +69,9 @@ pub fn message_icon(spec: &Spec, kind: u8, letter: char) -> Html {
     }
 }
 
-/// Returns the icon of a kind of message beside its name, where it needs no letter. A vote
-/// stands in a ring like those around the nodes; `ring` says whether that is closed.
+/// Returns the icon of a message kind for use beside its name, where it needs no letter. If `ring`
+/// is given, the icon is a vote inside a ring like those around the nodes, and the value says
+/// whether the ring is closed.
 pub fn glyph_icon(spec: &Spec, kind: u8, ring: Option<bool>) -> Html {
     let (hue, kind) = style(spec, kind);
     let radius = if ring.is_some() { 5.0 } else { 8.0 };
@@ -86,14 +87,15 @@ pub fn glyph_icon(spec: &Spec, kind: u8, ring: Option<bool>) -> Html {
     }
 }
 
-/// The icon of a message kind that is drawn as an arrow in its colour.
+/// Returns the icon of a message kind that is drawn as an arrow in its colour.
 pub fn arrow_icon(kind: u8) -> Html {
     let style = format!("color:var(--kind-{})", colour(kind));
     html! { <i {style}>{ icon("step") }</i> }
 }
 
-/// The SVG path of a timeline marker: a stroke for a response, a flag for a view change, a diamond
-/// for a script action, a cross for the first violation and a short stroke for a later one.
+/// Returns the SVG path of a timeline marker: a stroke for a response, a flag for a view change, a
+/// diamond for a script action, a cross for the first violation and a short stroke for a later
+/// violation.
 #[must_use]
 pub const fn tick_shape(kind: TickKind) -> &'static str {
     match kind {

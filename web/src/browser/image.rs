@@ -1,10 +1,10 @@
-//! Scenes as SVG images, for thumbnails and print.
+//! Turns scenes into SVG images, for thumbnails and print.
 
 use super::theme::Theme;
 use quorumscope_scene::Scene;
 use quorumscope_scene::svg::{Style, svg};
 
-/// A scene as a `data:` URL, in the current theme.
+/// Returns a scene as a `data:` URL, in the current theme.
 #[must_use]
 pub fn data_url(scene: &Scene, size: (f32, f32)) -> Option<String> {
     let theme = Theme::read()?;

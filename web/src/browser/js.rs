@@ -9,7 +9,7 @@ pub(crate) fn method(object: &JsValue, name: &str, args: &[JsValue]) -> Result<J
     function.apply(object, &args.iter().collect())
 }
 
-/// The message of a thrown error or text.
+/// Returns the message of a thrown `Error`, or the thrown value itself if it is a string.
 pub(crate) fn message(thrown: JsValue) -> String {
     match thrown.dyn_into::<Error>() {
         Ok(error) => error.message().into(),

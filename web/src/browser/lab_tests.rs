@@ -1,15 +1,19 @@
-//! Tests programs against their labs on the worker pool.
+//! Tests students' programs against their labs, on the pool of Web Workers.
+//!
+//! A test either gives feedback on one program, with a report after each run, or gives one final
+//! verdict for each of several programs.
 
 use super::pool::{Pool, Staffing};
 use quorumscope_course::lesson::lab_task::{self, FEEDBACK, Program, Report, VERDICTS};
 use quorumscope_engine::base::problem::Problem;
 
-/// The catalogues that hold the sentences of a failed test.
+/// The suffixes of the translation catalogues that hold the sentences of a failed test.
 const CATALOGUES: &[&str] = &["", "-course", "-own"];
-/// More reports than the tests of any program make.
+/// The number of jobs in a feedback task, which is more than the reports that any program's tests
+/// produce.
 const MAX_REPORTS: u64 = 1 << 40;
 
-/// Tests in progress. Dropping it ends their workers, even within a run.
+/// Tests in progress. Dropping this value ends the workers, even in the middle of a run.
 pub(crate) struct LabTests(Pool);
 
 impl LabTests {
@@ -30,12 +34,13 @@ impl LabTests {
         )))
     }
 
-    /// Tests at least one program on all cores, with one report for each, in order.
+    /// Tests one or more programs on all cores. Each program gets one report, in order.
     pub(crate) fn with_verdicts(programs: &[Program]) -> Result<Self, Problem> {
         Self::start_verdicts(programs, &[])
     }
 
-    /// Tests one program without shrinking; the report is in the page's language.
+    /// Tests one program without shrinking a failed run, and returns the report in the page's
+    /// language.
     pub(crate) async fn verdict(program: Program) -> Option<Report> {
         let mut tests = Self::start_verdicts(&[program], CATALOGUES).ok()?;
         loop {
@@ -68,7 +73,8 @@ impl LabTests {
         )))
     }
 
-    /// The new reports, within about a tenth of a second; `None` after the last program's.
+    /// Returns the new reports within about a tenth of a second, or `None` after the last program's
+    /// report.
     pub(crate) async fn reports(&mut self) -> Option<Vec<Report>> {
         let results = self.0.results().await?;
         Some(results.iter().map(Report::from_value).collect())

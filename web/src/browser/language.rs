@@ -1,4 +1,9 @@
-//! The page's language, which the loader chooses, and the loading of its catalogues.
+//! Reads the page's language, which the loader chooses, and loads the catalogues of translations
+//! for it.
+//!
+//! The translations are split into catalogues, such as one for the course and one for each system,
+//! so that each is downloaded only when it is needed. English is the source language and needs
+//! none.
 
 use js_sys::{Promise, Uint8Array};
 use quorumscope_engine::text::language::load_catalogue;
@@ -12,11 +17,12 @@ use web_sys::Url;
 const ENGLISH: &str = "en";
 
 thread_local! {
-    /// The parts whose catalogues are loaded or loading, each with its outcome.
+    /// The catalogues that are loaded or loading, by suffix. Each has a promise of whether it has
+    /// loaded.
     static REQUESTED: RefCell<Vec<(String, Promise)>> = const { RefCell::new(Vec::new()) };
 }
 
-/// The code of the current language.
+/// Returns the code of the current language, such as `en`.
 #[must_use]
 pub fn current() -> String {
     let root = super::window::document().and_then(|document| document.document_element());
@@ -31,7 +37,8 @@ pub async fn load(part: &str) -> bool {
     if code == ENGLISH {
         return true;
     }
-    let known = REQUESTED.with_borrow(|all| Some(all.iter().find(|it| it.0 == part)?.1.clone()));
+    let known =
+        REQUESTED.with_borrow(|all| Some(all.iter().find(|request| request.0 == part)?.1.clone()));
     let loading = known.unwrap_or_else(|| {
         let name = format!("{code}{part}");
         let loading = future_to_promise(async move {
@@ -41,7 +48,9 @@ pub async fn load(part: &str) -> bool {
         REQUESTED.with_borrow_mut(|all| all.push((part.into(), loading.clone())));
         loading
     });
-    JsFuture::from(loading).await.is_ok_and(|it| it.is_truthy())
+    JsFuture::from(loading)
+        .await
+        .is_ok_and(|loaded| loaded.is_truthy())
 }
 
 /// Loads the catalogues of the systems that are compiled in, as no part will be fetched for them.
@@ -53,7 +62,8 @@ pub(crate) async fn load_built_in_systems() {
     }
 }
 
-/// A catalogue of the current language; `None` in English, or if it does not load.
+/// Downloads the bytes of a catalogue of the current language. Returns `None` in English, or if the
+/// download fails.
 pub(super) async fn catalogue(part: &str) -> Option<Uint8Array> {
     let code = Some(current()).filter(|code| code != ENGLISH)?;
     Some(Uint8Array::new(

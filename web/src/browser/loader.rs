@@ -1,11 +1,15 @@
-//! The global `quorumscope`, which the loader defines in `web/boot/start.js`.
+//! Binds the global object `quorumscope`, which the loader defines in `web/boot/start.js`.
+//!
+//! The loader is the JavaScript that runs before any wasm. It downloads the build's files, shows
+//! errors and talks to a host page that embeds this page. "The single file" below is the build in
+//! which the whole page is one HTML file.
 
 use js_sys::{Promise, Reflect};
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
-/// The window's event when a frame enters or leaves the viewport.
+/// The name of the window's event that fires when an embedded page enters or leaves the viewport.
 pub(crate) const SIGHT_CHANGED: &str = "QuorumscopeSightChanged";
-/// The window's event when the loader has switched the theme.
+/// The name of the window's event that fires when the loader has switched the theme.
 pub(crate) const THEME_CHANGED: &str = "QuorumscopeThemeChanged";
 
 #[wasm_bindgen(js_namespace = quorumscope)]
@@ -30,7 +34,8 @@ extern "C" {
     #[wasm_bindgen(js_name = loadEngine, catch)]
     pub(crate) fn load_engine() -> Result<Promise, JsValue>;
 
-    /// Resolves once the modules of Node.js for programs are there. Fails in the single file.
+    /// Resolves once the polyfills of Node.js modules for users' programs have loaded. Fails in the
+    /// single file.
     #[wasm_bindgen(js_name = loadPolyfills, catch)]
     pub(crate) fn load_polyfills() -> Result<Promise, JsValue>;
 
@@ -50,11 +55,11 @@ extern "C" {
     #[wasm_bindgen(js_name = showFatal)]
     pub(crate) fn show_fatal(message: &str, details: &str);
 
-    /// Whether the site is known to have another version than this page.
+    /// Returns whether the site is known to have another version than this page.
     #[wasm_bindgen(js_name = isOutdated)]
     pub(crate) fn is_outdated() -> bool;
 
-    /// Sets the texts of the offer of a new version.
+    /// Sets the texts of the notice that offers a new version.
     #[wasm_bindgen(js_name = translateOffer)]
     pub(crate) fn translate_offer(message: &str, reload: &str, close: &str);
 
@@ -62,30 +67,34 @@ extern "C" {
     #[wasm_bindgen(js_name = translateHints)]
     pub(crate) fn translate_hints(download: &str, tab: &str);
 
-    /// Says that the frame may have blocked a download.
+    /// Tells the user that the surrounding frame may have blocked a download.
     #[wasm_bindgen(js_name = explainDownload)]
     pub(crate) fn explain_download();
 
-    /// Whether the page is a frame out of sight, for whose run no host page waits.
+    /// Returns whether the page is a frame that is out of sight, and no host page waits for its
+    /// run.
     #[wasm_bindgen(js_name = isSuspended)]
     pub(crate) fn is_suspended() -> bool;
 
-    /// Has the host page's early calls repeated as events. True if the loader has posted `ready`.
+    /// Asks the loader to repeat the host page's early calls as events. Returns true if the loader
+    /// has already posted `ready`.
     #[wasm_bindgen(js_name = handOverHost)]
     pub(crate) fn hand_over_host() -> bool;
 }
 
-/// The relative URL of the folder with the program's files; the single file has none.
+/// Returns the relative URL of the folder with the program's files. The single file has no such
+/// folder.
 pub(crate) fn parts_folder() -> Option<String> {
     text("parts")
 }
 
-/// The hosted page to which the single file's links lead.
+/// Returns the URL of the hosted page to which the single file's links lead.
 pub(crate) fn home() -> Option<String> {
     text("home")
 }
 
-/// The address before the page rewrote it. A host page finds a frame by it, as its `src`.
+/// Returns the address from before the page rewrote it. A host page identifies a frame by this
+/// address, which is the frame's `src`.
 pub(crate) fn initial_address() -> String {
     text("initialAddress").unwrap_or_default()
 }
@@ -94,6 +103,7 @@ fn text(name: &str) -> Option<String> {
     property(name).as_string()
 }
 
+/// Returns a property of the global `quorumscope`, or `undefined` if it is missing.
 pub(super) fn property(name: &str) -> JsValue {
     let loader = Reflect::get(&js_sys::global(), &"quorumscope".into()).unwrap_or_default();
     Reflect::get(&loader, &name.into()).unwrap_or_default()

@@ -1,4 +1,5 @@
-//! The offline cache: asks the service worker, `static/sw.js`, what it holds, or to cache the rest.
+//! Manages the offline cache, by asking the service worker (`static/sw.js`) what it holds and
+//! telling it what to cache.
 
 use super::js::method;
 use gloo_events::EventListener;
@@ -12,9 +13,9 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 pub enum Activity {
     /// No download is in progress.
     Idle,
-    /// It downloads the missing files.
+    /// The service worker is downloading the missing files.
     Saving,
-    /// A download has failed; the files before it stay cached.
+    /// A download has failed. The files that arrived before it stay cached.
     Failed,
 }
 
@@ -48,10 +49,11 @@ pub fn save_all() {
         drop(method(&storage, "persist", &[]));
     }
     spawn_local(async {
-        // A browser may put off its own check, and the worker of an earlier release cannot save this one.
+        // Check for an update first. A browser may put off its own check, and the worker of an
+        // earlier release cannot save this release.
         let check = registration()
             .await
-            .and_then(|it| method(&it, "update", &[]).ok());
+            .and_then(|registration| method(&registration, "update", &[]).ok());
         if let Some(check) = check {
             drop(JsFuture::from(Promise::resolve(&check)).await);
         }
@@ -59,7 +61,8 @@ pub fn save_all() {
     });
 }
 
-/// Waits for the service worker. Without one, it returns false or never resolves.
+/// Waits for the service worker, and returns true once there is one. Without a service worker, this
+/// returns false or never resolves.
 pub(crate) async fn is_available() -> bool {
     newest_worker().await.is_some()
 }
@@ -71,9 +74,9 @@ pub(crate) fn save_lesson(files: &[String]) {
     let performance = web_sys::window().and_then(|window| window.performance());
     let loaded = performance
         .iter()
-        .flat_map(|it| it.get_entries_by_type("resource"));
+        .flat_map(|performance| performance.get_entries_by_type("resource"));
     let parts: Vec<String> = loaded
-        .filter_map(|it| field(&it, "name")?.as_string())
+        .filter_map(|resource| field(&resource, "name")?.as_string())
         .collect();
     let request = json!({ "lesson": files, "parts": parts });
     if let Ok(request) = JSON::parse(&request.to_string()) {
@@ -89,8 +92,8 @@ fn send(request: JsValue) {
     });
 }
 
-/// The newest service worker. After a release, the active one lists files that the site no longer
-/// has.
+/// Returns the newest service worker. After a release, the worker that is still active lists files
+/// that the site no longer has.
 async fn newest_worker() -> Option<JsValue> {
     let registration = registration().await?;
     let states = ["installing", "waiting", "active"];
@@ -118,7 +121,8 @@ fn navigator() -> Option<JsValue> {
     field(&js_sys::global(), "navigator")
 }
 
-/// A property that is set; a sandboxed frame throws on access to `serviceWorker`.
+/// Returns a property, or `None` if it is unset or cannot be read. A sandboxed frame throws on
+/// access to `serviceWorker`.
 fn field(object: &JsValue, name: &str) -> Option<JsValue> {
     let value = Reflect::get(object, &name.into()).ok()?;
     (!value.is_null_or_undefined()).then_some(value)

@@ -1,6 +1,9 @@
-//! Downloads systems. Each has two parts (wasm chunks): `raft` is the protocol with its `Spec`, and
-//! `whole_raft` completes it with the fields that only viewers need (see [`Part`]). Only start-up
-//! loads a first part alone, so the player never meets a system whose declarations are missing.
+//! Downloads the code of systems, and registers it.
+//!
+//! Each system has two parts, which are chunks of wasm. For Raft, the part `raft` is the protocol
+//! with its `Spec`, and `whole_raft` adds the fields that only viewers need (see [`Part`]). Only
+//! start-up loads a first part alone, so the player never meets a system whose declarations are
+//! missing.
 //!
 //! The default system's protocol is in the main chunk, so it can always run. The auditor, with the
 //! statements and offences of all systems, is one more part.
@@ -14,8 +17,8 @@ use quorumscope_engine::registry::{self, Entry, LoadState, Part};
 use quorumscope_scene::schematic::Kind;
 use quorumscope_systems::{self as systems, Absent};
 
-/// Registers a system, after what it needs. The conditions are constant, so that each call is linked
-/// only into the parts that need it.
+/// Installs the hooks that a system needs, and then registers the system. The conditions are
+/// constant, so that each hook is linked only into the parts that need it.
 macro_rules! register {
     ($system:ident, $value:expr) => {
         const PART: &Part = &$value;
@@ -43,7 +46,8 @@ macro_rules! register {
     };
 }
 
-/// Declares the split point that registers a system; without `split`, a plain function.
+/// Declares the split point that registers a system. Without the feature `split`, this is a plain
+/// function.
 macro_rules! part {
     ($part:ident, $name:ident, $value:expr) => {
         #[cfg(feature = "split")]
@@ -77,7 +81,7 @@ macro_rules! system_parts {
                 )*
             }
 
-            /// Fetches one part of a listed system; false if it does not load.
+            /// Fetches one part of a listed system, and returns whether it has loaded.
             async fn fetch_part(absent: Absent) -> bool {
                 let _guard = TaskGuard::new();
                 let (Absent::System(name) | Absent::Whole(name)) = absent;
@@ -87,7 +91,8 @@ macro_rules! system_parts {
                 if name == systems::polyfills::NAME {
                     return sandbox::load_polyfills().await;
                 }
-                // A registered system must be able to run, so its engine comes first.
+                // A registered system must be able to run, so the JavaScript engine is loaded
+                // first.
                 if name == sandbox::SYSTEM && !sandbox::load().await {
                     return false;
                 }
@@ -128,7 +133,8 @@ async fn auditor() -> Result<(), ()> {
     Ok(())
 }
 
-/// Fetches what start-up needs to play a run, in order; false as soon as a part does not load.
+/// Fetches, in order, the parts that start-up needs to play a run. Returns false as soon as a part
+/// does not load.
 pub(crate) async fn fetch_to_play(missing: Vec<Absent>) -> bool {
     for absent in missing {
         if !fetch_part(absent).await {
@@ -138,7 +144,8 @@ pub(crate) async fn fetch_to_play(missing: Vec<Absent>) -> bool {
     true
 }
 
-/// Fetches the rest of each system that [`fetch_to_play`] has loaded; false if that fails.
+/// Fetches the second part of each system that [`fetch_to_play`] has loaded. Returns false if that
+/// fails.
 pub(crate) async fn complete_systems() -> bool {
     let known = registry::known()
         .into_iter()
@@ -147,13 +154,14 @@ pub(crate) async fn complete_systems() -> bool {
     fetch_to_play(begun.filter_map(Entry::missing_to_show).collect()).await
 }
 
-/// Fetches what is absent, and of a system always the whole; false if it does not load.
+/// Fetches what is absent, and returns whether it has loaded. A system is always fetched whole,
+/// even if only its first part was asked for.
 pub(crate) async fn fetch(absent: Absent) -> bool {
     let (Absent::System(name) | Absent::Whole(name)) = absent;
     fetch_part(Absent::Whole(name)).await
 }
 
-/// Fetches parts in order; false as soon as one does not load.
+/// Fetches parts in order. Returns false as soon as a part does not load.
 pub(crate) async fn fetch_all(missing: Vec<Absent>) -> bool {
     for absent in missing {
         if !fetch(absent).await {
@@ -163,12 +171,14 @@ pub(crate) async fn fetch_all(missing: Vec<Absent>) -> bool {
     true
 }
 
-/// Fetches the systems that a step of a lesson runs; false as soon as one does not load.
+/// Fetches the systems that a step of a lesson runs. Returns false as soon as a system does not
+/// load.
 pub(crate) async fn fetch_for(step: &Step) -> bool {
     fetch_while(&|| step.scenarios().err()?.problem.absent).await
 }
 
-/// Fetches what `missing` names until nothing is missing; false as soon as a part does not load.
+/// Fetches whatever `missing` names, until it names nothing. Returns false as soon as a part does
+/// not load, or is still missing after its download.
 pub(crate) async fn fetch_while(missing: &dyn Fn() -> Option<Absent>) -> bool {
     let mut last = None;
     while let Some(absent) = missing() {

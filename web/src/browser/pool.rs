@@ -1,9 +1,12 @@
 //! Runs the numbered jobs of a task on Web Workers, and delivers their results in order.
 //!
-//! While no worker is ready, or where none can start, the main thread does the jobs in slices. The
-//! results are the same, because both read the task from the same document.
+//! A task is described by a JSON document, which every worker reads. The caller awaits
+//! [`Pool::results`] in a loop. Each call hands out job numbers, collects the finished results, and
+//! takes back the jobs of workers that have failed.
 //!
-//! A run of the user's code may take seconds, so it comes to the main thread only if all workers fail.
+//! While no worker is ready, or where none can start, the main thread does the jobs in slices. The
+//! results are the same, because both read the task from the same document. A run of the user's
+//! code may take seconds, so the main thread takes such a job only if all workers fail.
 
 mod worker;
 
@@ -32,9 +35,10 @@ const SLICE_MS: f64 = 16.0;
 /// The longest wait for a message from a worker, in milliseconds.
 const MAX_WAIT_MS: u32 = 100;
 
-/// The most instances of the JavaScript engine that one run of a task needs: one for each server.
+/// Returns the most instances of the JavaScript engine that one run of a task needs. A run of the
+/// user's code needs one for each server, and any other run needs none.
 fn engine_instances(document: &Value) -> usize {
-    /// A sweep may vary the number of servers up to this.
+    /// The largest number of servers that a sweep may try.
     const MAX_SERVERS: usize = 25;
     let scenario = Scenario::from_value(&document["scenario"]).ok();
     match scenario.filter(|scenario| scenario.spec.is_programmable()) {
@@ -49,16 +53,17 @@ fn engine_instances(document: &Value) -> usize {
 pub struct Staffing {
     /// The most instances of the JavaScript engine that a job needs; 0 if it runs no user's code.
     pub instances: usize,
-    /// The most workers. One is right for a task whose jobs continue each other.
+    /// The maximum number of workers. A task whose jobs continue each other needs exactly one.
     pub max_workers: usize,
-    /// The most jobs that a worker is given at a time.
+    /// The maximum number of jobs that a worker is given at a time.
     pub max_queued: usize,
-    /// The catalogues of the page's language with which the results are written.
+    /// The suffixes of the translation catalogues that the workers need to write their results.
     pub catalogues: &'static [&'static str],
 }
 
 impl Staffing {
-    /// For short, independent jobs on the `scenario` of a document, whose results hold no text.
+    /// Returns the staffing for short, independent jobs on the `scenario` of a document, whose
+    /// results hold no text.
     #[must_use]
     pub fn of(document: &Value) -> Self {
         Self {
@@ -70,7 +75,7 @@ impl Staffing {
     }
 }
 
-/// A task in progress. Dropping it cancels the task and ends its workers.
+/// A task in progress. Dropping the pool cancels the task and ends its workers.
 pub struct Pool {
     task: Task,
     /// Whether the jobs run the user's code.
@@ -82,8 +87,9 @@ pub struct Pool {
     undelivered: Range<u64>,
     /// The first job that has never been started.
     next_job: u64,
-    /// The jobs of workers that failed.
+    /// The jobs that were taken back from failed workers, and must be started again.
     requeued: BTreeSet<u64>,
+    /// The results that have not been delivered yet, by job number.
     finished: BTreeMap<u64, Value>,
     /// The job that the main thread is running.
     local_job: Option<(u64, Job)>,
@@ -108,12 +114,13 @@ impl Pool {
         ))
     }
 
-    /// Starts these jobs of a task that the caller has read, so that no other kind is linked.
+    /// Starts these jobs of a task that the caller has already read. Unlike [`Self::start`], this
+    /// does not link the code of every kind of task.
     pub fn with_task(task: Task, kind: &'static str, document: &Value, jobs: Range<u64>) -> Self {
         Self::with_staffing(task, kind, document, jobs, Staffing::of(document))
     }
 
-    /// As [`Self::with_task`], with other workers than usual.
+    /// Starts these jobs like [`Self::with_task`], but lets the caller say what the workers need.
     pub fn with_staffing(
         task: Task,
         kind: &'static str,
@@ -154,10 +161,10 @@ impl Pool {
         pool
     }
 
-    /// The next results in order; `None` after the last.
+    /// Returns the next results in order, or `None` after the last result.
     ///
-    /// It lets the browser draw, and returns within about a tenth of a second even without a result,
-    /// so that the caller can show progress or cancel.
+    /// The call lets the browser draw, and returns within about a tenth of a second even without a
+    /// result, so that the caller can show progress or cancel.
     pub async fn results(&mut self) -> Option<Vec<Value>> {
         if self.undelivered.is_empty() {
             return None;
@@ -190,7 +197,7 @@ impl Pool {
         Some(results)
     }
 
-    /// The number of ready workers; 0 while the main thread runs the jobs.
+    /// Returns the number of ready workers, which is 0 while the main thread runs the jobs.
     #[must_use]
     pub fn workers(&self) -> usize {
         self.workers
@@ -199,6 +206,7 @@ impl Pool {
             .count()
     }
 
+    /// Returns a function that ends the current wait in [`Self::results`].
     fn waker(&self) -> impl Fn() + 'static {
         let resolver = self.resolver.clone();
         move || drop(resolver.take().map(|resolve| resolve.call0(&JsValue::NULL)))
@@ -215,7 +223,8 @@ impl Pool {
         })
     }
 
-    /// Fills the queues of the ready workers evenly. They take over the main thread's job.
+    /// Fills the queues of the ready workers evenly. A worker also takes over the job that the main
+    /// thread is running.
     fn assign(&mut self) {
         let mut workers = std::mem::take(&mut self.workers);
         let max_queued = self.max_queued;
@@ -232,7 +241,7 @@ impl Pool {
         self.workers = workers;
     }
 
-    /// Gathers the workers' results, and takes back the jobs of those that failed.
+    /// Gathers the workers' results, and takes back the jobs of workers that have failed.
     fn collect(&mut self) {
         if let Some(started) = self.started.take() {
             (self.workers, self.is_loading) = (started, false);

@@ -1,12 +1,14 @@
-//! The address of the primer, which is a static page of the site.
+//! Finds the address of the primer, which is a static page of the site.
 
 use super::lms::Package;
 use super::{language, loader};
 use quorumscope_model::ui::LANGUAGES;
 use web_sys::Url;
 
-/// The URL of the primer in the page's language. A SCORM package has no primer, and the single file
-/// leads to that of its hosted page, if it knows one.
+/// Returns the URL of the primer in the page's language.
+///
+/// A SCORM package has no primer. The single-file build uses the primer of its hosted page, if it
+/// knows that page.
 pub(crate) fn url() -> Option<String> {
     let code = language::current();
     let is_translated = LANGUAGES[1..].iter().any(|(known, _)| *known == code);
@@ -21,7 +23,8 @@ pub(crate) fn url() -> Option<String> {
     }
 }
 
-/// The URL of the section whose link has opened the page, if one has.
+/// Returns the URL of the primer's section whose link has opened the page, if the visitor came from
+/// the primer.
 pub(crate) fn origin() -> Option<String> {
     let address = loader::initial_address();
     let (_, rest) = address.split_once("&primer=")?;

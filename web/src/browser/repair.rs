@@ -5,9 +5,9 @@
 use super::window;
 use quorumscope_export::link;
 
-/// The interface of the chunk.
+/// The interface of the lazily loaded chunk.
 trait Repairer {
-    /// The repaired query and fragment of an address.
+    /// Returns the repaired query and fragment of an address, if it can be repaired.
     fn repair(&self, address: &str) -> Option<String>;
 }
 
@@ -32,14 +32,15 @@ async fn repairer() -> Result<&'static dyn Repairer, ()> {
     Ok(&Links)
 }
 
-/// The repaired query and fragment of the one link in a text.
+/// Finds the single link in a text, and returns its repaired query and fragment.
 pub(crate) async fn link_in(text: &str) -> Option<String> {
     repairer().await.ok()?.repair(text)
 }
 
 /// Replaces the page's address by the repaired form of `address`.
 ///
-/// What cannot be repaired stays, and the parser of addresses reports it.
+/// An address that cannot be repaired stays as it is, and the parser of addresses then reports the
+/// problem.
 pub(crate) async fn replace_address(address: &str) {
     let repaired = link_in(address).await;
     let url = repaired.map_or_else(|| address.into(), |link| window::base_url() + &link);

@@ -1,4 +1,5 @@
-//! Loads what only the system `own` needs: the JavaScript engine, its polyfills and the code editor.
+//! Loads the files that only the system `own`, which runs the user's code, needs: the JavaScript
+//! engine, its polyfills and the code editor.
 
 use super::{loader, tasks, window};
 use quorumscope_engine::t;
@@ -21,7 +22,8 @@ thread_local! {
     static UNAVAILABLE: Cell<Option<&'static str>> = const { Cell::new(None) };
 }
 
-/// Downloads and compiles the engine, unless that is done; false if it does not load.
+/// Downloads and compiles the JavaScript engine, unless that is already done. Returns whether the
+/// engine is available.
 pub(crate) async fn load() -> bool {
     let result = match loader::load_engine() {
         Ok(pending) => JsFuture::from(pending).await,
@@ -39,7 +41,8 @@ pub(crate) async fn load() -> bool {
     result.is_ok() && !is_missing
 }
 
-/// Downloads the modules of Node.js for programs, unless that is done; false if they do not load.
+/// Downloads the polyfills of Node.js modules, unless that is already done. Returns whether they
+/// are available.
 pub(crate) async fn load_polyfills() -> bool {
     match loader::load_polyfills() {
         Ok(pending) => JsFuture::from(pending).await.is_ok(),
@@ -47,7 +50,8 @@ pub(crate) async fn load_polyfills() -> bool {
     }
 }
 
-/// If [`load`] has found that this copy of the page lacks the engine, a clause that says what to do.
+/// Returns a clause that tells the user what to do, if [`load`] has found that this copy of the
+/// page lacks the engine.
 pub(crate) fn unavailable() -> Option<&'static str> {
     UNAVAILABLE.get()
 }

@@ -1,5 +1,7 @@
-//! Verified writes to local storage, notification of other tabs' writes, and the question before
-//! unsaved work is closed.
+//! Protects the user's work in local storage.
+//!
+//! The functions here verify that a write has succeeded, report the writes of other tabs, and make
+//! the browser ask before a page with unsaved work is closed.
 
 use super::window;
 use gloo_events::{EventListener, EventListenerOptions};
@@ -10,13 +12,13 @@ thread_local! {
     pub(crate) static PROGRESS_IS_UNSAVED: Cell<bool> = const { Cell::new(false) };
 }
 
-/// Stores a text; false if the storage is full or blocked.
+/// Stores a text, and reads it back to check. Returns false if the storage is full or blocked.
 pub(crate) fn write(key: &str, text: &str) -> bool {
     window::store(key, text);
     window::stored(key).as_deref() == Some(text)
 }
 
-/// Deletes an entry. That succeeds even if the storage is full.
+/// Deletes an entry. Deleting succeeds even if the storage is full.
 pub(crate) fn remove(key: &str) {
     if let Some(storage) = window::storage() {
         drop(storage.remove_item(key));

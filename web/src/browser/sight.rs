@@ -1,4 +1,8 @@
-//! Knows which canvases are out of view, and tells the player when one may need painting.
+//! Tracks which canvases are out of view, and tells the player when a canvas may need painting.
+//!
+//! A canvas that nobody sees is not repainted. The browser's `IntersectionObserver` and
+//! `ResizeObserver` report when a canvas scrolls into view or changes its size. While the page is
+//! printed, every canvas counts as in view.
 
 use super::app;
 use gloo_events::EventListener;
@@ -8,7 +12,8 @@ use std::cell::{Cell, OnceCell};
 use wasm_bindgen::prelude::*;
 use web_sys::{Element, ResizeObserver};
 
-/// A canvas this near to the viewport counts as in view, so that it is current when it gets there.
+/// The distance from the viewport within which a canvas counts as in view, so that it is up to date
+/// when it becomes visible.
 const MARGIN: &str = "100px";
 
 #[wasm_bindgen]
@@ -66,34 +71,40 @@ pub(crate) fn start(on_change: impl Fn() + 'static) -> Option<()> {
         });
         listener.forget();
     }
-    OBSERVERS.with(|it| it.set(observers).ok())
+    OBSERVERS.with(|cell| cell.set(observers).ok())
 }
 
 /// Observes a canvas.
 pub(super) fn watch(canvas: &Element) {
-    OBSERVERS.with(|it| {
-        if let Some(it) = it.get() {
-            it.position.observe(canvas);
-            it.size.observe(canvas);
+    OBSERVERS.with(|observers| {
+        if let Some(observers) = observers.get() {
+            observers.position.observe(canvas);
+            observers.size.observe(canvas);
         }
     });
 }
 
-/// Stops observing a canvas that has left the document. One that is still there stays observed: Yew
-/// may have handed it to another surface, which would never learn that it is in view.
+/// Stops observing a canvas, if it has left the document.
+///
+/// A canvas that is still in the document stays observed. Yew may have handed it to another
+/// surface, which would otherwise never learn that the canvas is in view.
 pub(super) fn release(canvas: &Element) {
-    OBSERVERS.with(|it| {
-        if let Some(it) = it.get()
+    OBSERVERS.with(|observers| {
+        if let Some(observers) = observers.get()
             && !canvas.is_connected()
         {
-            it.position.unobserve(canvas);
-            it.size.unobserve(canvas);
-            it.out_of_view.delete(canvas);
+            observers.position.unobserve(canvas);
+            observers.size.unobserve(canvas);
+            observers.out_of_view.delete(canvas);
         }
     });
 }
 
-/// Whether a canvas is on the screen, or about to be printed.
+/// Returns whether a canvas is on the screen, or about to be printed.
 pub(super) fn is_in_view(canvas: &Element) -> bool {
-    IS_PRINTING.get() || OBSERVERS.with(|it| it.get().is_none_or(|it| !it.out_of_view.has(canvas)))
+    IS_PRINTING.get()
+        || OBSERVERS.with(|cell| {
+            cell.get()
+                .is_none_or(|observers| !observers.out_of_view.has(canvas))
+        })
 }

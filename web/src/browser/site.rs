@@ -1,4 +1,7 @@
-//! Downloads files from the page's own folder.
+//! Downloads files from the page's own folder, such as an instructor's lessons.
+//!
+//! The page never fetches from anywhere else, so a path that could leave the folder is refused.
+//! Every download also has a size limit.
 
 use super::js::method;
 use super::window;
@@ -8,14 +11,15 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{ReadableStreamDefaultReader, ReadableStreamReadResult, Response};
 
-/// Whether a path is relative and stays within its base folder.
+/// Returns whether a path is relative and stays within its base folder.
 pub(crate) fn is_inside(path: &str) -> bool {
     let is_forbidden = |c: char| c.is_control() || matches!(c, ':' | '\\' | '?' | '#');
     let escapes = |part: &str| matches!(part.trim(), "" | "." | "..");
     !path.contains(is_forbidden) && !path.split('/').any(escapes)
 }
 
-/// Whether a file may be a lesson by its name. Some hosts convert or refuse `.md` files.
+/// Returns whether a file's extension is that of a lesson. Several are accepted, because some hosts
+/// convert or refuse `.md` files.
 pub(crate) fn is_lesson_name(path: &str) -> bool {
     let path = path.to_ascii_lowercase();
     [".md", ".markdown", ".txt"]
@@ -29,18 +33,19 @@ pub(crate) fn sibling_path(path: &str, file: &str) -> String {
     format!("{folder}{file}")
 }
 
-/// A path as a relative URL.
+/// Encodes a path as a relative URL.
 pub(crate) fn url(path: &str) -> String {
     let encoded = |part| String::from(encode_uri_component(part));
     path.split('/').map(encoded).collect::<Vec<_>>().join("/")
 }
 
-/// Whether the page comes from a web server, and not from a disk.
+/// Returns whether the page comes from a web server, and not from a disk.
 pub(crate) fn is_served() -> bool {
     window::base_url().starts_with("http")
 }
 
-/// Downloads the current version of a file of at most `limit` bytes; the empty path is the page.
+/// Downloads the current version of a file of at most `limit` bytes. The empty path stands for the
+/// page itself.
 ///
 /// The error is a clause that gives the reason.
 pub(crate) async fn download(path: &str, limit: usize) -> Result<Vec<u8>, String> {
@@ -67,7 +72,7 @@ pub(crate) async fn download(path: &str, limit: usize) -> Result<Vec<u8>, String
     body.ok_or_else(|| too_large(limit))
 }
 
-/// The reason to give for a file of more than `limit` bytes.
+/// Returns the reason for refusing a file of more than `limit` bytes.
 pub(crate) fn too_large(limit: usize) -> String {
     t!("it is larger than {limit} kB", limit = limit / 1000)
 }
@@ -80,7 +85,7 @@ async fn request(path: &str) -> Result<Response, JsValue> {
     JsFuture::from(Promise::resolve(&pending)).await?.dyn_into()
 }
 
-/// The body of a response; `None` as soon as it exceeds `limit` bytes.
+/// Reads the body of a response. Returns `None` as soon as the body exceeds `limit` bytes.
 async fn body(response: &Response, limit: usize) -> Result<Option<Vec<u8>>, JsValue> {
     let mut bytes = Vec::new();
     let Some(stream) = response.body() else {
@@ -98,14 +103,14 @@ async fn body(response: &Response, limit: usize) -> Result<Option<Vec<u8>>, JsVa
     Ok(None)
 }
 
-/// A file's contents as a `data:` URL.
+/// Encodes a file's contents as a `data:` URL.
 pub(crate) fn data_url(media_type: &str, bytes: &[u8]) -> Option<String> {
     let binary: String = bytes.iter().copied().map(char::from).collect();
     let encoded = web_sys::window()?.btoa(&binary).ok()?;
     Some(format!("data:{media_type};base64,{encoded}"))
 }
 
-/// The contents of a `data:` URL in base64.
+/// Decodes the contents of a `data:` URL in base64.
 pub(crate) fn data_url_bytes(url: &str) -> Option<Vec<u8>> {
     let binary = web_sys::window()?
         .atob(url.split_once(";base64,")?.1)

@@ -10,13 +10,15 @@ use quorumscope_export::{link, source};
 use quorumscope_model::edit::draft::SourceProblem;
 use quorumscope_systems::{self as systems, Absent, polyfills};
 
-/// Reads YAML or JSON, and loads the system that it names.
+/// Parses a scenario in YAML or JSON, after loading the system that it names.
 ///
 /// # Errors
-/// The problem, with its position if it lies in the text.
+///
+/// Returns the first problem, with its position if it lies in the text.
 pub async fn check(text: &str) -> Result<Scenario, SourceProblem> {
     let mut result = source::scenario(text);
     let mut last = None;
+    // Load what the parser lacks and try again. Stop if the same part is still missing.
     while let Some(absent) = result.as_ref().err().and_then(|error| error.problem.absent)
         && last.replace(absent) != Some(absent)
     {
@@ -25,7 +27,8 @@ pub async fn check(text: &str) -> Result<Scenario, SourceProblem> {
             Err(problem) => Err(problem.into()),
         };
     }
-    // The error may be a field of another system, which the parser can name only if it is loaded.
+    // A text without a `protocol` may use a field of another system. The parser can say so only if
+    // that system is loaded.
     if result.is_err() && text.contains(':') && !text.contains("protocol") {
         let names = systems::names()
             .into_iter()
@@ -52,7 +55,7 @@ pub async fn check(text: &str) -> Result<Scenario, SourceProblem> {
         SourceProblem {
             message: first.problem.to_string(),
             position: first.position.map(|at| (at.line, at.column)),
-            further: all.map(|it| it.to_string()).collect(),
+            further: all.map(|other| other.to_string()).collect(),
         }
     })
 }
@@ -60,7 +63,8 @@ pub async fn check(text: &str) -> Result<Scenario, SourceProblem> {
 /// Loads the system that a JSON document names, then parses the document.
 ///
 /// # Errors
-/// Those of the parser, or why the system did not load.
+///
+/// Returns the parser's problem, or the reason why the system did not load.
 pub async fn load_and_parse(text: &str) -> Result<Scenario, Problem> {
     let document = json::parse(text)?;
     while let Some(absent) = link::missing_system(&document) {
@@ -77,7 +81,7 @@ async fn load(absent: Absent) -> Result<(), Problem> {
     Err(Problem::new("", reason))
 }
 
-/// The warnings about a source as one sentence, if there are any.
+/// Joins the warnings about a source into one sentence. Returns `None` if there are no warnings.
 pub(crate) fn warning(all: &[impl ToString]) -> Option<String> {
     let all = Vec::from_iter(all.iter().map(ToString::to_string));
     (!all.is_empty()).then(|| t!("Warning: {warnings}.", warnings = all.join("; ")))

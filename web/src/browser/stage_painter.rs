@@ -1,4 +1,4 @@
-//! Paints the stage.
+//! Paints the stage, the picture of the nodes and their messages, on its canvas.
 
 use crate::browser::surface::Surface;
 use crate::browser::theme::Theme;
@@ -17,7 +17,8 @@ pub(crate) struct StagePainter {
 }
 
 impl StagePainter {
-    /// Shows a snapshot of the run, as [`Surface::show`] does.
+    /// Draws the run at `present`. As with [`Surface::show`], the scene is returned only if it had
+    /// to be built.
     pub(crate) fn paint(
         &mut self,
         version: u64,

@@ -1,11 +1,12 @@
-//! A canvas whose scene is built and painted only if it is in view and has changed.
+//! Manages a canvas whose scene is built and painted only if it is in view and has changed.
 //!
-//! A canvas shows its present input, or nothing. So a painter calls [`Surface::show`] whenever its
-//! canvas is displayed, and builds an empty scene if it has no input.
+//! A canvas must show its present input or nothing, and never outdated data. A painter therefore
+//! calls [`Surface::show`] whenever its canvas is displayed, and builds an empty scene if it has no
+//! input.
 //!
-//! During playback, only the area that has changed is repainted. A browser may smooth the edges of a
-//! clipped shape a little differently, so a picture that stands still is always painted whole: its
-//! pixels then do not depend on the way to it.
+//! During playback, only the area that has changed is repainted. A browser may smooth the edges of
+//! a clipped shape a little differently, so a picture that stands still is always painted whole.
+//! Its pixels then do not depend on how the visitor got there.
 
 use super::canvas::{SceneCanvas, pixel_ratio};
 use super::sight;
@@ -17,15 +18,15 @@ use std::rc::Rc;
 use web_sys::HtmlCanvasElement;
 use yew::NodeRef;
 
-/// After so many partial paintings, a canvas is painted whole. That repairs a canvas whose pixels
-/// the browser has discarded, as after a reset of the GPU.
+/// The number of partial repaints after which a canvas is painted whole. This repairs a canvas
+/// whose pixels the browser has discarded, as after a reset of the GPU.
 const MAX_PATCHES: u8 = 60;
 
 thread_local! {
     static IS_PLAYING: Cell<bool> = const { Cell::new(false) };
 }
 
-/// Says whether the next paintings are frames of playback.
+/// Sets whether the next paints are frames of playback, which may be partial.
 pub(crate) fn set_playing(is_playing: bool) {
     IS_PLAYING.set(is_playing);
 }
@@ -33,9 +34,9 @@ pub(crate) fn set_playing(is_playing: bool) {
 /// A canvas that may enter and leave the DOM.
 #[derive(Default)]
 pub(crate) struct Surface {
-    /// The `ref` of its element, if a component renders it.
+    /// The `ref` of the canvas element, if a component renders it.
     pub(crate) node: NodeRef,
-    /// Its element otherwise.
+    /// The canvas element, if no component renders it.
     pub(crate) element: Option<HtmlCanvasElement>,
     canvas: Option<SceneCanvas>,
     shown: Option<CanvasContent>,
@@ -44,7 +45,7 @@ pub(crate) struct Surface {
 /// What a canvas shows.
 struct CanvasContent {
     version: u64,
-    /// The size in scene units, the CSS pixels in one, and the device pixel ratio.
+    /// The canvas's size in scene units, the CSS pixels per scene unit, and the device pixel ratio.
     format: ((f32, f32), f32, f64),
     theme: Rc<Theme>,
     scene: Rc<Scene>,
@@ -64,7 +65,8 @@ impl Surface {
         self.show_zoomed(version, theme, &|_| 1.0, build)
     }
 
-    /// The same, enlarged by a factor that depends on the size.
+    /// Shows a scene like [`Self::show`], enlarged by the factor that `zoom` returns for the
+    /// canvas's size.
     pub(super) fn show_zoomed(
         &mut self,
         version: u64,
@@ -75,14 +77,18 @@ impl Surface {
         self.attach();
         let canvas = self.canvas.as_ref()?;
         let shown = self.shown.take();
-        let room = Some(canvas.size(theme.scale)).filter(|it| it.0 >= 1.0 && it.1 >= 1.0)?;
+        let room = Some(canvas.size(theme.scale)).filter(|size| size.0 >= 1.0 && size.1 >= 1.0)?;
         let scale = theme.scale * zoom(room);
         let format = (canvas.size(scale), scale, pixel_ratio());
-        // A new, uncovered or resized canvas is painted at once: its position is known a frame later.
-        self.shown = shown.filter(|it| it.format == format && Rc::ptr_eq(&it.theme, theme));
+        // A new, uncovered or resized canvas is painted at once, because its position is known only
+        // a frame later.
+        self.shown =
+            shown.filter(|content| content.format == format && Rc::ptr_eq(&content.theme, theme));
         let shown = self.shown.as_ref();
         let max_patches = if IS_PLAYING.get() { MAX_PATCHES } else { 0 };
         let patchable = shown.filter(|shown| shown.patches <= max_patches);
+        // There is nothing to do if the canvas is up to date, or if it has a picture and is out of
+        // view.
         if patchable.is_some_and(|shown| shown.version == version)
             || shown.is_some() && !sight::is_in_view(canvas.element())
         {
@@ -110,7 +116,7 @@ impl Surface {
         Some(scene)
     }
 
-    /// Follows the element, which a render may have replaced.
+    /// Attaches the surface to the current canvas element, which a render may have replaced.
     fn attach(&mut self) {
         let element = self.node.cast().or_else(|| self.element.clone());
         if element.as_ref() != self.canvas.as_ref().map(SceneCanvas::element) {

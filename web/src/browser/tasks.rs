@@ -11,7 +11,7 @@ thread_local! {
     static PENDING: Cell<u32> = const { Cell::new(0) };
 }
 
-/// Counts as a pending task until it is dropped.
+/// A guard that counts as a pending task until it is dropped.
 #[must_use]
 pub(crate) struct TaskGuard(());
 
@@ -28,7 +28,7 @@ impl Drop for TaskGuard {
     }
 }
 
-/// Whether any task is unfinished.
+/// Returns whether any task is unfinished.
 pub(crate) fn any_pending() -> bool {
     PENDING.get() > 0
 }
@@ -59,7 +59,8 @@ pub(crate) async fn pause() {
     drop(JsFuture::from(timeout).await);
 }
 
-/// Does a sliced computation between the browser's frames; `None` once it is no longer wanted.
+/// Runs a sliced computation, and lets the browser draw between the slices. Returns `None` as soon
+/// as `is_wanted` returns false.
 pub(crate) async fn in_slices<T>(
     mut work: Sliced<'_, T>,
     is_wanted: &dyn Fn() -> bool,

@@ -1,4 +1,7 @@
-//! Colours by name, read from the page's own style sheet.
+//! Reads the theme's colours from the page's style sheet, and switches between themes.
+//!
+//! Scenes name their colours with an `Ink`, and a [`Theme`] maps each `Ink` to the current value of
+//! a CSS variable. The canvases thus have the same colours as the rest of the page.
 
 use quorumscope_scene::Ink;
 use quorumscope_scene::shapes::COLOURS;
@@ -64,7 +67,8 @@ fn variable_index(ink: Ink) -> usize {
     }
 }
 
-/// The CSS variable of a colour. `Ink::OnKind` is computed, and has no variable of its own.
+/// Returns the name of a colour's CSS variable. `Ink::OnKind` is computed, and has no variable of
+/// its own.
 pub(crate) fn name(ink: Ink) -> String {
     match ink {
         Ink::Kind(kind) => format!("--kind-{kind}"),
@@ -96,7 +100,8 @@ impl Theme {
         })
     }
 
-    /// The CSS value of a line's colour. Orange is darker than in a fill.
+    /// Returns the CSS value of a colour for use in a line. Orange is darker in a line than in a
+    /// fill.
     pub(crate) fn line_colour(&self, ink: Ink) -> &str {
         match ink {
             Ink::Kind(1) => &self.orange_line,
@@ -104,7 +109,7 @@ impl Theme {
         }
     }
 
-    /// The CSS value of a named colour.
+    /// Returns the CSS value of a named colour.
     #[must_use]
     pub fn colour(&self, ink: Ink) -> &str {
         match ink {
@@ -115,7 +120,7 @@ impl Theme {
     }
 }
 
-/// A font size relative to the default.
+/// Returns the ratio of a font size, such as `20px`, to the default size.
 fn scale_of(pixels: &str) -> f32 {
     let pixels = js_sys::parse_float(pixels) as f32;
     if pixels > 0.0 {
@@ -134,14 +139,14 @@ fn rgb(colour: &str) -> [u8; 3] {
     })
 }
 
-/// Black or white, whichever reads better on a colour such as `#0072b2`.
+/// Returns black or white, whichever is more legible on a colour such as `#0072b2`.
 #[must_use]
 pub fn contrast_colour(colour: &str) -> &'static str {
     let mut luminance = 0.0;
     for (level, weight) in rgb(colour).into_iter().zip([0.2126, 0.7152, 0.0722]) {
         luminance += weight * to_linear(f64::from(level) / 255.0);
     }
-    // At this luminance, both have the same contrast.
+    // At this luminance, black and white have the same contrast.
     if luminance > 0.196 {
         "#10161d"
     } else {
@@ -158,7 +163,7 @@ fn to_linear(level: f64) -> f64 {
     light
 }
 
-/// Whether a media query matches.
+/// Returns whether a media query matches.
 #[must_use]
 pub fn matches_media(query: &str) -> bool {
     web_sys::window()
@@ -212,7 +217,7 @@ pub fn set_projector_mode(on: bool) {
     }
 }
 
-/// The active theme.
+/// Returns the active theme.
 #[must_use]
 pub fn current() -> quorumscope_scene::theme::Theme {
     let name = web_sys::window()

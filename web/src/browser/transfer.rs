@@ -1,5 +1,8 @@
-//! Files and texts that are dropped or pasted on the page. They are kept until the feature that
-//! opens them has loaded, because an event's data can be read only while it is dispatched.
+//! Receives the files and texts that are dropped or pasted on the page.
+//!
+//! An event's data can be read only while the event is dispatched, but the feature that opens the
+//! data may not have loaded yet. The data is therefore copied here, and kept until the feature
+//! takes it.
 
 use super::app;
 use gloo_events::{EventListener, EventListenerOptions};
@@ -10,12 +13,12 @@ use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{ClipboardEvent, DataTransfer, Document, DragEvent, Element, Event, File, FileList};
 
-/// Set on the page while something is dragged over it.
+/// The class that the root element has while something is dragged over the page.
 const DROPPING: &str = "dropping";
 
 /// What was dropped or pasted.
 pub(crate) struct Transfer {
-    /// What messages call the text, in English.
+    /// The English name by which messages refer to the content, such as "The pasted text".
     pub(crate) name: &'static str,
     pub(crate) text: String,
     pub(crate) files: Vec<File>,
@@ -25,12 +28,12 @@ thread_local! {
     static LATEST: Cell<Option<Transfer>> = const { Cell::new(None) };
 }
 
-/// The contents of the last [`External::Transfer`].
+/// Takes the contents that the last [`External::Transfer`] announced.
 pub(crate) fn take() -> Option<Transfer> {
     LATEST.take()
 }
 
-/// The files of a list.
+/// Returns the files of a `FileList`.
 pub(crate) fn files(list: &FileList) -> Vec<File> {
     (0..list.length()).filter_map(|at| list.get(at)).collect()
 }
@@ -102,6 +105,7 @@ fn on_paste(event: &Event) {
     receive(data, text!("The pasted text"));
 }
 
+/// Keeps the data of a drop or a paste, and announces it to the player.
 fn receive(data: Option<DataTransfer>, name: &'static str) {
     if let Some(data) = data {
         LATEST.set(Some(Transfer {

@@ -8,7 +8,8 @@ use wasm_bindgen_futures::JsFuture;
 /// The font size at which letters are measured. It is large, since browsers may round a width.
 const SIZE: f32 = 1000.0;
 
-/// Waits for the typeface, and passes its widths to the model; `None` if the page has to do without it.
+/// Waits for the typeface, and passes the widths of its letters to the model. Returns `None` if the
+/// page has to do without the typeface.
 pub(crate) async fn load() -> Option<()> {
     let has_typeface = JsFuture::from(loader::load_typeface()).await.ok()?;
     if !has_typeface.is_truthy() {

@@ -1,4 +1,4 @@
-//! The browser window: its address, storage, clock and error messages.
+//! Wraps the browser window: its address, history, storage, clock and error messages.
 
 use super::loader;
 use js_sys::{Function, Reflect};
@@ -9,13 +9,13 @@ use std::panic::PanicHookInfo;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Document, HtmlCanvasElement};
 
-/// The DOM document.
+/// Returns the DOM document.
 #[must_use]
 pub fn document() -> Option<Document> {
     web_sys::window()?.document()
 }
 
-/// The page's full URL.
+/// Returns the page's full URL.
 #[must_use]
 pub fn address() -> String {
     web_sys::window()
@@ -23,14 +23,14 @@ pub fn address() -> String {
         .unwrap_or_default()
 }
 
-/// The page's address without query and fragment.
+/// Returns the page's address without its query and fragment.
 #[must_use]
 pub fn base_url() -> String {
     let address = address();
     address.split(['?', '#']).next().unwrap_or_default().into()
 }
 
-/// The page's public URL. A local file has one only if it was set at build time.
+/// Returns the page's public URL. A local file has such a URL only if it was set at build time.
 #[must_use]
 pub fn home() -> Option<String> {
     let base = base_url();
@@ -40,7 +40,7 @@ pub fn home() -> Option<String> {
     loader::home()
 }
 
-/// The device's memory in gigabytes, if the browser reports it.
+/// Returns the device's memory in gigabytes, if the browser reports it.
 #[must_use]
 pub fn device_memory() -> Option<f64> {
     let navigator = web_sys::window()?.navigator();
@@ -48,13 +48,13 @@ pub fn device_memory() -> Option<f64> {
     gigabytes.ok()?.as_f64()
 }
 
-/// Whether the visitor has asked the browser to use less data (Save-Data).
+/// Returns whether the visitor has asked the browser to use less data (Save-Data).
 #[must_use]
 pub fn saves_data() -> bool {
     let get = |object: JsValue, name: &&str| Reflect::get(&object, &(*name).into());
     let mut path = ["navigator", "connection", "saveData"].iter();
     path.try_fold(js_sys::global().into(), get)
-        .is_ok_and(|it| it.is_truthy())
+        .is_ok_and(|flag| flag.is_truthy())
 }
 
 /// Sends an event to the page's scripts.
@@ -89,7 +89,7 @@ pub(super) fn storage() -> Option<web_sys::Storage> {
     web_sys::window()?.local_storage().ok()?
 }
 
-/// The parent window, if the page is in a frame.
+/// Returns the parent window, if the page is in a frame.
 #[must_use]
 pub fn parent() -> Option<web_sys::Window> {
     let window = web_sys::window()?;
@@ -101,14 +101,14 @@ pub fn parent() -> Option<web_sys::Window> {
 #[derive(Clone, Copy, Debug)]
 pub struct Deadline(f64);
 
-/// The moment `ms` milliseconds from now.
+/// Returns the deadline that lies `ms` milliseconds from now.
 #[must_use]
 pub fn deadline(ms: f64) -> Deadline {
     Deadline(now_ms() + ms)
 }
 
 impl Deadline {
-    /// Whether the deadline has passed.
+    /// Returns whether the deadline has passed.
     #[must_use]
     pub fn passed(&self) -> bool {
         now_ms() >= self.0
@@ -121,7 +121,7 @@ pub(super) fn now_ms() -> f64 {
         .map_or(0.0, |performance| performance.now())
 }
 
-/// The panic hook: shows the message in the page and on the console.
+/// Shows a panic's message in the page and on the console. This is the panic hook.
 pub fn report_panic(panic: &PanicHookInfo<'_>) {
     let details = panic.to_string();
     web_sys::console::error_1(&details.as_str().into());
@@ -140,25 +140,27 @@ pub fn report_progress(message: &str) {
     }
 }
 
-/// The learner's encoded progress, which `lms.js` has restored from the learning management system.
+/// Returns the learner's encoded progress, which `lms.js` has restored from the learning management
+/// system.
 #[must_use]
 pub fn lms_progress() -> Option<String> {
     let code = Reflect::get(&js_sys::global(), &"quorumscopeKept".into());
     code.ok()?.as_string()
 }
 
-/// Reports that a lazily loaded part failed; the rest keeps working.
+/// Reports that a lazily loaded part has failed to load. The rest of the page keeps working.
 pub fn report_load_failure(message: &str) {
     loader::show_error(&with_offline_note(message));
 }
 
-/// Whether the browser knows that it has no network.
+/// Returns whether the browser knows that it has no network.
 #[must_use]
 pub fn is_offline() -> bool {
     web_sys::window().is_some_and(|window| !window.navigator().on_line())
 }
 
-/// Why a scenario cannot be opened, after a part that it needs has failed to load.
+/// Returns the reason why a scenario cannot be opened, after a part that it needs has failed to
+/// load.
 pub(crate) fn missing_part() -> &'static str {
     super::sandbox::unavailable().unwrap_or(if is_offline() {
         t!("you are offline, and a part that it needs is not saved on this device")
@@ -167,9 +169,10 @@ pub(crate) fn missing_part() -> &'static str {
     })
 }
 
-/// A message about a part that did not load, preceded by the cause if the browser is offline.
+/// Adds the likely cause to a message about a part that did not load.
 ///
-/// If the site has a new version, a request to reload replaces the message.
+/// If the browser is offline, a note about that precedes the message. If the site has a new
+/// version, a request to reload replaces the message.
 #[must_use]
 pub fn with_cause(message: &str) -> String {
     if loader::is_outdated() && !is_offline() {
@@ -204,17 +207,17 @@ fn with_offline_note(message: &str) -> String {
     }
 }
 
-/// The browser's history.
+/// Returns the browser's history.
 pub(crate) fn history() -> Option<web_sys::History> {
     web_sys::window()?.history().ok()
 }
 
-/// The state that the page has written to the current history entry.
+/// Returns the state that the page has written to the current history entry.
 pub(crate) fn entry_state() -> Option<String> {
     history()?.state().ok()?.as_string()
 }
 
-/// How the page was loaded: `navigate`, `reload` or `back_forward`.
+/// Returns how the page was loaded: `navigate`, `reload` or `back_forward`.
 pub(super) fn navigation_type() -> Option<String> {
     let performance = web_sys::window()?.performance()?;
     let entries = performance.get_entries_by_type("navigation");
@@ -249,7 +252,7 @@ pub(crate) fn set_title(title: &str) {
     }
 }
 
-/// The canvas of one of the main run's pictures.
+/// Finds the canvas of one of the main run's pictures.
 pub(crate) fn canvas(picture: Picture) -> Option<HtmlCanvasElement> {
     let selector = match picture {
         Picture::Stage => "[data-picture=ring]",

@@ -1,6 +1,8 @@
-//! Exports and imports whole runs through the worker module, which has all systems.
+//! Exports and imports whole runs through the worker module, a second wasm module that has all
+//! systems.
 //!
-//! The first call downloads that module. `pool` runs it in Web Workers.
+//! The first call downloads that module. Here it runs on the main thread, so an export is done in
+//! short slices. The module `pool` runs the same code in Web Workers.
 
 use super::js::method;
 use super::{language, loader, tasks};
@@ -26,13 +28,13 @@ thread_local! {
 
 /// An exported file.
 pub struct File {
-    /// Its file name extension.
+    /// The extension of the file's name.
     pub extension: String,
-    /// Its contents and media type.
+    /// The file's contents and media type.
     pub blob: Blob,
-    /// Whether the page can import it again.
+    /// Whether the page can import the file again.
     pub is_importable: bool,
-    /// What its author should know, in sentences; often empty.
+    /// Warnings for the file's author, in sentences. Often empty.
     pub warnings: String,
 }
 
@@ -62,6 +64,7 @@ pub async fn export(
     written
 }
 
+/// Runs an export to its end in slices, and returns the file.
 async fn finish(export: &JsValue, on_progress: &dyn Fn(f64) -> bool) -> Result<File, String> {
     let invoke =
         |name: &str, args: &[JsValue]| method(export, name, args).map_err(|e| error_message(&e));
@@ -81,9 +84,10 @@ async fn finish(export: &JsValue, on_progress: &dyn Fn(f64) -> bool) -> Result<F
 }
 
 impl File {
-    /// Its contents as a string.
+    /// Returns the file's contents as a string.
     ///
     /// # Errors
+    ///
     /// Rejects a file beyond the size limit.
     pub async fn text(&self) -> Result<JsValue, String> {
         if self.blob.size() > MAX_TEXT_BYTES {
@@ -160,6 +164,7 @@ async fn call(name: &str, args: &[JsValue]) -> Result<JsValue, String> {
     result.map_err(|error| error_message(&error))
 }
 
+/// Turns an exception from loading or calling the module into a message for the user.
 fn error_message(error: &JsValue) -> String {
     let message = error.as_string();
     message.unwrap_or_else(|| match error.dyn_ref::<js_sys::Error>() {

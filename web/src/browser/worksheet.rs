@@ -1,4 +1,7 @@
-//! Executes a step's runs for a worksheet, without blocking the page: its figures and pictures.
+//! Executes the runs of a lesson's step for a printed worksheet.
+//!
+//! The worksheet needs the numbers that the step's text quotes, and a picture of each run. The work
+//! is done in slices, so that it does not block the page.
 
 use crate::browser::window::deadline;
 use crate::browser::{image, parts, theme};
@@ -31,7 +34,7 @@ pub(crate) struct WorksheetStep {
     pub(crate) explanation_figures: Figures,
     /// The answer to a numeric question.
     pub(crate) number: Option<f64>,
-    /// The run of an accusation, and what its logs prove.
+    /// For a step that asks the student to accuse a node, the run and what its logs prove.
     pub(crate) case: Option<(Shared<Scenario>, Ruling)>,
     /// The caption and the image URL of each run on stage.
     pub(crate) pictures: Vec<(String, String)>,
@@ -39,7 +42,8 @@ pub(crate) struct WorksheetStep {
     pub(crate) error: Option<String>,
 }
 
-/// Evaluates a step. Its pictures show the start, or with `solved` the moment of the answer.
+/// Evaluates a step. The pictures show the start of the step, or the moment of the answer if
+/// `solved` is true.
 pub(crate) async fn evaluate(step: &Rc<Step>, solved: bool) -> WorksheetStep {
     let printed = try_evaluate(step, solved).await;
     printed.unwrap_or_else(|error| WorksheetStep {
@@ -49,6 +53,7 @@ pub(crate) async fn evaluate(step: &Rc<Step>, solved: bool) -> WorksheetStep {
 }
 
 async fn try_evaluate(step: &Rc<Step>, solved: bool) -> Result<WorksheetStep, SourceError> {
+    // Load the missing systems one by one, until the step's scenarios can be parsed.
     let mut scenarios = loop {
         match step.scenarios() {
             Ok(scenarios) => break scenarios,
@@ -91,6 +96,7 @@ async fn try_evaluate(step: &Rc<Step>, solved: bool) -> Result<WorksheetStep, So
     })
 }
 
+/// Runs an evaluation to its end, and lets the browser handle its events between slices.
 async fn finish(mut evaluation: Evaluation) -> Result<Outcome, SourceError> {
     loop {
         let stop = deadline(SLICE_MS);
@@ -102,7 +108,7 @@ async fn finish(mut evaluation: Evaluation) -> Result<Outcome, SourceError> {
     }
 }
 
-/// The stage at an instant, in the light theme, as an image URL.
+/// Draws the stage at an instant in the light theme, and returns it as an image URL.
 async fn picture(scenario: &Scenario, at: Time) -> Option<String> {
     let mut session = Session::open(scenario);
     session.seek(at);

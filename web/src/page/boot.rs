@@ -1,4 +1,9 @@
-//! Start-up: the run plays on the static page until the player has loaded and takes over.
+//! Starts the page, and plays the run until the player has loaded.
+//!
+//! The first download is small. It has only enough code to read the address, simulate the run and
+//! paint it on the canvas of the static HTML page. Meanwhile the player, which is the Yew
+//! application with all controls, is downloaded. It then takes over the same session, so the run
+//! continues where it was.
 
 use super::startup;
 use crate::browser::loader::is_suspended;
@@ -40,7 +45,7 @@ async fn mount(playback: Rc<EarlyPlayback>) -> Result<(), ()> {
 
 /// Installs the panic hook, and starts the page.
 pub fn start() {
-    // Yew sets a hook of its own unless it is given this one.
+    // Yew installs its own panic hook unless it is given ours.
     yew::set_custom_panic_hook(Box::new(window::report_panic));
     #[cfg(feature = "echo")]
     quorumscope_systems::add(quorumscope_echo::SYSTEM);
@@ -70,7 +75,7 @@ pub fn start() {
     });
 }
 
-/// Tells that the player, or a part that it needs, has failed to load.
+/// Tells the user that the player, or a part that it needs, has failed to load.
 fn report_missing_controls() {
     show_status(t!("The run is playing."));
     window::report_load_failure(t!(
@@ -78,12 +83,13 @@ fn report_missing_controls() {
     ));
 }
 
-/// Shown if the translation catalogue fails to load.
+/// The message that is shown if the translation catalogue fails to load.
 const CATALOGUE_FAILED: &str =
     "The texts in your language could not be loaded. The page is shown in English.";
 
 /// The frame loop that plays the run until the player has loaded.
 struct EarlyPlayback {
+    /// The features that the player's first screen needs.
     prerequisites: &'static [Id],
     is_figure: bool,
     run: Cell<Option<EarlyRun>>,
@@ -122,7 +128,8 @@ impl EarlyPlayback {
             let Some(layout) = Layout::load(self.is_figure).await else {
                 return report_missing_controls();
             };
-            // The player reports a feature that does not load.
+            // A failure can be ignored here, because the player reports a feature that does not
+            // load.
             for id in self.prerequisites {
                 loader::load(*id).await;
             }
@@ -146,7 +153,7 @@ struct EarlyRun {
     startup: Startup,
     painter: StagePainter,
     theme: Option<Rc<Theme>>,
-    /// The cached snapshot, with its session version.
+    /// The latest state of the run, with the session's version at which it was built.
     present: ((u64, u64), Present),
 }
 
@@ -165,6 +172,7 @@ impl EarlyRun {
         }
     }
 
+    /// Advances the run to the wall time `wall`, and paints it.
     fn frame(&mut self, wall: f64) {
         let Startup {
             session,
@@ -208,7 +216,7 @@ fn show_status(text: &str) {
     }
 }
 
-/// The static page's canvas, with the placeholder picture removed.
+/// Removes the placeholder picture from the static page, and returns the page's canvas.
 fn canvas() -> Option<HtmlCanvasElement> {
     let document = window::document()?;
     let canvas = document.query_selector("#page .stage canvas").ok()??;

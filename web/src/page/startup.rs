@@ -16,9 +16,9 @@ type ParsedUrl = (Options, Result<RequestedRun, Problem>);
 
 /// The interface of the URL parser, which is in the lazily loaded wasm chunk `reading`.
 trait AddressReader {
-    /// Whether the address seems to have been changed on its way.
+    /// Returns whether the address seems to have been mangled, for example by mail or chat.
     fn needs_repair(&self, address: &str) -> bool;
-    /// The systems to load before the address can be parsed.
+    /// Returns the systems that must be loaded before the address can be parsed.
     fn missing_systems(&self, address: &str) -> Vec<Absent>;
     /// Parses the address.
     fn read(&self, address: &str) -> ParsedUrl;
@@ -63,14 +63,15 @@ async fn reader() -> Result<&'static dyn AddressReader, ()> {
     Ok(&Reader)
 }
 
-/// Loads the systems that an address names, then parses it; `None` if a part does not load.
+/// Loads the systems that an address names, then parses the address. Returns `None` if a part does
+/// not load.
 async fn load_and_read(address: &str) -> Option<ParsedUrl> {
     let reader = reader().await.ok()?;
     let loaded = parts::fetch_to_play(reader.missing_systems(address)).await;
     loaded.then(|| reader.read(address))
 }
 
-/// Repairs the page's address if necessary, then reads it; `None` if a part does not load.
+/// Repairs the page's address if necessary, then parses it. Returns `None` if a part does not load.
 async fn repair_and_read(address: &str) -> Option<ParsedUrl> {
     if !reader().await.ok()?.needs_repair(address) {
         return load_and_read(address).await;
@@ -90,7 +91,8 @@ pub(super) async fn of_address() -> Startup {
         Some((mut options, mut requested)) => {
             if let Some(mut run) = run_of_step().await {
                 (run.view.speed, run.view.by_events) = (options.view.speed, options.view.by_events);
-                // Playing on would give the answer away.
+                // The run of a lesson's step must not play by itself, which would give the answer
+                // away.
                 (options.autoplay, requested) = (None, Ok(run));
             }
             Startup::of(options, requested, &Window)
@@ -110,7 +112,7 @@ pub(super) async fn of_address() -> Startup {
     }
 }
 
-/// The run of the built-in step that the address names.
+/// Returns the run of the built-in lesson step that the address names, if it names one.
 async fn run_of_step() -> Option<RequestedRun> {
     load_and_read(&chapters::early_run()?).await?.1.ok()
 }

@@ -1,5 +1,5 @@
-//! What stands in for a run that has not loaded: the loader's still picture and titles, and a
-//! thumbnail for each system in the system chooser.
+//! Generates the pictures and titles that stand in for a run that has not loaded: the loader's
+//! still picture and titles, and a thumbnail for each system in the system chooser.
 //!
 //! These tests draw them from real runs with the stage's own code. An outdated picture fails its
 //! test, or is rewritten if `UPDATE_GOLDENS` is set.
@@ -47,7 +47,7 @@ fn file(path: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join(path)
 }
 
-/// A scene as an element of the page, in the colours of the page's theme.
+/// Returns a scene as an SVG element whose colours follow the page's theme.
 fn element(scene: &Scene, class: &str, (width, height): (f32, f32)) -> String {
     let colour = |ink| match ink {
         Ink::OnKind(_) => "#10161d".into(),
@@ -61,7 +61,8 @@ fn element(scene: &Scene, class: &str, (width, height): (f32, f32)) -> String {
     out + "</svg>"
 }
 
-/// The stage at time zero. Bars replace the texts, so that it suits every language.
+/// Returns the stage at time zero, in each of the [`STAGES`] sizes. Bars replace the texts, so that
+/// the picture suits every language.
 fn first_picture(scenario: &Scenario) -> String {
     let present = Session::open(scenario).present(Span::ZERO);
     let view = StageView::still(present.now);
@@ -124,7 +125,7 @@ fn the_loader_has_the_feature_of_every_view() {
     check_generated("views.json", &json!([bottom, side]).to_string());
 }
 
-/// A system's opening run, at the instant chosen for its thumbnail.
+/// Returns a system's opening run, at the instant chosen for its thumbnail.
 fn opening(system: &str) -> Present {
     let opening = registry::system(system).opening();
     let scenario = opening_run(quorumscope_systems::find(system).expect(system));

@@ -1,19 +1,21 @@
-//! The notes of a scenario as the captions of a film: each stays until the next one appears.
+//! Turns the notes of a scenario into the captions of a film. Each caption stays until the next one
+//! appears.
 
 use quorumscope_engine::scenario::Note;
 use quorumscope_engine::text::lines::wrap;
 
-/// The style and size of the font, and the height of a line in pixels.
+/// The weight and size of the captions' font. `LINE` is the height of a line in pixels.
 pub(super) const FONT: &str = "bold 14px";
 pub(super) const LINE: f64 = 19.0;
-/// A longer caption ends with an ellipsis.
+/// The maximum number of lines in a caption. A longer caption is cut off with an ellipsis.
 const MAX_LINES: usize = 10;
 
-/// The lines of each caption, with its first instant in microseconds.
+/// The captions in order. Each has the instant at which it appears, in microseconds, and its lines.
 pub(super) struct Captions(Vec<(f64, Vec<String>)>);
 
 impl Captions {
-    /// The captions that appear in a time range; `fits` says whether a line is short enough.
+    /// Builds the captions that are visible in a time range. `fits` says whether a line is short
+    /// enough.
     pub(super) fn new(notes: &[Note], range: (f64, f64), fits: &dyn Fn(&str) -> bool) -> Self {
         let (from, to) = range;
         let caption = |notes: &[Note]| {
@@ -28,17 +30,18 @@ impl Captions {
         };
         let moments = notes.chunk_by(|one, other| one.at == other.at);
         let mut all = Vec::from_iter(moments.map(caption).filter(|(at, _)| *at <= to));
+        // The last caption that began before the range is still visible at its start.
         let begun = all.partition_point(|(at, _)| *at <= from);
         Self(all.split_off(begun.saturating_sub(1)))
     }
 
-    /// The height of the longest caption, in pixels.
+    /// Returns the height of the longest caption, in pixels.
     pub(super) fn height(&self) -> f64 {
         let lines = self.0.iter().map(|(_, lines)| lines.len());
         LINE * lines.max().unwrap_or(0) as f64
     }
 
-    /// The lines that are shown at an instant.
+    /// Returns the lines that are shown at `now`, which is in microseconds.
     pub(super) fn at(&self, now: f64) -> &[String] {
         let shown = self.0.iter().rfind(|(at, _)| *at <= now);
         shown.map_or(&[], |(_, lines)| lines)

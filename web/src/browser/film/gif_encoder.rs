@@ -1,13 +1,19 @@
-//! Encodes an animated GIF. Each frame stores only the changed pixels, with a palette of their most
-//! frequent colours.
+//! Encodes an animated GIF.
+//!
+//! Each frame stores only the rectangle that has changed, and unchanged pixels within it are
+//! transparent. A GIF allows 256 colours per frame, so each frame gets its own palette of the most
+//! frequent colours among its changed pixels. Any other colour is replaced by the nearest in the
+//! palette.
 
 use gif::{DisposalMethod, Encoder, EncodingError, Frame, Repeat};
 
-/// One palette entry is reserved for transparency, which marks unchanged pixels.
+/// The number of colours in a palette. The 256th entry is reserved for transparency, which marks
+/// unchanged pixels.
 const MAX_COLOURS: usize = 255;
 /// The size of the colour histogram: five bits per channel.
 const BINS: usize = 1 << 15;
 
+/// A GIF that is being written, with the pixels of its latest frame.
 pub(super) struct GifEncoder {
     encoder: Encoder<Vec<u8>>,
     size: (usize, usize),
@@ -50,7 +56,7 @@ impl GifEncoder {
         Ok(())
     }
 
-    /// The finished file.
+    /// Finishes the GIF, and returns the bytes of the file.
     pub(super) fn finish(self) -> Result<Vec<u8>, EncodingError> {
         self.encoder.into_inner()
     }
@@ -59,7 +65,7 @@ impl GifEncoder {
         self.previous_frame.get(at..at + 4) != pixels.get(at..at + 4)
     }
 
-    /// The bounding box of the changed pixels; a single pixel if none changed.
+    /// Returns the bounding box of the changed pixels, or a single pixel if none has changed.
     fn changed_rect(&self, pixels: &[u8]) -> Rect {
         let (width, height) = self.size;
         let mut left = width;
@@ -109,12 +115,14 @@ fn rgb(pixels: &[u8], at: usize) -> [u8; 3] {
     [pixels[at], pixels[at + 1], pixels[at + 2]]
 }
 
+/// Returns the histogram bin of the pixel at byte offset `at`.
 fn bin(pixels: &[u8], at: usize) -> usize {
     let [r, g, b] = rgb(pixels, at).map(|channel| usize::from(channel >> 3));
     r << 10 | g << 5 | b
 }
 
-/// The most frequent colours, and the palette index of each bin that has one.
+/// Returns the most frequent colours among the pixels at `offsets`, and the palette index of each
+/// histogram bin that has one.
 fn build_palette(
     pixels: &[u8],
     offsets: impl Iterator<Item = usize>,
@@ -144,6 +152,7 @@ fn build_palette(
     )
 }
 
+/// Returns the index of the colour that is closest to `wanted`.
 fn nearest(colours: &[[u8; 3]], wanted: [u8; 3]) -> u8 {
     let distance = |colour: &[u8; 3]| -> i32 {
         let delta = |i: usize| i32::from(colour[i]) - i32::from(wanted[i]);

@@ -1,13 +1,16 @@
-//! The manifest of a SCORM package. `xtask/release` compiles this file too, for the built-in course.
+//! Writes the manifest of a SCORM package, which tells a learning management system how to launch
+//! the lessons.
+//!
+//! `xtask/release` compiles this file too, for the built-in course.
 
 use std::fmt::Write;
 
-/// What differs between the versions of SCORM.
+/// The parts of a manifest that differ between the versions of SCORM.
 #[derive(PartialEq, Eq)]
 pub(crate) struct Version {
     pub(crate) name: &'static str,
     schema: &'static str,
-    /// The default namespace, and that of ADL.
+    /// The default XML namespace, and the `adlcp` namespace.
     namespaces: [&'static str; 2],
     /// The XML attribute that marks a resource as reporting to the learning management system.
     attribute: &'static str,
@@ -52,8 +55,8 @@ const SEQUENCING: [&str; 2] = [
 ];
 
 impl Version {
-    /// The manifest of a package whose lessons open with the query `start`. All arguments must be
-    /// escaped for XML.
+    /// Returns the manifest of a package whose lessons open with the query `start`. All arguments
+    /// must be escaped for XML.
     ///
     /// The lessons form one item, because a learning management system may take the best of several
     /// items as the grade.

@@ -1,4 +1,9 @@
-//! One Web Worker of the pool: it runs the worker module, which has every system.
+//! Starts and talks to one Web Worker of the pool.
+//!
+//! Each worker runs the worker module, a second wasm module that has every system. The module is
+//! compiled once and sent to each worker together with the task. The worker then receives job
+//! numbers, and returns one JSON result for each, in order. It answers `true` when it is ready or
+//! still busy, and `false` when it has failed. The other side of this exchange is `worker.js`.
 
 use crate::browser::js::method;
 use crate::browser::window::{self, Deadline};
@@ -13,7 +18,8 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, EventTarget, MessageEvent, Response, Url};
 
 const MAX_WORKERS: f64 = 8.0;
-/// Chromium allows a page and its workers about 120 wasm memories, including those of our modules.
+/// The most instances of the JavaScript engine that may exist at once. Chromium allows a page and
+/// its workers about 120 wasm memories, including those of our own modules.
 const MAX_INSTANCES: usize = 100;
 /// A worker with jobs that is silent for this many milliseconds counts as crashed.
 const TIMEOUT_MS: f64 = 15_000.0;
@@ -34,7 +40,8 @@ pub(super) struct Program {
 }
 
 impl Program {
-    /// Fails if the wasm file is unreachable, or absent as in the single-file build.
+    /// Downloads and compiles the program, unless that is already done. Fails if the wasm file is
+    /// unreachable, or absent as in the single-file build.
     pub(super) async fn load() -> Result<Self, JsValue> {
         if let Some(program) = PROGRAM.with_borrow(Clone::clone) {
             return Ok(program);
@@ -72,28 +79,28 @@ async fn await_promise(promise: &JsValue) -> Result<JsValue, JsValue> {
     JsFuture::from(Promise::resolve(promise)).await
 }
 
-/// How many workers to start: one for each core, if the browser allows each of them this many
-/// `instances` of the JavaScript engine.
+/// Returns how many workers to start. That is one for each core, as far as the browser allows each
+/// worker this many `instances` of the JavaScript engine.
 pub(super) fn count(instances: usize) -> usize {
     let cores = web_sys::window().map_or(1.0, |window| window.navigator().hardware_concurrency());
-    // The main thread holds two runs.
+    // The main thread holds two runs, which need their instances too.
     let allowed = (MAX_INSTANCES / instances.max(1)).saturating_sub(2);
     (cores.min(MAX_WORKERS) as usize).min(allowed).max(1)
 }
 
-/// A worker, which ends when this is dropped.
+/// A Web Worker, which is terminated when this value is dropped.
 pub(super) struct Worker {
     target: EventTarget,
     inbox: Array,
-    /// The deadline for its next message; `None` until it is ready.
+    /// The deadline for the worker's next message. `None` until the worker is ready.
     deadline: Option<Deadline>,
-    /// The jobs that it has been given and has not finished, in order.
+    /// The jobs that the worker has been given and has not finished, in order.
     pub(super) jobs: VecDeque<u64>,
     _listeners: [EventListener; 2],
 }
 
 impl Worker {
-    /// Starts a worker on a task; `wake` is called on each message or error.
+    /// Starts a worker on a task. `wake` is called on each message or error from the worker.
     pub(super) fn start(
         program: &Program,
         kind: &str,
@@ -137,6 +144,7 @@ impl Worker {
         self.deadline.is_some()
     }
 
+    /// Sends a job to the worker.
     pub(super) fn submit(&mut self, job: u64) {
         if self.jobs.is_empty() {
             self.deadline = Some(window::deadline(TIMEOUT_MS));
@@ -165,9 +173,9 @@ impl Worker {
         true
     }
 
-    /// Whether it has jobs, and has been silent for too long.
+    /// Returns whether the worker has jobs, and has been silent for too long.
     pub(super) fn is_overdue(&self) -> bool {
-        !self.jobs.is_empty() && self.deadline.is_some_and(|it| it.passed())
+        !self.jobs.is_empty() && self.deadline.is_some_and(|deadline| deadline.passed())
     }
 }
 

@@ -1,5 +1,8 @@
-//! The pictures of the course's front page: a run of each chapter and lab, without its text.
-//! If the lesson has questions, the run has no faults, and is shown well before any answer.
+//! Generates the pictures of the course's front page, which show a run of each chapter and lab
+//! without its text.
+//!
+//! A picture must not give away an answer. If the lesson has questions, its run is therefore shown
+//! without faults, and well before the moment of any answer.
 
 use super::{THUMBNAIL, element, file, replace_outdated};
 use quorumscope_course::lesson::{Evaluation, Lesson, Step, Task};
@@ -30,12 +33,13 @@ fn steps_of(lesson: &Lesson) -> StepRuns {
     lesson.steps.iter().map(with_runs).collect()
 }
 
-/// Whether a step has an answer that a picture could give away.
+/// Returns whether a step has an answer that a picture could give away.
 fn has_secret_answer(step: &Step) -> bool {
     !matches!(step.task, Task::Read | Task::Goal(_))
 }
 
-/// The runs on a lesson's stage, those of its main system first.
+/// Returns the main run of each of a lesson's steps. The runs of the system that the lesson uses
+/// most come first.
 fn candidates(steps: &StepRuns) -> Vec<&Scenario> {
     let mut runs = Vec::from_iter(steps.iter().filter_map(|(_, runs)| runs.first()));
     let systems = Vec::from_iter(runs.iter().map(|run| run.spec.name));
@@ -49,7 +53,8 @@ fn candidates(steps: &StepRuns) -> Vec<&Scenario> {
     runs
 }
 
-/// The time of a run that answers nothing: half of the way to the earliest answer about it.
+/// Returns a time range in which a run gives no answer away. The range ends halfway to the earliest
+/// answer about the run.
 fn before_answers(steps: &StepRuns, run: &Scenario) -> Range<u64> {
     let questions = steps
         .iter()
@@ -66,7 +71,8 @@ fn before_answers(steps: &StepRuns, run: &Scenario) -> Range<u64> {
     }
 }
 
-/// The last instant within `times` with the most messages in flight, and no property violated.
+/// Samples the range `times`, and returns the last instant that has the most messages in flight and
+/// no violated property.
 fn busiest(run: &Scenario, times: &Range<u64>) -> Present {
     let mut session = Session::open(run);
     let presents = (0..SAMPLES).map(|sample| {
@@ -81,8 +87,8 @@ fn busiest(run: &Scenario, times: &Range<u64>) -> Present {
         .expect("an instant before a violation")
 }
 
-/// Drops the fractions of the coordinates, which a small picture does not show, and which are a
-/// good part of its download.
+/// Rounds the coordinates in an SVG picture to whole numbers. A small picture does not show the
+/// fractions, and they are a large part of its download.
 fn coarse(picture: &str) -> String {
     let mut pieces = Vec::from_iter(picture.split('"').map(str::to_owned));
     for index in (1..pieces.len()).step_by(2) {
