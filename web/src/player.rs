@@ -1,5 +1,9 @@
-//! The player: the stage, the caption and the playback controls, in a layout whose slots the
-//! features fill. It passes every action to the model, and performs the effects.
+//! The player, which is the root component of the page: the stage, the caption and the playback
+//! controls, in a layout whose slots the features fill.
+//!
+//! The player makes no decisions of its own. It passes every action to the model's `update`,
+//! performs the effects that come back, and downloads the features that the new state needs. It
+//! renders again only if the model's view has changed.
 
 mod activity;
 mod effects;
@@ -35,23 +39,25 @@ struct App {
     loading: Loading,
     canvas: NodeRef,
     stage: StagePainter,
-    /// The colours and the text size, until they change.
+    /// The colours and the text size. This is `None` after a change, until the next paint reads
+    /// them again.
     theme: Option<Rc<Theme>>,
-    /// A render has been requested, and its effects have not run yet.
+    /// Whether a render has been requested, and its effects have not run yet.
     is_rendering: bool,
     /// The region to scroll to after the next render.
     scroll_to: Option<PageRegion>,
 }
 
+/// What the root component reacts to.
 enum Message {
     Action(Action),
     /// A feature's download has succeeded or failed.
     Settled(Id),
     /// Repeats the downloads that have failed.
     Retry,
-    /// Fetches a feature ahead, if the page is idle.
+    /// Prefetches a feature, if the page is idle.
     FetchAhead,
-    /// The frame has entered or left the viewport.
+    /// The embedded page has entered or left the host page's viewport.
     SightChanged,
     /// A canvas has entered or left the view, or has another size.
     CanvasChanged,
@@ -72,7 +78,7 @@ impl PartialEq for AppProps {
     }
 }
 
-/// The features to load before the player replaces the static page.
+/// Returns the features that must be loaded before the player replaces the static page.
 pub(crate) fn prerequisites(startup: &Startup) -> &'static [Id] {
     let options = &startup.options;
     // If the initial run is about to be replaced, the user must not act on it.
@@ -88,7 +94,7 @@ pub(crate) fn prerequisites(startup: &Startup) -> &'static [Id] {
     } else if options.embed && !options.shows_sliders() || options.locked {
         &[]
     } else {
-        // The main settings would push the side panel's other contents down.
+        // If the main settings arrived later, they would push the side panel's other contents down.
         &[Id::Overview]
     }
 }
@@ -108,6 +114,8 @@ pub(crate) fn mount(startup: Startup, layout: Layout) {
 }
 
 impl App {
+    /// Applies an action to the state, performs the resulting effects, and requests the features
+    /// that are now needed.
     fn apply(&mut self, ctx: &Context<Self>, action: Action) {
         match action {
             Action::External(External::Frame(wall)) => self.browser.on_frame(wall),

@@ -13,8 +13,11 @@ use wasm_bindgen::prelude::*;
 use yew::html::{AnyScope, Scope};
 use yew::prelude::*;
 
-/// Resolves the promises in `rendered`, which Yew calls last. It is a separate component so that a
-/// query does not render the app, which would hide a missing update.
+/// The component that answers `quorumscopeActivity()`. It resolves the promises in `rendered`,
+/// which Yew calls last.
+///
+/// The probe is a separate component so that a query does not render the app, which would hide a
+/// missing update.
 pub(super) struct ActivityProbe {
     resolvers: Vec<Function>,
 }

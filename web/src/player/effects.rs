@@ -1,4 +1,8 @@
 //! Performs the model's effects.
+//!
+//! The model never touches the browser. Its `update` returns each change that it wants as an
+//! `Effect`, such as painting the stage or writing the address, and this module carries the change
+//! out.
 
 use super::App;
 use super::loading::load_error;
@@ -79,6 +83,7 @@ impl App {
     }
 }
 
+/// Returns the notice for a system that has failed to load.
 fn system_load_error(absent: Absent) -> Notice {
     let (Absent::System(system) | Absent::Whole(system)) = absent;
     if let Some(reason) = sandbox::unavailable().filter(|_| system == sandbox::SYSTEM) {

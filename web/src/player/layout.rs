@@ -1,4 +1,8 @@
-//! The frame of the page: header, notices, toolbar, and the containers of the side and bottom panels.
+//! Lays out the page: the header, notices, the stage with its controls, the toolbar, and the
+//! containers of the side and bottom panels.
+//!
+//! The layout has named slots, which features fill once they have loaded. A figure has a smaller
+//! layout of its own, so it need not download the code of the full page.
 
 pub(crate) mod bottom_panel;
 pub(crate) mod commentary;
@@ -21,12 +25,13 @@ use crate::widgets::PageContext;
 use quorumscope_engine::t;
 use yew::prelude::*;
 
-/// Renders the whole page. The callback repeats the downloads that have failed.
+/// A function that renders the whole page. Its callback repeats the downloads that have failed.
 #[derive(Clone, Copy)]
 pub(crate) struct Layout(pub(super) fn(&App, Callback<MouseEvent>) -> Html);
 
 impl Layout {
-    /// That of a figure, or of any other page; `None` if it does not load.
+    /// Loads the layout of a figure, or that of any other page. Returns `None` if the download
+    /// fails.
     pub(crate) async fn load(is_figure: bool) -> Option<Self> {
         if is_figure {
             Some(Self(figure::page))
@@ -48,6 +53,7 @@ async fn with_controls() -> Result<Layout, ()> {
     Ok(Layout(page))
 }
 
+/// Renders the full page. `retry` repeats the downloads that have failed.
 fn page(app: &App, retry: Callback<MouseEvent>) -> Html {
     let App {
         state,
@@ -62,7 +68,8 @@ fn page(app: &App, retry: Callback<MouseEvent>) -> Html {
     let is_screen = view.ui.screen().is_some();
     let is_waiting =
         is_loading && (view.ui.place.dialog.is_some() || state.is_waiting() || is_screen);
-    // A screen tells its own story, in its own words.
+    // A screen, such as that of the tour, tells its own story, so the run's announcements are left
+    // out.
     let announcement = if is_screen { "" } else { &view.announcement };
     let is_bottom_loading = loading.awaited().any(|id| {
         matches!(

@@ -1,4 +1,9 @@
-//! Loads the features that the state needs, and fetches those of the likely next step ahead.
+//! Downloads the features that the state needs, and prefetches those that the visitor is likely to
+//! need next.
+//!
+//! After each action, [`Loading`] compares the table of features with the state, and requests
+//! whatever is needed and missing. Once nothing else is loading, it prefetches the likely features
+//! one at a time. A failed download is remembered, and is tried again only when the user asks.
 
 use super::{App, Message};
 use crate::browser::loader::post_event;
@@ -16,19 +21,20 @@ use yew::html::Scope;
 /// How often the page checks whether it has become idle, in milliseconds.
 const IDLE_CHECK_MS: u32 = 50;
 
-/// The downloads of features.
+/// The state of the features' downloads.
 #[derive(Default)]
 pub(super) struct Loading {
     /// The features that the page needs and lacks.
     missing: Vec<Id>,
+    /// The features whose download is in progress.
     requested: Vec<Id>,
     /// The missing features whose download has failed.
     failed: Vec<Id>,
-    /// The last notice about a failure, which goes when its feature arrives after all.
+    /// The last notice about a failure. The notice is removed if its feature arrives after all.
     reported: Option<(Id, Notice)>,
-    /// The features that have had their one turn to be fetched ahead.
+    /// The features that were already considered for prefetching. Each gets only one turn.
     considered: Vec<Id>,
-    /// The timer that starts fetching ahead.
+    /// The timer that starts the next prefetch.
     idle_check: Option<Timeout>,
 }
 
@@ -39,7 +45,8 @@ impl Loading {
         let view_features = state.features_of_open_views();
         let needed = absent.filter(|row| row.is_needed(state, &view_features));
         self.missing = needed.map(|row| row.id).collect();
-        // Showing a feature anew tries its download again, and so does an action that waits for it.
+        // A failed download is tried again if its feature is shown anew, or if an action waits for
+        // it.
         let is_asked_for = |need: &Need| {
             matches!(need, Need::Action(_) | Need::Dialog(_)) && state.has_need(*need)
         };
@@ -54,8 +61,9 @@ impl Loading {
         }
     }
 
-    /// Once nothing else is loading, tells the loader so, and fetches one feature ahead. So what the
-    /// visitor asks for shares the connection with one feature at most.
+    /// Prefetches one feature, and tells the loader that the page has loaded. While anything else
+    /// is loading, this only checks again later. Whatever the visitor asks for thus shares the
+    /// connection with at most one feature.
     pub(super) fn request_ahead(&mut self, state: &State, link: &Scope<App>) {
         self.idle_check = None;
         if tasks::any_pending() {
@@ -86,6 +94,7 @@ impl Loading {
         });
     }
 
+    /// Starts the download of a feature, unless the feature has loaded, is loading or has failed.
     fn request(&mut self, id: Id, link: &Scope<App>) {
         if loader::get(id).is_none() && !self.requested.contains(&id) && !self.failed.contains(&id)
         {
@@ -98,10 +107,12 @@ impl Loading {
         }
     }
 
-    /// Takes note that a download has ended. Returns whether to update the page: features that
-    /// nothing waits for are rendered together, after the last.
+    /// Records that a download has ended, and reports a needed feature that has failed.
+    ///
+    /// Returns whether the page should be updated. Features that nothing waits for are rendered
+    /// together, after the last of them has arrived.
     pub(super) fn settle(&mut self, id: Id, state: &mut State) -> bool {
-        self.requested.retain(|it| *it != id);
+        self.requested.retain(|requested| *requested != id);
         let row = &TABLE[id as usize];
         let is_needed = row.is_needed(state, &state.features_of_open_views());
         if is_needed && loader::get(id).is_none() {
@@ -115,7 +126,8 @@ impl Loading {
                 });
                 self.reported = state.notice.clone().map(|notice| (id, notice));
             }
-            // The visitor has the page's own notice, which goes when the feature arrives.
+            // The error is only posted to the host page. The visitor sees the page's own notice,
+            // which disappears when the feature arrives.
             let error = json!({ "code": "not-loaded", "message": load_failure().text });
             post_event(
                 "error",
@@ -123,7 +135,7 @@ impl Loading {
             );
         }
         if let Some((_, notice)) = self.reported.take_if(|(id, _)| loader::get(*id).is_some()) {
-            state.notice.take_if(|it| *it == notice);
+            state.notice.take_if(|shown| *shown == notice);
         }
         is_needed || self.requested.is_empty()
     }
@@ -137,7 +149,7 @@ impl Loading {
         !self.failed.is_empty()
     }
 
-    /// The features that the page waits for.
+    /// Returns the features that the page is waiting for.
     pub(super) fn awaited(&self) -> impl Iterator<Item = Id> {
         self.missing
             .iter()
@@ -145,7 +157,7 @@ impl Loading {
             .filter(|id| !self.failed.contains(id))
     }
 
-    /// Whether a download is under way or planned.
+    /// Returns whether a download is under way or planned.
     pub(super) const fn is_unfinished(&self) -> bool {
         !self.requested.is_empty() || self.idle_check.is_some()
     }
@@ -154,7 +166,7 @@ impl Loading {
 const FAILED: &str =
     quorumscope_engine::text!("Part of the page could not be loaded. You can still play the run.");
 
-/// The notice that a feature did not load.
+/// Returns the notice that a feature did not load.
 pub(super) fn load_failure() -> Notice {
     load_error(t(FAILED))
 }

@@ -1,4 +1,5 @@
-//! The stage and what surrounds it: caption, legend, context menu and playback controls.
+//! Renders the stage and what surrounds it: the caption, the legend, the phase bar and the playback
+//! controls.
 
 pub(crate) mod caption;
 pub(crate) mod legend;

@@ -1,7 +1,8 @@
-//! One gesture presses no button that it has brought under the pointer itself.
+//! Keeps a gesture from pressing a button that the same gesture has brought under the pointer.
 //!
-//! A tap on a picture may open buttons under the finger, before the browser makes a click of it. The
-//! first click of a double click may put another button there, or relabel the same one.
+//! A tap on a picture may open buttons under the finger before the browser turns the tap into a
+//! click. The first click of a double click may put another button in the same place, or relabel
+//! the same button. The listeners here cancel such clicks before any component sees them.
 
 use super::window::picture_of;
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
@@ -13,14 +14,16 @@ use web_sys::{Document, Element, Event, KeyboardEvent, MouseEvent};
 /// The selector of clickable elements.
 const BUTTONS: &str = "button, a, summary, [role=tab]";
 
-/// A screen reader clicks without a pointer, so a later click is not that of the last tap.
+/// How long after a tap a click still counts as part of the tap, in milliseconds. The limit is
+/// needed because a screen reader clicks without a pointer.
 const TAP_MS: f64 = 500.0;
 
 /// Installs capturing listeners, which last until they are dropped.
 pub(crate) fn listen(document: &Document) -> [EventListener; 3] {
+    // The label of the button that the previous click or key press activated.
     let first = Rc::new(RefCell::new(None::<String>));
     let held = Rc::clone(&first);
-    // When the last pointer was lifted, if that was on a picture.
+    // The time at which the last pointer was lifted, if it was lifted on a picture.
     let released = Rc::new(Cell::new(None::<f64>));
     let tapped = Rc::clone(&released);
     let options = || EventListenerOptions {
@@ -38,6 +41,7 @@ pub(crate) fn listen(document: &Document) -> [EventListener; 3] {
             let label = button_label(event);
             let before = first.borrow().clone();
             let is_of_tap = (tapped.take()).is_some_and(|at| event.time_stamp() - at < TAP_MS);
+            // The tap was on a picture, but its click has landed on something else.
             let has_strayed = is_of_tap && clicks > 0 && picture_of(event).is_none();
             if has_strayed {
                 first.replace(Some(String::new()));
@@ -66,7 +70,8 @@ pub(crate) fn listen(document: &Document) -> [EventListener; 3] {
     ]
 }
 
-/// The label of an event's button; Play and Pause count as one.
+/// Returns the label of an event's button. The attribute `data-steady` overrides the label, so that
+/// Play and Pause count as one button.
 fn button_label(event: &Event) -> Option<String> {
     let target: Element = event.target()?.dyn_into().ok()?;
     let button = target.closest(BUTTONS).ok()??;

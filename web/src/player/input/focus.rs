@@ -1,5 +1,8 @@
-//! Keeps the keyboard's focus in the page: when the focused control goes, its section or the
-//! verdict takes over.
+//! Keeps the keyboard's focus in the page.
+//!
+//! When the focused control is removed, hidden or disabled, a keyboard user would lose their place.
+//! The [`FocusKeeper`] notices this, and moves the focus to the nearest enclosing section, or else
+//! to the verdict.
 
 use crate::browser::window::document;
 use gloo_events::{EventListener, EventListenerOptions};
@@ -9,20 +12,22 @@ use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, FocusOptions, HtmlElement};
 
-/// Marks the element that has taken over. A component that renders later, and knows a better place,
-/// treats it like the body.
+/// The attribute that marks an element which has taken over the focus. A component that renders
+/// later and knows a better place may take the focus from such an element, as it would from the
+/// body.
 const PARKED: &str = "data-parked";
 
-/// Remembers where the focus was, which a removed control cannot tell.
+/// Remembers where the focus was, since a removed control no longer has ancestors.
 #[derive(Default)]
 pub(crate) struct FocusKeeper {
-    /// The control that got the focus last, and then the sections around it.
+    /// The control that got the focus last, followed by the sections around it.
     path: RefCell<Vec<Element>>,
     frame: Cell<Option<AnimationFrame>>,
 }
 
 impl FocusKeeper {
-    /// Follows the focus, and the input after which a component may render on its own.
+    /// Installs listeners that track the focus. They also check it after each click or key press,
+    /// because a component may then render on its own.
     pub(super) fn listen(self: &Rc<Self>, document: &Document) -> [EventListener; 3] {
         ["focusin", "click", "keydown"].map(|name| {
             let keeper = Rc::clone(self);
@@ -40,7 +45,8 @@ impl FocusKeeper {
         })
     }
 
-    /// Checks the focus in the next frame, so a component that knows a better place goes first.
+    /// Checks the focus in the next frame, so that a component that knows a better place can act
+    /// first.
     pub(crate) fn check_soon(self: &Rc<Self>) {
         let keeper = Rc::clone(self);
         let check = move |_| {
@@ -54,6 +60,7 @@ impl FocusKeeper {
         self.frame.set(Some(frame));
     }
 
+    /// Moves the focus to a fallback if the control that had it is gone.
     fn check(&self) -> Option<()> {
         let document = document()?;
         let control = self.path.borrow().first()?.clone();
@@ -74,12 +81,13 @@ impl FocusKeeper {
     }
 }
 
-/// Offers the focus to an element, which refuses it if it is inert or invisible.
+/// Offers the focus to an element, and returns whether the element took it. An inert or invisible
+/// element refuses.
 fn takes_focus(document: &Document, place: &Element) -> bool {
     let Some(element) = place.dyn_ref::<HtmlElement>() else {
         return false;
     };
-    // A section can take the focus only once its index is explicit.
+    // A section can take the focus only once it has an explicit tab index.
     element.set_tab_index(element.tab_index());
     let options = FocusOptions::new();
     options.set_prevent_scroll(true);
@@ -94,6 +102,7 @@ fn section_around(element: &Element) -> Option<Element> {
         .ok()?
 }
 
+/// Returns whether an element is visible and enabled.
 fn is_usable(element: &Element) -> bool {
     let rect = element.get_bounding_client_rect();
     rect.width() + rect.height() > 0.0 && element.matches(":disabled") == Ok(false)

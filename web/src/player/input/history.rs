@@ -1,4 +1,8 @@
-//! The browser's history: writes the model's entries, and reports Back, Forward and new fragments.
+//! Connects the model to the browser's history.
+//!
+//! The model's entries are written here, and Back, Forward and new fragments are reported to the
+//! model. Writes are not immediate. They wait for the next animation frame, so that several moves
+//! make one entry, and replacements are throttled because browsers limit their rate.
 
 use crate::browser::{app, repair, tasks, window};
 use gloo_events::EventListener;
@@ -9,7 +13,8 @@ use std::cell::Cell;
 use std::rc::Rc;
 use web_sys::Event;
 
-/// The minimum interval between replacements of an entry, in milliseconds. Browsers refuse more.
+/// The minimum interval between replacements of an entry, in milliseconds. Browsers refuse more
+/// frequent writes.
 const WRITE_INTERVAL_MS: f64 = 300.0;
 
 /// What the next animation frame writes. Moves within one frame make one entry.
@@ -17,11 +22,11 @@ const WRITE_INTERVAL_MS: f64 = 300.0;
 struct PendingAddress {
     entry: Option<HistoryEntry>,
     is_new: bool,
-    /// The title waits for a new entry, or it would name the one before.
+    /// The title that waits for the new entry. Setting it earlier would rename the previous entry.
     title: Option<String>,
 }
 
-/// The page's part of the history.
+/// Writes the page's history entries, and listens for moves between them.
 pub(crate) struct History {
     pending: Rc<Cell<PendingAddress>>,
     written_at: f64,
@@ -58,21 +63,24 @@ impl History {
         result
     }
 
+    /// Schedules `entry` to replace the current entry.
     pub(crate) fn replace(&self, entry: HistoryEntry) {
-        self.with_pending(|it| it.entry = Some(entry));
+        self.with_pending(|pending| pending.entry = Some(entry));
     }
 
+    /// Schedules a new entry. A pending replacement belongs to the current entry, so it is written
+    /// first.
     pub(crate) fn push(&self, entry: HistoryEntry) {
-        if !self.with_pending(|it| it.is_new) {
+        if !self.with_pending(|pending| pending.is_new) {
             self.flush();
         }
-        self.with_pending(|it| (it.entry, it.is_new) = (Some(entry), true));
+        self.with_pending(|pending| (pending.entry, pending.is_new) = (Some(entry), true));
     }
 
     pub(crate) fn set_title(&self, title: String) {
-        self.with_pending(|it| {
-            if it.is_new {
-                it.title = Some(title);
+        self.with_pending(|pending| {
+            if pending.is_new {
+                pending.title = Some(title);
             } else {
                 window::set_title(&title)
             }
@@ -80,19 +88,20 @@ impl History {
     }
 
     pub(crate) fn is_pending(&self) -> bool {
-        self.with_pending(|it| it.entry.is_some())
+        self.with_pending(|pending| pending.entry.is_some())
     }
 
+    /// Writes the pending entry if it is new, or if the last write was long enough ago.
     pub(super) fn on_frame(&mut self, wall: f64) {
-        let is_due =
-            self.with_pending(|it| it.is_new) || wall - self.written_at >= WRITE_INTERVAL_MS;
+        let is_due = self.with_pending(|pending| pending.is_new)
+            || wall - self.written_at >= WRITE_INTERVAL_MS;
         if is_due && self.is_pending() {
             self.written_at = wall;
             self.flush();
         }
     }
 
-    /// Writes what is pending at once.
+    /// Writes the pending entry and title at once.
     pub(crate) fn flush(&self) {
         let pending = self.pending.take();
         if let (Some(entry), Some(history)) = (pending.entry, window::history()) {
@@ -110,12 +119,14 @@ impl History {
     }
 }
 
-/// Whether to follow the address. A move may fire both events: `popstate` counts for an entry that
-/// the page has written, and `hashchange` for any other.
+/// Returns whether the page should follow the address after this event.
+///
+/// One move may fire both `popstate` and `hashchange`, and must be followed only once. `popstate`
+/// counts for an entry that the page has written, and `hashchange` counts for any other.
 fn is_news(event: &Event, returned_to: &Cell<Vec<String>>) -> bool {
     let mut known = returned_to.take();
     let url = js_sys::Reflect::get(event, &"newURL".into()).ok();
-    let Some(url) = url.and_then(|it| it.as_string()) else {
+    let Some(url) = url.and_then(|url| url.as_string()) else {
         let is_return = window::entry_state().is_some();
         if is_return {
             known.push(window::address());
@@ -132,6 +143,7 @@ fn is_news(event: &Event, returned_to: &Cell<Vec<String>>) -> bool {
     is_news
 }
 
+/// Tells the model about the new address, after repairing the address if necessary.
 fn follow() {
     let address = window::address();
     if !needs_repair(&address) {

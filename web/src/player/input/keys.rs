@@ -1,4 +1,8 @@
-//! Keyboard shortcuts, modelled on those of media players.
+//! Turns key presses into actions. The shortcuts are modelled on those of media players.
+//!
+//! [`shortcut`] is the table of keys. The rest of the module decides whether a key is meant as a
+//! shortcut at all, since a focused field, button or dialog may need the key itself, and a
+//! presenter's remote control has its own rules.
 
 use crate::browser::app;
 use gloo_events::{EventListener, EventListenerOptions};
@@ -14,8 +18,8 @@ use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, HtmlElement, KeyboardEvent};
 
-/// Installs the key listeners. `letters` enables single-letter shortcuts; `clicked` is whether the
-/// focus came from a click.
+/// Installs the key listeners. `letters` holds whether single-letter shortcuts are enabled, and
+/// `clicked` holds whether the focus came from a click.
 pub(crate) fn listen(
     document: &Document,
 
@@ -55,15 +59,15 @@ pub(crate) fn listen(
     ]
 }
 
-/// Whether the page shows what an action is about. A page of the course without a run hides the
-/// visitor's, and leaves keys such as Space and End to scrolling.
+/// Returns whether the page shows what an action is about. A course page without a run hides the
+/// visitor's own run, and leaves keys such as Space and End to scrolling.
 fn is_about_shown(action: &Action) -> bool {
     let document = crate::browser::window::document();
     let reading = document.and_then(|document| document.query_selector(".lesson.reading").ok()?);
     reading.is_none() || matches!(action, Action::Ui(UiAction::ShowDialog(_)))
 }
 
-/// Whether a key was pressed in an editor, where the page has no shortcuts.
+/// Returns whether a key was pressed in an editor, where the page has no shortcuts.
 fn is_in_editor(event: &KeyboardEvent) -> bool {
     let target = event.target().and_then(|to| to.dyn_into::<Element>().ok());
     target.is_some_and(|target| {
@@ -71,8 +75,8 @@ fn is_in_editor(event: &KeyboardEvent) -> bool {
     })
 }
 
-/// In projector mode, a presenter's remote presses the lesson's main button or goes back a step.
-/// Returns whether the key was handled.
+/// Handles the keys of a presenter's remote in projector mode, which press the lesson's main button
+/// or go back a step. Returns whether the key was handled.
 fn handle_presenter_key(event: &KeyboardEvent) -> bool {
     const NEXT: [&str; 3] = [
         ".projector .screen .strong",
@@ -96,12 +100,12 @@ fn handle_presenter_key(event: &KeyboardEvent) -> bool {
     })
 }
 
-/// The action for a key, unless the focused element needs it. `clicked` says that the focus came
-/// from a click.
+/// Returns the action for a key, unless the focused element needs the key. `clicked` says that the
+/// focus came from a click.
 fn action(event: &KeyboardEvent, letters: bool, clicked: bool) -> Option<Action> {
     // A step in the plain layout shows nothing that a shortcut acts on.
     let screen = crate::browser::window::document()?.query_selector(".one-screen");
-    if event.default_prevented() || screen.is_ok_and(|it| it.is_some()) {
+    if event.default_prevented() || screen.is_ok_and(|found| found.is_some()) {
         return None;
     }
     let key = event.key();
@@ -151,8 +155,10 @@ fn action(event: &KeyboardEvent, letters: bool, clicked: bool) -> Option<Action>
     }
 }
 
-/// The way that a key turns a figure that is presented. A remote must work after a click on a control,
-/// so only one that the keyboard has come to keeps the arrows and Space.
+/// Returns the direction in which a key steps through a figure that is being presented.
+///
+/// A remote must still work after a click on a control. A control therefore keeps the arrows and
+/// Space only if the keyboard has moved the focus to it, or if the user is typing a number.
 fn presenter_turn(
     event: &KeyboardEvent,
     focused: Option<&Element>,
@@ -176,7 +182,8 @@ fn presenter_turn(
     }
 }
 
-/// In a figure, the keys that step through a run step through its account.
+/// Adapts an action to a figure. There, the keys that step through a run step through the figure's
+/// account, its few captioned steps, instead.
 fn for_figure(action: Action) -> Action {
     let document = crate::browser::window::document();
     let figure = document.and_then(|document| document.query_selector(".as-figure").ok()?);
@@ -191,15 +198,15 @@ fn for_figure(action: Action) -> Action {
     Action::Ui(UiAction::ShowStep(choice))
 }
 
-/// The element that a key is meant for. An open dialog keeps the keys when its focused control
-/// disappears, although the browser then sends them to the body.
+/// Returns the element that a key is meant for. An open dialog keeps the keys when its focused
+/// control disappears, although the browser then sends them to the body.
 fn recipient(event: &KeyboardEvent) -> Option<Element> {
     let target = event.target()?.dyn_into::<Element>().ok()?;
     let dialog = target.query_selector(":modal").ok().flatten();
     dialog.or(Some(target))
 }
 
-/// The usual shortcuts for undo and redo.
+/// Returns the action for the usual undo and redo keys, pressed together with Control or Command.
 fn undo_or_redo(key: &str, shift: bool) -> Option<Action> {
     match (key.to_ascii_lowercase().as_str(), shift) {
         ("z", false) => Some(Action::History(History::Undo)),
@@ -208,15 +215,16 @@ fn undo_or_redo(key: &str, shift: bool) -> Option<Action> {
     }
 }
 
-/// The node in the `data-node` attribute of an element or its nearest ancestor.
+/// Returns the node in the `data-node` attribute of an element or of its nearest ancestor that has
+/// one.
 pub(crate) fn node_of(focused: &Element) -> Option<NodeId> {
     let named = focused.closest("[data-node]").ok()??;
     let id = named.get_attribute("data-node")?;
     id.parse().ok().map(NodeId)
 }
 
-/// Whether Space toggles playback after this element was clicked: not in text fields, open lists or
-/// dialogs.
+/// Returns whether Space toggles playback after this element was clicked. It does so except in text
+/// fields, open lists and dialogs.
 fn space_toggles_playback(focused: &Element) -> bool {
     const SPACE_CONSUMERS: &str = "textarea, [role=dialog] *, dialog *, \
         input:not([type=range], [type=checkbox], [type=radio], [type=button])";
@@ -227,7 +235,7 @@ fn space_toggles_playback(focused: &Element) -> bool {
             .is_ok_and(|consumes| !consumes)
 }
 
-/// Whether the element with the focus needs this key itself.
+/// Returns whether the focused element needs this key itself.
 fn consumes_key(focused: &Element, key: &str) -> bool {
     let consumes = match focused.tag_name().as_str() {
         "INPUT" if focused.get_attribute("type").as_deref() == Some("range") => {
@@ -242,7 +250,7 @@ fn consumes_key(focused: &Element, key: &str) -> bool {
     consumes || focused.closest("dialog[open]").ok().flatten().is_some()
 }
 
-/// The action bound to a key.
+/// Returns the action that is bound to a key.
 #[must_use]
 pub(crate) fn shortcut(key: &str) -> Option<Action> {
     let step = |unit, direction| Some(Action::Navigation(Navigation::Step(unit, direction, 1)));

@@ -9,7 +9,8 @@ use web_sys::{Document, HtmlInputElement};
 
 /// Installs the listeners, which last until they are dropped.
 pub(crate) fn listen(document: &Document) -> [EventListener; 2] {
-    // The field that this click focused; in one that had the focus, a click only sets the caret.
+    // The field that the current click has focused. In a field that already had the focus, a click
+    // only sets the caret.
     let just_focused = Rc::new(RefCell::new(None::<HtmlInputElement>));
     let on_focus = Rc::clone(&just_focused);
     let field = |event: &web_sys::Event| event.target()?.dyn_into::<HtmlInputElement>().ok();
@@ -26,7 +27,8 @@ pub(crate) fn listen(document: &Document) -> [EventListener; 2] {
     ]
 }
 
-/// Whether a field is editable, holds a number, and has no selection made by the user.
+/// Returns whether a field is a text field that holds a number, and has no selection made by the
+/// user.
 fn holds_a_number(field: &HtmlInputElement) -> bool {
     let number = parse_lenient(&field.value()).is_ok();
     let has_selection =

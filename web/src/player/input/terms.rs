@@ -13,11 +13,12 @@ pub(crate) fn listen(document: &Document) -> EventListener {
         let target = event
             .target()
             .and_then(|target| target.dyn_into::<Element>().ok());
-        // A translator wraps the text of a link in elements of its own.
+        // A browser's translator wraps the text of a link in elements of its own, so the target may
+        // be a descendant.
         let target = target.and_then(|target| target.closest("[data-term]").ok()?);
         let new_tab = event
             .dyn_ref::<MouseEvent>()
-            .is_some_and(|it| it.ctrl_key() || it.meta_key());
+            .is_some_and(|click| click.ctrl_key() || click.meta_key());
         if let Some(id) = target.and_then(|target| target.get_attribute("data-term"))
             && !new_tab
         {

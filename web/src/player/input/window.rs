@@ -1,4 +1,8 @@
-//! Browser event listeners: animation frames, keys, pointers and resizing.
+//! Listens to the browser's events, and turns them into actions: animation frames, keys, pointers
+//! and resizing.
+//!
+//! [`Browser`] owns all listeners, and removes them when it is dropped. Pointer events are handled
+//! on the document, and are passed to the model with their position on the picture that they hit.
 
 use super::focus::FocusKeeper;
 use super::history::History;
@@ -23,7 +27,7 @@ use yew::{Callback, NodeRef};
 /// The style sheet's media query for the one-column layout.
 const NARROW: &str = "(max-width: 36rem), (max-width: 60rem) and (orientation: portrait)";
 
-/// A shorter movement, in CSS pixels, is a click and not a drag.
+/// The distance in CSS pixels that a pointer must move for a drag. A shorter movement is a click.
 const DRAG_THRESHOLD: i32 = 8;
 
 /// The pointer events that the page handles.
@@ -34,8 +38,8 @@ const POINTER_EVENTS: [(&str, PointerPhase); 4] = [
     ("pointercancel", PointerPhase::Cancel),
 ];
 
-/// The target of an event, with its canvas and picture. A node's button counts as the stage below
-/// it.
+/// Returns the target of an event, with the canvas and the picture to which it belongs. A node's
+/// button counts as the stage below it.
 pub(super) fn picture_of(event: &Event) -> Option<(Element, HtmlCanvasElement, Picture)> {
     let target: Element = event.target()?.dyn_into().ok()?;
     let canvas: HtmlCanvasElement = match target.clone().dyn_into() {
@@ -58,7 +62,7 @@ pub(super) fn picture_of(event: &Event) -> Option<(Element, HtmlCanvasElement, P
     Some((target, canvas, picture))
 }
 
-/// Where a pointer is on a picture, in CSS pixels.
+/// Returns the position of a pointer on a picture, in CSS pixels.
 fn position_on(canvas: &Element, event: &MouseEvent) -> (f32, f32) {
     let rect = canvas.get_bounding_client_rect();
     (
@@ -67,7 +71,7 @@ fn position_on(canvas: &Element, event: &MouseEvent) -> (f32, f32) {
     )
 }
 
-/// The action for a pointer event on a picture.
+/// Returns the action for a pointer event on a picture.
 fn pointer_action(event: &Event, phase: PointerPhase) -> Option<Action> {
     let (target, canvas, picture) = picture_of(event)?;
     let event = event.dyn_ref::<PointerEvent>()?;
@@ -93,7 +97,7 @@ fn pointer_action(event: &Event, phase: PointerPhase) -> Option<Action> {
     })))
 }
 
-/// The action for a right click, a long press or the menu key on a picture.
+/// Returns the action for a right click, a long press or the menu key on a picture.
 fn context_menu_action(event: &Event) -> Option<Action> {
     let (target, canvas, picture) = picture_of(event)?;
     let by_key = |event: &PointerEvent| event.pointer_type().is_empty();
@@ -110,7 +114,8 @@ fn context_menu_action(event: &Event) -> Option<Action> {
 /// threshold.
 type DraggedFault = (&'static str, (i32, i32), bool);
 
-/// Handles dragging a fault from its list with a mouse or pen.
+/// Handles dragging a fault from its list with a mouse or pen. Returns an action while the fault
+/// moves, and when it is dropped.
 fn drag_fault(
     dragged: &Cell<Option<DraggedFault>>,
     event: &Event,
@@ -147,6 +152,7 @@ fn drag_fault(
     Some(Action::Change(Change::DropFault(fault, position)))
 }
 
+/// Returns the name of the fault whose button is the target of an event.
 fn fault_under(event: &Event) -> Option<&'static str> {
     let target: Element = event.target()?.dyn_into().ok()?;
     let name = target
@@ -176,6 +182,8 @@ pub(crate) struct Browser {
 }
 
 impl Browser {
+    /// Installs all listeners. `on_sight` is called when an embedded page enters or leaves the
+    /// viewport.
     pub(crate) fn new(on_sight: Callback<()>) -> Self {
         let window = web_sys::window();
         let letters = Rc::new(Cell::new(true));
@@ -204,6 +212,7 @@ impl Browser {
                     clicked.set(clicked.get() || phase == PointerPhase::Down);
                     let action =
                         drag_fault(&dragged, event, phase).or_else(|| pointer_action(event, phase));
+                    // The pointer has moved off a picture, so the hover must end.
                     let left =
                         action.is_none() && phase == PointerPhase::Move && over.replace(false);
                     if left {
@@ -230,14 +239,15 @@ impl Browser {
             _keys: keys,
             _pointers: pointers,
             _context_menu: menu,
-            _sight: window
-                .map(|it| EventListener::new(&it, SIGHT_CHANGED, move |_| on_sight.emit(()))),
+            _sight: window.map(|window| {
+                EventListener::new(&window, SIGHT_CHANGED, move |_| on_sight.emit(()))
+            }),
             _themes: themes,
             _click_guard: guard,
             _numbers: numbers,
             _terms: document.as_ref().map(terms::listen),
             _transfers: document.as_ref().map(transfer::listen),
-            _focus: document.as_ref().map(|it| focus.listen(it)),
+            _focus: document.as_ref().map(|document| focus.listen(document)),
             focus,
             observer: None,
             letters,
@@ -325,7 +335,8 @@ pub(crate) fn scroll_to(region: PageRegion) {
     if region != PageRegion::Stage {
         let _: Result<(), JsValue> = found.focus();
     }
-    // The focus centres a tall reason, which hides its title. In a frame, more would move the host.
+    // Focusing centres a tall explanation, which hides its title, so the element is scrolled too.
+    // In a frame, that scrolling would also move the host page.
     if found.matches(".verdict, .framed .explanation") == Ok(false) {
         found.scroll_into_view_with_bool(found.matches(".panel-list *") == Ok(false));
     }

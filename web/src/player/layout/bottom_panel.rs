@@ -1,4 +1,5 @@
-//! The panel below the stage: the space-time diagram, the replica logs or a chart.
+//! Renders the panel below the stage, which holds the space-time diagram, the replica logs or a
+//! chart.
 
 use crate::features::{Slot, loader::fill};
 use crate::widgets::dropdown::{self, Dropdown};
@@ -11,7 +12,8 @@ use quorumscope_model::ui::BottomPanel;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-/// The bottom panel.
+/// Renders the bottom panel. `is_loading` says whether the feature that draws its contents is still
+/// being downloaded.
 pub(crate) fn bottom_panel(context: &PageContext, is_loading: bool) -> Html {
     let chosen = context.view.ui.bottom.panel;
     let panels = context.view.bottom_panels();
@@ -37,8 +39,8 @@ pub(crate) fn bottom_panel(context: &PageContext, is_loading: bool) -> Html {
     }
 }
 
-/// Whether this system gives the space-time diagram more room than the stage; never during a
-/// comparison.
+/// Returns whether this system gives the space-time diagram more room than the stage. During a
+/// comparison it never does.
 fn is_main_picture(context: &PageContext) -> bool {
     let panel = registry::system(context.view.scenario.spec.name)
         .opening()
@@ -46,7 +48,8 @@ fn is_main_picture(context: &PageContext) -> bool {
     panel == OpeningPanel::LargeSpaceTime && context.view.comparison.is_none()
 }
 
-/// The list of panels, and the reason once there is one; only a title where there is no choice.
+/// Renders the drop-down list of panels, which includes the outcome's reason once there is one. If
+/// there is no choice, only a title is rendered.
 fn chooser(context: &PageContext, panels: Vec<(BottomPanel, &'static str)>) -> Html {
     let view = &context.view;
     let reason = (view.explanation.as_ref()).map(|_| (None, text!("Outcome and reason")));
@@ -78,7 +81,7 @@ fn chooser(context: &PageContext, panels: Vec<(BottomPanel, &'static str)>) -> H
     )
 }
 
-/// The menu of the space-time diagram.
+/// Renders the options menu of the space-time diagram, if the diagram is shown.
 fn tools(context: &PageContext) -> Option<Html> {
     let contents = dropdown::contents(context, |context| {
         dropdown::items(context, commands::diagram(&context.view))

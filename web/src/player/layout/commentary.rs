@@ -1,4 +1,7 @@
-//! The author's title, description and list of notes: in the side panel, or else above the stage.
+//! Renders the title, the description and the list of notes that a scenario's author has written.
+//!
+//! They appear as a card in the side panel if that stands beside the stage, and otherwise as a
+//! banner above the stage.
 
 use crate::browser::icons::icon;
 use crate::widgets::PageContext;
@@ -14,11 +17,12 @@ use yew::prelude::*;
 const UNFOLDED: &str = "commentary";
 /// The key in `ui.side.expanded` that marks the card as collapsed.
 const FOLDED: &str = "commentary-folded";
-/// The banner shows a title and a description of up to this many characters in full.
+/// The longest title, in characters, that the banner shows in full. `SHORT_DESCRIPTION` is the same
+/// limit for the description.
 const SHORT_TITLE: usize = 60;
 const SHORT_DESCRIPTION: usize = 180;
 
-/// Whether the side panel stands beside the stage.
+/// Returns whether the side panel stands beside the stage.
 fn has_side(view: &View) -> bool {
     let ui = &view.ui;
     let shown = |part| !ui.mode.hidden.contains(&part);
@@ -28,7 +32,8 @@ fn has_side(view: &View) -> bool {
         && Panel::tabs().any(|tab| shown(Part::SideTab(tab)))
 }
 
-/// The card at the top of the side panel; it folds to its title, to make room for the panel.
+/// Renders the card at the top of the side panel. The card can be folded to its title, to make room
+/// for the panel.
 pub(crate) fn card(context: &PageContext) -> Html {
     let view = &context.view;
     if !view.has_commentary() || !has_side(view) {
@@ -47,7 +52,8 @@ pub(crate) fn card(context: &PageContext) -> Html {
     }
 }
 
-/// The banner above the stage; the notes and the rest of a long description unfold.
+/// Renders the banner above the stage. The notes and the rest of a long description appear when it
+/// is unfolded.
 pub(crate) fn banner(context: &PageContext) -> Html {
     let view = &context.view;
     if !view.has_commentary() || has_side(view) {
@@ -77,7 +83,7 @@ pub(crate) fn banner(context: &PageContext) -> Html {
     }
 }
 
-/// The scenario's notes, as buttons that seek to each note's time.
+/// Renders the scenario's notes, as buttons that seek to each note's time.
 fn list(context: &PageContext) -> Html {
     let view = &context.view;
     let entry = |note: &Note| {

@@ -1,4 +1,5 @@
-//! The page as a figure: one picture, and what the feature `figure` puts below it.
+//! Lays out the page as a figure, a small embedded simulation. The layout has one picture, and
+//! below it whatever the feature `figure` supplies.
 
 use super::notice;
 use crate::browser::loader::post_event;
@@ -12,7 +13,7 @@ use quorumscope_model::state::features::twin;
 use quorumscope_model::ui::Part;
 use yew::prelude::*;
 
-/// The whole page. `retry` repeats the downloads that have failed.
+/// Renders the whole page. `retry` repeats the downloads that have failed.
 pub(super) fn page(app: &App, retry: Callback<MouseEvent>) -> Html {
     let view = &app.state.view;
     let context = &PageContext::of(&app.state);
@@ -25,7 +26,8 @@ pub(super) fn page(app: &App, retry: Callback<MouseEvent>) -> Html {
         && !twin::lags(&app.state);
     let is_used = view.can_undo || figure.is_some_and(|own| own.was_stepped);
     let is_stage_hidden = view.ui.mode.hidden.contains(&Part::Stage);
-    // The first run must not show alone while its twin is on the way.
+    // The twin is a second run that is shown beside the first. The first run must not appear alone
+    // while its twin is loading.
     let is_twin = twin::takes_stage(&app.state);
     let picture = match is_stage_hidden {
         _ if is_twin => html! { <div class="twins">{ fill(Slot::SecondStage) }</div> },
@@ -60,7 +62,7 @@ struct OnceProps {
     is_due: bool,
 }
 
-/// Posts an event to the host page, after the first render in which it is due.
+/// Posts an event to the host page once, after the first render in which the event is due.
 #[component]
 fn Once(&OnceProps { event, is_due }: &OnceProps) -> Html {
     let is_posted = use_mut_ref(|| false);

@@ -1,4 +1,5 @@
-//! The header: the current system, Primer, Explore, Course and Labs, Search, Share and the menu.
+//! Renders the header: the current system, the links to Primer, Explore, Course and Labs, the
+//! Search and Share buttons, and the menu.
 
 use super::primer;
 use crate::browser::icons::icon;
@@ -16,7 +17,7 @@ use quorumscope_systems::Presentation;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-/// The run's fingerprint, and whether it matches the one in the opened link.
+/// Renders the run's fingerprint, and says whether it matches the fingerprint in the opened link.
 fn name(context: &PageContext) -> Html {
     let name = context.view.run_id();
     html! {
@@ -27,7 +28,7 @@ fn name(context: &PageContext) -> Html {
     }
 }
 
-/// A system's title as short as the header needs it: its abbreviation, or its part before a colon.
+/// Shortens a system's title for the header, to its abbreviation or to its part before a colon.
 fn short(title: &str) -> &str {
     let title = t(title);
     match title.split_once('(') {
@@ -36,14 +37,14 @@ fn short(title: &str) -> &str {
     }
 }
 
-/// The name of the system, or of the run's topic where a system has several.
+/// Returns the name of the system, or that of the run's topic if the system has several topics.
 fn subject(view: &View) -> &'static str {
     let name = Presentation::of(&view.scenario).topic();
     name.and_then(topic::title)
         .unwrap_or_else(|| short(view.scenario.spec.title))
 }
 
-/// The title of the chapter or scenario, or else the node counts.
+/// Returns the title of the chapter or the scenario, or else a summary of the node counts.
 fn title(view: &View) -> String {
     match (&view.ui.place.study, view.preset) {
         (Some(study), _) => study.title.to_string(),
@@ -52,7 +53,7 @@ fn title(view: &View) -> String {
     }
 }
 
-/// The choice of language; each is listed by its own name.
+/// Renders the choice of language. Each language is listed by its own name.
 fn languages(context: &PageContext) -> Html {
     let now = current();
     let onchange = context.act.reform(|event: Event| {
@@ -71,7 +72,7 @@ fn languages(context: &PageContext) -> Html {
     }
 }
 
-/// The menu's links to the gallery of figures and to the manual, as far as the site has them.
+/// Renders the menu's links to the gallery of figures and to the manual, if the site has them.
 #[component]
 fn CompanionLinks() -> Html {
     let figures = use_figures();
@@ -89,7 +90,7 @@ fn CompanionLinks() -> Html {
     }
 }
 
-/// The menu's contents.
+/// Renders the menu's contents.
 fn menu(context: &PageContext) -> Html {
     let groups = [
         commands::sections,
@@ -101,7 +102,7 @@ fn menu(context: &PageContext) -> Html {
     let groups = groups
         .into_iter()
         .map(|group| group(&context.view))
-        .filter(|it| !it.is_empty());
+        .filter(|group| !group.is_empty());
     html! {
         <>
             if context.view.ui.viewport.narrow { { primer::link(context, t!("Primer"), Some("item")) } }
@@ -113,11 +114,12 @@ fn menu(context: &PageContext) -> Html {
     }
 }
 
-/// The switch between the primer, free exploration, the course and the labs.
+/// Renders the switch between the primer, free exploration, the course and the labs.
 fn modes(context: &PageContext) -> Html {
     let current = context.view.ui.place.section();
     let tab = |section, label: &'static str| {
-        // The course and the labs return to their lists, but here a press would do nothing.
+        // Pressing Course or Labs again returns to their lists, but pressing Explore again would do
+        // nothing, so it is no button.
         if (current, section) == (Section::Explore, Section::Explore) {
             return html! { <span aria-current="page">{ label }</span> };
         }
@@ -132,7 +134,7 @@ fn modes(context: &PageContext) -> Html {
     }
 }
 
-/// The header.
+/// Renders the header.
 pub(crate) fn header(context: &PageContext) -> Html {
     let view = &context.view;
     html! {

@@ -6,7 +6,7 @@ use quorumscope_engine::drawing::stage::{Headline, HeadlineMetric, Tone};
 use quorumscope_model::ui::Part;
 use yew::prelude::*;
 
-/// One line above whatever is shown instead of the stage.
+/// Renders the headline as one line above whatever is shown instead of the stage.
 pub(crate) fn headline(context: &PageContext) -> Html {
     let view = &context.view;
     if !view.ui.mode.hidden.contains(&Part::Stage) {

@@ -1,5 +1,7 @@
-//! What the page is, and the ways into the primer, the tour and the topics. `index.html` has the
-//! same until the player loads.
+//! Renders the invitation for new visitors, which says what the page is and leads to the primer,
+//! the tour and the topics.
+//!
+//! `index.html` shows the same invitation until the player has loaded.
 
 use super::primer;
 use crate::features::offers_tour;
@@ -9,7 +11,8 @@ use quorumscope_model::action::{Change, commands};
 use quorumscope_systems::LISTED;
 use yew::prelude::*;
 
-/// The invitation beside or above the first system's run, on a visit by the bare address.
+/// Renders the invitation beside or above the first system's run, if the page was opened without
+/// parameters in its address.
 pub(crate) fn invitation(context: &PageContext) -> Html {
     let view = &context.view;
     let tour = commands::tour(&context.view);
@@ -20,7 +23,8 @@ pub(crate) fn invitation(context: &PageContext) -> Html {
         })
     };
     let link = |title: &str, onclick: Callback<MouseEvent>| html! { <button type="button" {onclick}>{ title }</button> };
-    // The browser may translate it, since its text never changes and the key prevents its reuse.
+    // The browser may translate this section, since its text never changes and the key keeps Yew
+    // from reusing its elements.
     html! {
         if offers_tour(view) {
             <section key="invitation" class="invitation translate" translate="yes" aria-label={t!("Tour")}>

@@ -1,4 +1,4 @@
-//! The notice that a run has reached its memory budget, with the options that remain.
+//! Renders the notice that a run has reached its memory budget, with the options that remain.
 
 use crate::widgets::PageContext;
 use quorumscope_engine::t;
@@ -6,7 +6,7 @@ use quorumscope_model::action::{Navigation, UiAction};
 use quorumscope_model::ui::{Dialog, PageRegion, Panel};
 use yew::prelude::*;
 
-/// The notice and its buttons; hidden until the limit is reached.
+/// Renders the notice and its buttons, which stay hidden until the limit is reached.
 pub(crate) fn memory_limit(context: &PageContext) -> Html {
     let view = &context.view;
     let message = t!(

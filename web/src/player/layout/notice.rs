@@ -1,4 +1,4 @@
-//! The notice banner: an error or a warning, with a way to recover.
+//! Renders the notice banner, which shows an error or a warning together with a way to recover.
 
 use crate::browser::window;
 use crate::player::loading::load_failure;
@@ -10,7 +10,8 @@ use quorumscope_model::ui::{Dialog, EditorStart};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The notice, if there is one. `retry` is given while a feature that the page needs has failed to load.
+/// Renders the current notice, if there is one. `retry` is given while a feature that the page
+/// needs has failed to load.
 pub(crate) fn notices(context: &PageContext, retry: Option<Callback<MouseEvent>>) -> Html {
     let notice = context
         .view

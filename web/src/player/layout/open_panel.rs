@@ -1,4 +1,4 @@
-//! The open side panel, with its tabs.
+//! Renders the panel that is open in the side panel, and the tabs that switch to the others.
 
 use crate::features::{
     Slot,
@@ -30,12 +30,16 @@ pub(crate) fn open_panel(context: &PageContext, is_loading: bool) -> Html {
         .chain(compares.then_some(Panel::Comparison))
         .chain((panel == Panel::Audit).then_some(panel));
     let close = Command::panel(view, Panel::Overview);
-    // The audit is a mode of the page, which is left by closing it.
+    // The audit is a mode of the page, which the user leaves by closing it, so no other tab is
+    // offered.
     let is_alone = panel == Panel::Audit && close.enabled;
-    let shown = all.filter(|it| ui.offers(*it) && (!is_alone || *it == panel));
+    let shown = all.filter(|tab| ui.offers(*tab) && (!is_alone || *tab == panel));
     let panels: Vec<Panel> = shown.collect();
-    let tabs: Vec<_> = panels.iter().map(|it| (it.title(), *it == panel)).collect();
-    let open = panels.iter().position(|it| *it == panel).unwrap_or(0);
+    let tabs: Vec<_> = panels
+        .iter()
+        .map(|tab| (tab.title(), *tab == panel))
+        .collect();
+    let open = panels.iter().position(|tab| *tab == panel).unwrap_or(0);
     let choose = context
         .act
         .reform(move |index: usize| UiAction::OpenPanel(panels[index]).into());

@@ -1,10 +1,11 @@
-//! The link to the primer, which is a static page beside this one.
+//! Renders the link to the primer, which is a static page beside this page.
 
 use crate::browser::{primer, window};
 use crate::widgets::PageContext;
 use yew::prelude::*;
 
-/// The link, if the page knows where the primer is.
+/// Renders the link, if the page knows where the primer is. The link opens a new tab if the primer
+/// is on another site, or if the page is in a frame.
 pub(super) fn link(
     context: &PageContext,
     title: &str,

@@ -1,4 +1,5 @@
-//! The side panel: the main settings, and below them the overview or one open panel.
+//! Renders the side panel, which has the main settings, and below them the overview or one open
+//! panel.
 
 use super::commentary;
 use super::open_panel::open_panel;
@@ -11,7 +12,8 @@ use quorumscope_model::ui::Panel;
 use quorumscope_model::view::View;
 use yew::prelude::*;
 
-/// The side panel. It is marked as busy while any feature that the page needs `is_loading`.
+/// Renders the side panel. The panel is marked as busy while any feature that the page needs
+/// `is_loading`.
 pub(crate) fn side_panel(context: &PageContext, is_loading: bool) -> Html {
     let busy = is_loading.then_some("true");
     let ui = &context.view.ui;
@@ -20,7 +22,8 @@ pub(crate) fn side_panel(context: &PageContext, is_loading: bool) -> Html {
     };
     let is_overview = panel == Panel::Overview;
     let term = ui.side.term.as_ref().filter(|_| is_overview);
-    // The Settings panel begins with the same fields, and the audit hides the number of traitors.
+    // The main settings are left out in two panels. The Settings panel begins with the same fields,
+    // and the audit must hide the number of traitors.
     let has_settings =
         ui.offers(Panel::Overview) && !matches!(panel, Panel::Settings | Panel::Audit);
     html! {
@@ -37,13 +40,13 @@ pub(crate) fn side_panel(context: &PageContext, is_loading: bool) -> Html {
     }
 }
 
-/// The introduction of a topic, where it stands above the stage.
+/// Renders the introduction of a topic, if it belongs above the stage.
 pub(crate) fn topic(view: &View) -> Html {
     html! { if view.topic_above_stage().is_some() { <div class="topic-heading">{ introduction(view) }</div> } }
 }
 
-/// The overview's introduction: the chosen preset's title and viewing hint, or else the system's
-/// title and guiding question.
+/// Renders the overview's introduction: the chosen preset's title and viewing hint, or else the
+/// system's title and guiding question.
 fn introduction(view: &View) -> Html {
     let gloss = |text| loader::inset(Inset::Glossed(text)).unwrap_or_else(|| text.into());
     let spec = view.scenario.spec;
@@ -54,6 +57,7 @@ fn introduction(view: &View) -> Html {
     html! { <div class="introduction"><h2>{ t(title) }</h2><p class={preset.is_none().then_some("asked")}>{ text }</p></div> }
 }
 
+/// Renders the overview's links to the other panels.
 fn panel_list(context: &PageContext) -> Html {
     let link = |command: Command| {
         html! { <button type="button" onclick={context.on_all(command.actions)}>{ t(command.title) }{ icon("right") }</button> }

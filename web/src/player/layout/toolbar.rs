@@ -1,4 +1,5 @@
-//! The status line: the selection, a tool's hint, and the comparison with the run before the last change.
+//! Renders the status line below the stage, which shows the selection, a tool's hint, and the
+//! comparison with the run before the last change.
 
 use crate::features::{Slot, loader::fill};
 use crate::widgets::PageContext;
@@ -6,7 +7,7 @@ use quorumscope_engine::t;
 use quorumscope_model::action::UiAction;
 use yew::prelude::*;
 
-/// The line; it takes no room while it is empty.
+/// Renders the status line, which takes no room while it is empty.
 pub(crate) fn toolbar(context: &PageContext) -> Html {
     html! { <div class="toolbar">{ local_knowledge(context) }<div class="foot">{ fill(Slot::Status, context) }</div>{ fill(Slot::Toolbar, context) }</div> }
 }

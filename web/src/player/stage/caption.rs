@@ -8,7 +8,8 @@ use quorumscope_model::action::{History, UiAction};
 use quorumscope_model::view::caption::{CaptionKind, choose};
 use yew::prelude::*;
 
-/// The caption.
+/// Renders the caption that the model has chosen for the present instant, with its buttons for
+/// "Why?" and "Undo".
 pub(crate) fn caption(context: &PageContext) -> Html {
     let view = &context.view;
     let shown = choose(view);

@@ -1,5 +1,8 @@
-//! The legend of what the stage draws: as many marks as fit one row, each with its name, and all on
-//! demand.
+//! Renders the legend, which names the message types and symbols that the stage draws.
+//!
+//! The legend is a single row with as many entries as fit, and a button opens the full list. Types
+//! that are in flight get room first. Their widths are estimated from their names, so that only the
+//! row itself has to be measured.
 
 use crate::browser::icons::{arrow_icon, message_icon};
 use crate::browser::theme;
@@ -19,12 +22,12 @@ use yew::prelude::*;
 /// The width of the button that lists all types, in pixels at the default text size.
 const MORE_WIDTH: f32 = 68.0;
 
-/// The legend of the run on stage.
+/// Renders the legend of the run on the stage.
 pub(crate) fn legend(context: &PageContext) -> Html {
     html! { <Legend context={context.clone()} compared={None::<usize>} /> }
 }
 
-/// The legend of each comparison run that simulates a different system.
+/// Renders a legend for each compared run that simulates a different system.
 pub(crate) fn beside(context: &PageContext) -> Html {
     let all = context.view.compared_runs().enumerate();
     all.filter(|(_, other)| other.present.spec != context.view.present.spec)
@@ -32,14 +35,14 @@ pub(crate) fn beside(context: &PageContext) -> Html {
         .collect()
 }
 
-/// A mark with its name: a type of message, or a key of the system's own picture.
+/// An entry of the legend: a type of message, or a symbol (a "key") of the system's own picture.
 struct Entry {
     sign: Html,
     name: &'static str,
-    /// How many are in flight; a key has no count.
+    /// The number of such messages in flight. `None` for a key.
     in_flight: Option<usize>,
     on_normal_path: bool,
-    /// Whether it belongs in the row. The others are only in the full list.
+    /// Whether the entry may appear in the row. Other entries appear only in the full list.
     in_row: bool,
     description: String,
 }
@@ -57,7 +60,8 @@ impl Entry {
         }
     }
 
-    /// An upper bound on its width with icon, name and count, in pixels at the default text size.
+    /// Returns an upper bound on the entry's width with its icon, name and count, in pixels at the
+    /// default text size.
     fn width(&self) -> f32 {
         let letter = |letter: char| if letter.is_uppercase() { 8.2 } else { 6.6 };
         let around = if self.in_flight.is_some() { 48.0 } else { 34.0 };
@@ -68,13 +72,15 @@ impl Entry {
         self.in_flight > Some(0)
     }
 
-    /// Types in flight get room first, then those of the normal path.
+    /// Returns the entry's priority for room, where lower comes first. Types in flight come first,
+    /// and then those of the protocol's normal path.
     fn rank(&self) -> u8 {
         u8::from(!self.is_lit()) * 2 + u8::from(!self.on_normal_path)
     }
 }
 
-/// What the stage of a run draws; the run is the `second` one unless it is the main run.
+/// Returns which marks the stage of a run draws. `second` is true for a compared run, and false for
+/// the main run.
 fn strip(view: &View, present: &Present, second: bool) -> LegendStrip {
     if view.ui.mode.hidden.contains(&Part::Stage) {
         LegendStrip::PLAIN
@@ -85,14 +91,14 @@ fn strip(view: &View, present: &Present, second: bool) -> LegendStrip {
     }
 }
 
-/// Whether the phase bar has the sign of a message type.
+/// Returns whether the phase bar already shows the icon of a message type.
 fn has_phase(present: &Present, kind: &Kind) -> bool {
     let phases = registry::system(present.spec.name).phases();
     phases.iter().any(|phase| phase.kinds.contains(&kind.name))
 }
 
-/// The message types that have been sent or have a phase, in protocol order. Counts are hidden in
-/// a node's local view.
+/// Returns an entry for each message type that has been sent or has a phase, in protocol order. A
+/// node's local view lists only the types that the node has seen, without counts.
 fn kinds(view: &View, present: &Present, drawn: Kinds, second: bool) -> Vec<Entry> {
     let seen = view.kinds_seen().filter(|_| !second);
     let has_phases = !second && !view.phases.is_empty();
@@ -100,7 +106,7 @@ fn kinds(view: &View, present: &Present, drawn: Kinds, second: bool) -> Vec<Entr
     for (index, kind) in present.kinds.iter().enumerate() {
         let sent = present.stats.sent.get(index).copied().unwrap_or(0);
         let in_phase = has_phases && has_phase(present, kind);
-        // A program declares no normal path, so its most frequent types stand for one.
+        // A user's program declares no normal path, so its most frequent types take that role.
         let is_frequent =
             sent > 0 && sent * present.kinds.len() as u64 >= present.stats.sent.iter().sum();
         let on_normal_path = present.spec.normal_path.contains(&kind.name)
@@ -137,7 +143,8 @@ fn kinds(view: &View, present: &Present, drawn: Kinds, second: bool) -> Vec<Entr
     all
 }
 
-/// The marks to list. The types of message that a schematic replaces remain those of the diagram.
+/// Returns the entries of the legend. Message types that a schematic replaces are still listed if
+/// the space-time diagram is open, since the diagram draws them.
 fn entries(view: &View, present: &Present, second: bool) -> Vec<Entry> {
     let strip = strip(view, present, second);
     let has_diagram = view.ui.bottom.panel.has(BottomPanel::SpaceTime);
@@ -149,7 +156,8 @@ fn entries(view: &View, present: &Present, second: bool) -> Vec<Entry> {
     }
 }
 
-/// For each (rank, width) entry, whether it fits in a row of `width`. Lower ranks get space first.
+/// Returns, for each (rank, width) entry, whether it fits in a row of `width`. Lower ranks get
+/// space first.
 fn fitting(entries: &[(u8, f32)], width: f32) -> Vec<bool> {
     let mut left = width - MORE_WIDTH;
     let mut shown = vec![false; entries.len()];
@@ -169,7 +177,7 @@ struct LegendProps {
     compared: Option<usize>,
 }
 
-/// The width of an element after the last render in which it was displayed.
+/// Returns the width that an element had after the last render in which it was displayed.
 #[hook]
 fn use_width(element: &NodeRef) -> Option<i32> {
     let width = use_state_eq(|| None);
@@ -184,6 +192,7 @@ fn use_width(element: &NodeRef) -> Option<i32> {
     *width
 }
 
+/// Renders the row of entries, and the full list while it is open.
 #[component]
 fn Legend(LegendProps { context, compared }: &LegendProps) -> Html {
     let row = use_node_ref();
@@ -228,7 +237,7 @@ fn Legend(LegendProps { context, compared }: &LegendProps) -> Html {
     }
 }
 
-/// The symbols and terms on the stage, once the glossary has loaded.
+/// Renders the explanations of the symbols and terms on the stage, once the glossary has loaded.
 #[component]
 fn Signs(context: &PageContext) -> Html {
     loader::use_feature(Id::Guide);

@@ -1,4 +1,5 @@
-//! The scenario author's timed notes, which replace the caption when playback reaches them.
+//! Renders the timed notes of a scenario's author, which replace the caption when playback reaches
+//! them.
 
 use crate::browser::icons::icon;
 use crate::widgets::PageContext;
@@ -7,9 +8,10 @@ use quorumscope_engine::t;
 use quorumscope_model::action::Navigation;
 use yew::prelude::*;
 
-/// The caption, or the note in its place.
+/// Renders the caption, or the author's note in its place.
 ///
-/// An invisible copy of the longest note reserves the room, so that no control moves during playback.
+/// An invisible copy of the longest note reserves the room, so that no control moves during
+/// playback.
 pub(crate) fn or_caption(context: &PageContext, caption: Html) -> Html {
     let view = &context.view;
     let moments = view.notes.chunk_by(|one, next| one.at == next.at);
@@ -41,13 +43,14 @@ pub(crate) fn or_caption(context: &PageContext, caption: Html) -> Html {
     }
 }
 
-/// The notes of one moment, a line for each.
+/// Joins the notes of one moment into a text with a line for each.
 fn text(notes: &[Note]) -> String {
     let texts: Vec<&str> = notes.iter().map(|note| note.text.as_str()).collect();
     texts.join("\n")
 }
 
-/// The room that a text takes, in characters; a line break leaves about half a line empty.
+/// Estimates the room that a text takes, in characters. A line break leaves about half a line
+/// empty.
 fn extent(text: &str) -> usize {
     const HALF_A_LINE: usize = 40;
     text.chars().count() + HALF_A_LINE * text.lines().count()

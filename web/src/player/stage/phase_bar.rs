@@ -1,4 +1,5 @@
-//! The bar above the stage: the protocol's phases, the legend of other messages, and the verdict.
+//! Renders the bar above the stage, which has the protocol's phases, the legend of other messages,
+//! and the verdict.
 
 use super::legend;
 use crate::browser::icons::glyph_icon;
@@ -12,7 +13,8 @@ use quorumscope_model::action::Navigation;
 use quorumscope_session::visibility::Fact;
 use yew::prelude::*;
 
-/// The bar. Side by side, each run has its verdict under its own stage.
+/// Renders the bar. In a comparison the bar has no verdict, because each run has its verdict under
+/// its own stage.
 pub(crate) fn phase_bar(context: &PageContext) -> Html {
     let view = &context.view;
     html! {
@@ -27,7 +29,8 @@ pub(crate) fn phase_bar(context: &PageContext) -> Html {
     }
 }
 
-/// The phases alone. They are a part of a figure's picture, and no controls.
+/// Renders only the phases, for a figure. There they are a part of the picture, and cannot be
+/// pressed.
 pub(crate) fn in_figure(context: &PageContext) -> Html {
     let phases = &context.view.phases;
     html! {
@@ -37,13 +40,21 @@ pub(crate) fn in_figure(context: &PageContext) -> Html {
     }
 }
 
+/// Renders one phase with the icons of its messages. On a page with a timeline, the phase is a
+/// button that seeks to it.
 fn phase(context: &PageContext, state: &PhaseState) -> Html {
     let view = &context.view;
     let phase = state.phase;
     let kinds = state.kinds(view.present.kinds);
     let stories: Vec<String> = kinds
         .clone()
-        .map(|(_, it)| t!("{name}: {story}.", name = it.title, story = it.description))
+        .map(|(_, kind)| {
+            t!(
+                "{name}: {story}.",
+                name = kind.title,
+                story = kind.description
+            )
+        })
         .collect();
     let onclick = state.start.map(|start| {
         // Seek a little past the phase's start, so that its messages are visibly in flight.
@@ -51,7 +62,7 @@ fn phase(context: &PageContext, state: &PhaseState) -> Html {
             .phases
             .iter()
             .filter_map(|phase| phase.start)
-            .filter(|it| *it > start);
+            .filter(|other| *other > start);
         let length = later
             .min()
             .unwrap_or(Time::NEVER)

@@ -1,4 +1,4 @@
-//! The stage: the canvas, and a button over each node.
+//! Renders the stage, which is a canvas with an invisible button over each node.
 
 use crate::widgets::PageContext;
 use crate::widgets::node_label::node_label;
@@ -15,10 +15,10 @@ use yew::prelude::*;
 
 /// The maximum number of node buttons; larger clusters use the inspector's list.
 const MAX_BUTTONS: usize = 128;
-/// The least side of a button in CSS pixels: the target size of WCAG AA.
+/// The minimum side of a button, in CSS pixels. This is the target size of WCAG AA.
 const MIN_SIDE: f32 = 24.0;
 
-/// The stage, with what lies over it.
+/// Renders the stage, with `overlay` on top of it.
 pub(crate) fn ring(context: &PageContext, canvas: &NodeRef, overlay: Html) -> Html {
     let view = &context.view;
     let cutting = view.ui.tools.partitioning;
@@ -32,7 +32,8 @@ pub(crate) fn ring(context: &PageContext, canvas: &NodeRef, overlay: Html) -> Ht
     }
 }
 
-/// A canvas has no focus and no labels, so an invisible button lies over each node.
+/// Renders an invisible button over each node, because shapes on a canvas can have neither the
+/// focus nor a label.
 fn buttons(context: &PageContext) -> Html {
     let view = &context.view;
     let present = &view.present;
@@ -64,7 +65,8 @@ fn buttons(context: &PageContext) -> Html {
         let target = Target::Node(actor.id);
         let act = context.act.clone();
         let node = actor.id;
-        // Only keyboard clicks: the stage handles pointers, to tell a tap from a drag.
+        // Only clicks from the keyboard count here. The stage handles pointers itself, to tell a
+        // tap from a drag.
         let onclick = Callback::from(move |event: MouseEvent| {
             if event.detail() == 0 {
                 act.emit(Action::Pointer(Pointer::Press(node)));
@@ -82,8 +84,8 @@ fn buttons(context: &PageContext) -> Html {
     html! { <div class="actors" role="group" aria-label={t!("Nodes")}>{ for present.actors.iter().filter_map(button) }</div> }
 }
 
-/// If `node` is drawn on a `Card` shared by several nodes: the first of those nodes, whose button
-/// expands the card, and the card.
+/// Returns the card that `node` shares with other nodes, if it does, together with the first of
+/// those nodes. The button of that first node expands the card.
 fn shared(view: &View, node: NodeId) -> Option<(NodeId, &Card)> {
     let board = &view.present.board;
     let mut cards = board.arrangement.slots().zip(&board.cards);

@@ -1,4 +1,4 @@
-//! The playback controls: play, step, scrubber and speed.
+//! Renders the playback controls: play, step, the scrubber and the speed.
 
 mod options;
 mod scrubber;
@@ -15,7 +15,8 @@ use quorumscope_session::step::StepDirection;
 use scrubber::scrubber;
 use yew::prelude::*;
 
-/// The playback controls, with the script's action handles on the scrubber.
+/// Renders the playback controls. `action_handles` are the handles of the script's actions, which
+/// lie on the scrubber.
 pub(crate) fn transport(context: &PageContext, action_handles: Html) -> Html {
     let view = &context.view;
     let clock = view.clock;
@@ -24,7 +25,7 @@ pub(crate) fn transport(context: &PageContext, action_handles: Html) -> Html {
     } else {
         (t!("Play"), t!("Play (space)"))
     };
-    // A frame with sliders has them in the menu.
+    // An embedded page with sliders has the step buttons in the menu instead.
     let [back, on] = if view.ui.mode.has_sliders {
         Default::default()
     } else {
@@ -50,7 +51,7 @@ pub(crate) fn transport(context: &PageContext, action_handles: Html) -> Html {
     }
 }
 
-/// The buttons that step back and forward.
+/// Renders the buttons that step back and forward.
 fn step_buttons(context: &PageContext) -> [Html; 2] {
     let unit = context.view.ui.timeline.step_unit;
     let present = &context.view.present;
@@ -65,7 +66,7 @@ fn step_buttons(context: &PageContext) -> [Html; 2] {
     ]
 }
 
-/// The link that opens an embedded lesson or run as a full page.
+/// Renders the link that opens an embedded lesson or run as a full page.
 fn home(context: &PageContext) -> Html {
     let view = &context.view;
     match view.ui.place.study {
@@ -74,7 +75,7 @@ fn home(context: &PageContext) -> Html {
     }
 }
 
-/// The note beside the clock: the run's length, or the playback status.
+/// Renders the note beside the clock, which gives the run's length or the status of playback.
 fn clock_note(view: &View) -> Html {
     let clock = view.clock;
     let (text, why) = if clock.busy {

@@ -1,4 +1,4 @@
-//! The menu of the playback controls: speed, the unit of a step, and loops.
+//! Renders the menu of the playback controls, which sets the speed, the unit of a step, and loops.
 
 use crate::browser::icons::icon;
 use crate::widgets::PageContext;
@@ -15,7 +15,8 @@ use yew::prelude::*;
 /// The multiples of the normal speed that have a button.
 const FACTORS: [f64; 5] = [0.25, 0.5, 1.0, 2.0, 4.0];
 
-/// The menu; its button shows the speed, except in a frame with sliders.
+/// Renders the menu. The menu's button shows the speed, unless the page has sliders or hides the
+/// speed.
 pub(super) fn options(context: &PageContext) -> Html {
     let clock = context.view.clock;
     let speed = match clock.pace {
@@ -38,6 +39,7 @@ fn contents(context: &PageContext) -> Html {
     html! { <>{ speed(context) }{ units(context) }{ dropdown::items(context, commands::playback(&context.view)) }</> }
 }
 
+/// Renders a button that sets the speed to a multiple of the normal speed.
 fn factor_button(context: &PageContext, factor: f64) -> Html {
     let clock = context.view.clock;
     let speed = factor * clock.normal_speed;
@@ -49,6 +51,8 @@ fn factor_button(context: &PageContext, factor: f64) -> Html {
     html! { <button type="button" class="button" aria-pressed={is_set.to_string()} {onclick}>{ format!("{}×", format_speed(factor)) }</button> }
 }
 
+/// Renders the buttons and the logarithmic slider for the speed, or for the rate if playback is
+/// paced by events.
 fn speed(context: &PageContext) -> Html {
     let clock = context.view.clock;
     let by_events = clock.pace == Pace::Events;
@@ -85,7 +89,7 @@ fn speed(context: &PageContext) -> Html {
     }
 }
 
-/// A choice of what the step buttons step by.
+/// Renders the choice of the unit by which the step buttons move.
 fn units(context: &PageContext) -> Html {
     let unit = context.view.ui.timeline.step_unit;
     let onchange = context.act.reform(|event: Event| {
@@ -106,6 +110,7 @@ fn units(context: &PageContext) -> Html {
     </p> }
 }
 
+/// Formats a duration in seconds or milliseconds.
 fn span(ms: f64) -> String {
     if ms >= 1000.0 {
         format!("{} s", format_speed(ms / 1000.0))

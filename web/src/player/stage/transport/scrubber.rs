@@ -1,4 +1,7 @@
-//! The scrubber: a timeline of the run computed so far, with ticks for notable events.
+//! Renders the scrubber, a timeline of the run computed so far with ticks for notable events.
+//!
+//! The scrubber is a range input on top of SVG pictures of the track and the ticks. The timeline
+//! compresses long lulls, so positions are converted to times through it.
 
 use crate::browser::icons::tick_shape;
 use crate::widgets::PageContext;
@@ -17,16 +20,17 @@ use yew::prelude::*;
 const RESOLUTION: f64 = 10_000.0;
 /// With more view-change markers than this, some are omitted so that they do not merge into a bar.
 const MAX_FLAGS: usize = 16;
-/// Flags within this fraction of the timeline would overlap.
+/// The minimum distance between two view-change flags, as a fraction of the timeline. Closer flags
+/// would overlap.
 const MIN_GAP: f64 = 0.025;
 /// With more ticks than this, response ticks move below the track so as not to hide it.
 const DENSE_TICKS: usize = 80;
 /// An iframe narrower than this many pixels has a short timeline.
 const NARROW: f32 = 480.0;
-/// Markers on that timeline are this fraction of it apart.
+/// The minimum distance between markers on a short timeline, as a fraction of its length.
 const SHORT_GAP: f64 = 0.14;
 
-/// The scrubber, with the script's action handles.
+/// Renders the scrubber, with the handles of the script's actions.
 pub(super) fn scrubber(context: &PageContext, action_handles: Html) -> Html {
     let view = &context.view;
     let part = |at: Time| view.timeline.fraction(at);
@@ -82,7 +86,8 @@ struct TicksProps {
     is_short: bool,
 }
 
-/// The ticks, which playback does not rerender. The many response ticks share one SVG path.
+/// Renders the ticks. This is a separate component, so that playback does not render the ticks
+/// again in each frame. The many response ticks share one SVG path.
 #[component]
 fn Ticks(
     TicksProps {
@@ -106,9 +111,9 @@ fn Ticks(
     let mut compressed = String::new();
     let position = |at| (timeline.fraction(at) * RESOLUTION).round() as u32;
     let mut all = Vec::new();
-    for it in timeline.breaks() {
-        compressed += &format!("M{} 18H{}", position(it.from), position(it.to));
-        all.push((Time(it.from.0.midpoint(it.to.0)), TickKind::Skip));
+    for lull in timeline.breaks() {
+        compressed += &format!("M{} 18H{}", position(lull.from), position(lull.to));
+        all.push((Time(lull.from.0.midpoint(lull.to.0)), TickKind::Skip));
     }
     all.extend(ticks.iter());
     if *is_short {
