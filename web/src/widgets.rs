@@ -49,9 +49,9 @@ pub(crate) const ROW_REM: f32 = 2.75;
 /// The properties of a number field.
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct NumberProps {
-    /// Its id in the page.
+    /// The id of the field's input element.
     pub(crate) id: AttrValue,
-    /// Its name.
+    /// The field's label.
     pub(crate) label: AttrValue,
     /// The current value. The field is empty if it is not finite; NaN stands for no limit.
     pub(crate) value: f64,
@@ -62,7 +62,7 @@ pub(crate) struct NumberProps {
     pub(crate) typed_min: Option<f64>,
     /// The maximum.
     pub(crate) max: f64,
-    /// The slider's maximum; no slider at 0.
+    /// The slider's maximum. At 0, the field has no slider.
     #[prop_or_default]
     pub(crate) reach: f64,
     /// Whether the slider moves through round numbers on a logarithmic scale.
@@ -71,20 +71,21 @@ pub(crate) struct NumberProps {
     /// The smallest increment.
     #[prop_or(1.0)]
     pub(crate) step: f64,
-    /// Its unit.
+    /// The unit that is shown after the number.
     #[prop_or_default]
     pub(crate) unit: AttrValue,
     /// A line of help.
     #[prop_or_default]
     pub(crate) hint: AttrValue,
-    /// Where the algorithm's requirement, such as n ≥ 3f + 1, starts or stops holding; a
-    /// [`stepper::Stepper`] marks that.
+    /// The value at which the algorithm's requirement, such as n ≥ 3f + 1, starts or stops holding.
+    /// A [`stepper::Stepper`] marks this value.
     #[prop_or_default]
     pub(crate) threshold: Option<stepper::Threshold>,
     /// What a main setting shows beside its label.
     #[prop_or_default]
     pub(crate) note: Option<AttrValue>,
-    /// Opens a sweep of this value, if it can have one.
+    /// Opens a sweep, which plots the results over a range of this value. `None` if the value
+    /// cannot be swept.
     #[prop_or_default]
     pub(crate) plot: Option<Callback<MouseEvent>>,
     /// Called with a value that is in range.
@@ -94,7 +95,7 @@ pub(crate) struct NumberProps {
     pub(crate) leave: Callback<()>,
 }
 
-/// Parses and validates the field's text.
+/// Parses and validates the field's text. The error is a message for the user.
 fn read(text: &str, props: &NumberProps) -> Result<f64, String> {
     let min = props.typed_min.unwrap_or(props.min);
     let max = props.max;
@@ -123,7 +124,7 @@ fn read(text: &str, props: &NumberProps) -> Result<f64, String> {
     Ok(number)
 }
 
-/// The idle time after which typed text takes effect.
+/// How long the user must stop typing before the text takes effect, in milliseconds.
 const DEBOUNCE_MS: u32 = 700;
 
 /// The debounce timer, and whether it is still pending.
@@ -138,7 +139,8 @@ struct Typing {
 }
 
 impl Typing {
-    /// The values up to `reach` through which the field moves, if it is logarithmic.
+    /// Returns the values up to `reach` through which a logarithmic field moves. Any other field
+    /// has none.
     fn stops(&self, props: &NumberProps, reach: f64) -> Vec<f64> {
         if !props.logarithmic {
             return Vec::new();
@@ -165,7 +167,7 @@ impl Typing {
         self.draft.set(Some(text));
     }
 
-    /// Applies a valid number now; invalid text stays, with its error.
+    /// Applies a valid number at once. Invalid text stays in the field, with its error.
     fn commit(&self, props: &NumberProps) {
         let waited = self.pause.take().is_some_and(|(_, waits)| waits.get());
         if let Some(Ok(number)) = self.draft.as_ref().map(|text| read(text, props)) {
@@ -182,13 +184,13 @@ impl Typing {
         self.draft.set(None);
     }
 
-    /// The validation error of the uncommitted text.
+    /// Returns the validation error of the uncommitted text, if it has one.
     fn error(&self, props: &NumberProps) -> Option<String> {
         read(self.draft.as_ref()?, props).err()
     }
 
-    /// An event handler that calls `then` with the typing state, the field's properties and the
-    /// event.
+    /// Returns an event handler that calls `then` with the typing state, the field's properties and
+    /// the event.
     fn on<E: 'static>(
         &self,
         props: &NumberProps,
@@ -200,7 +202,8 @@ impl Typing {
     }
 }
 
-/// The typing state. Invalid text is discarded when the value changes by other means.
+/// Returns the typing state of a field. Invalid text is discarded when the value changes by other
+/// means.
 #[hook]
 fn use_typing(props: &NumberProps) -> Typing {
     let typing = Typing {
@@ -220,12 +223,12 @@ fn use_typing(props: &NumberProps) -> Typing {
     typing
 }
 
-/// The event's input element.
+/// Returns the input element that an event came from.
 fn input(event: &InputEvent) -> HtmlInputElement {
     event.target_unchecked_into()
 }
 
-/// A slider and a number field for one value.
+/// Renders a slider and a number field for one value.
 #[component]
 pub(crate) fn NumberField(props: &NumberProps) -> Html {
     let typing = use_typing(props);
@@ -240,7 +243,8 @@ pub(crate) fn NumberField(props: &NumberProps) -> Html {
     }
 }
 
-/// The text field. A valid number takes effect on Enter, when the field is left, or after a pause.
+/// Renders the text field. A valid number takes effect on Enter, when the field is left, or after a
+/// pause.
 fn text_input(props: &NumberProps, typing: &Typing) -> Html {
     let error = typing.error(props);
     let oninput = typing.on(props, |typing, props, event| {
@@ -279,7 +283,8 @@ fn error_line(props: &NumberProps, typing: &Typing) -> Html {
     html! { <span class="error" id={format!("{}-error", props.id)} role="alert" hidden={error.is_none()}>{ error.unwrap_or_default() }</span> }
 }
 
-/// The button that opens a sweep; the field's label describes it.
+/// Renders the button that opens a sweep. For screen readers, the field's label describes the
+/// button.
 fn plot_button(props: &NumberProps) -> Html {
     let Some(onclick) = props.plot.clone() else {
         return Html::default();
@@ -291,7 +296,8 @@ fn plot_button(props: &NumberProps) -> Html {
     }
 }
 
-/// The slider of a number field.
+/// Renders the slider of a number field. A logarithmic slider moves through the indices of its
+/// stops.
 fn slider(props: &NumberProps, typing: &Typing) -> Html {
     let stops = typing.stops(props, props.reach);
     let (min, max, step, value) = match stops.len().checked_sub(1) {
@@ -322,11 +328,11 @@ fn slider(props: &NumberProps, typing: &Typing) -> Html {
 /// The properties of a dropdown field.
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct ChoiceProps {
-    /// Its id in the page.
+    /// The id of the `select` element.
     pub(crate) id: AttrValue,
-    /// Its name.
+    /// The field's label.
     pub(crate) label: AttrValue,
-    /// Values and titles.
+    /// The value and the title of each option.
     pub(crate) options: Rc<[(AttrValue, AttrValue)]>,
     /// The group of each option, if grouped; a group's options must be adjacent.
     #[prop_or_default]
@@ -349,7 +355,7 @@ pub(crate) struct ChoiceProps {
     pub(crate) leave: Callback<()>,
 }
 
-/// A labelled dropdown.
+/// Renders a labelled dropdown.
 #[component]
 pub(crate) fn Choice(props: &ChoiceProps) -> Html {
     let change = props.change.clone();
@@ -376,7 +382,7 @@ pub(crate) fn Choice(props: &ChoiceProps) -> Html {
     }
 }
 
-/// The options, each group of them under its name.
+/// Renders the options, with each group under its name.
 fn options(props: &ChoiceProps) -> Html {
     let option = |(value, title): &(AttrValue, AttrValue)| {
         html! { <option key={value.to_string()} value={value.clone()} selected={*value == props.value}>{ title }</option> }
@@ -400,13 +406,14 @@ fn options(props: &ChoiceProps) -> Html {
     html! { <>{ for all }</> }
 }
 
-/// A list whose options may be longer than a line: it shows the chosen one wrapped, which a bare
-/// `<select>` cannot.
+/// Wraps a `select` whose options may be longer than a line. The wrapper shows the chosen option on
+/// several lines, which a bare `<select>` cannot do.
 pub(crate) fn wrapping(chosen: &str, select: Html) -> Html {
     html! { <span class="wrapping" data-chosen={chosen.to_string()}>{ select }</span> }
 }
 
-/// Content with a tooltip shown on tap, focus or hover; `name` must be unique in the page.
+/// Renders content with a tooltip that appears on tap, focus or hover. `name` must be unique in the
+/// page.
 pub(crate) fn with_tooltip(name: &str, what: Html, tooltip: String) -> Html {
     let id = format!("means-{}", name.replace(' ', "-"));
     html! {
@@ -417,9 +424,9 @@ pub(crate) fn with_tooltip(name: &str, what: Html, tooltip: String) -> Html {
     }
 }
 
-/// An icon button with an accessible name.
+/// Renders an icon button with an accessible name.
 ///
-/// Uses `aria-disabled`, because a `disabled` button would lose the keyboard focus.
+/// The button uses `aria-disabled`, because a `disabled` button would lose the keyboard focus.
 pub(crate) fn icon_button(
     name: &str,
     label: &str,
@@ -434,7 +441,7 @@ pub(crate) fn icon_button(
     }
 }
 
-/// A section that starts collapsed and remembers its state under `name`.
+/// Renders a section that starts collapsed, and remembers its state under `name`.
 pub(crate) fn collapsible(
     context: &PageContext,
     name: &'static str,
@@ -449,7 +456,7 @@ pub(crate) fn collapsible(
     html! { <details class={name} {open}><summary onclick={toggle}>{ summary.into() }</summary>{ content }</details> }
 }
 
-/// A callback that opens the inspector, and scrolls it into view.
+/// Returns a callback that opens the inspector, and scrolls it into view.
 pub(crate) fn inspect(context: &PageContext) -> Callback<MouseEvent> {
     context.on_all(vec![
         UiAction::Menu(None).into(),
@@ -458,7 +465,7 @@ pub(crate) fn inspect(context: &PageContext) -> Callback<MouseEvent> {
     ])
 }
 
-/// A frame's link to the full page, with this query and fragment.
+/// Renders an embedded page's link to the full page. `link` is the query and the fragment.
 pub(crate) fn home_link(link: &str) -> Html {
     html! {
         <a class="home" href={window::base_url() + link} target="_blank" rel="noopener" aria-label="Quorumscope ↗"><span>{ "Quorumscope\u{a0}" }</span>{ "↗\u{fe0e}" }</a>

@@ -1,4 +1,5 @@
-//! A sentence about the run, in which requests have their colours and terms explain themselves.
+//! Renders a sentence about the run, in which requests have their colours and terms link to the
+//! glossary.
 
 use crate::features::{Inset, loader};
 use quorumscope_model::view::View;
@@ -7,8 +8,10 @@ use quorumscope_session::colours::requests_in;
 use quorumscope_session::visibility::Fact;
 use yew::prelude::*;
 
-/// The sentence. Its terms are linked only while the run is paused, since it changes otherwise,
-/// and not before the run has begun, so that the first screen gains no control.
+/// Renders a sentence with coloured requests and linked terms.
+///
+/// Terms are linked only while the run is paused, since the sentence keeps changing otherwise. They
+/// are also not linked before the run has begun, so that the first screen gets no further controls.
 pub(crate) fn annotated(view: &View, text: &str) -> Html {
     let words = |part: &str| {
         let part = &*unbroken_percent(part);
@@ -26,7 +29,8 @@ pub(crate) fn annotated(view: &View, text: &str) -> Html {
     parts.into_iter().collect()
 }
 
-/// A text in which no line breaks between a number and its unit of time. Its characters stay the same.
+/// Renders a text so that no line breaks between a number and its unit of time. The characters of
+/// the text stay the same.
 pub(crate) fn unbroken_times(text: &str) -> Html {
     let mut parts = Vec::<Html>::new();
     let mut from = 0;
@@ -39,7 +43,7 @@ pub(crate) fn unbroken_times(text: &str) -> Html {
     parts.into_iter().collect()
 }
 
-/// A text in which no line breaks before a percent sign.
+/// Returns the text with a non-breaking space before each percent sign that has a space.
 pub(crate) fn unbroken_percent(text: &str) -> String {
     text.replace(" %", "\u{a0}%")
 }

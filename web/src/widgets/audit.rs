@@ -1,4 +1,5 @@
-//! What the audit, the game and the help share: the marks on nodes, and loading an auditor.
+//! Provides what the audit, the game and the help share: the marks on accused nodes, and the
+//! loading of the auditor.
 
 use crate::browser::{parts, tasks, window};
 use quorumscope_engine::registry;
@@ -11,7 +12,9 @@ use yew::prelude::*;
 const SEAL: &str = "M12 .5l2.4 2.6 3.4-1.1.8 3.4 3.4.8-1.1 3.4 2.6 2.4-2.6 2.4 1.1 3.4-3.4.8-.8 3.4\
     -3.4-1.1-2.4 2.6-2.4-2.6-3.4 1.1-.8-3.4-3.4-.8 1.1-3.4-2.6-2.4 2.6-2.4-1.1-3.4 3.4-.8.8-3.4 3.4 1.1z";
 
-/// The mark of a standing: "?", "!" or a seal. The caller says in words what it means.
+/// Renders the mark of a node's standing: "?" if it is suspected, "!" if it is known to be faulty,
+/// and a seal if that is proved. The mark is hidden from screen readers, so the caller must say
+/// what it means.
 pub(crate) fn mark(standing: Standing) -> Html {
     let sign = |sign: &'static str, paper: &'static str, ink: &'static str| {
         html! {
@@ -31,7 +34,8 @@ pub(crate) fn mark(standing: Standing) -> Html {
     html! { <svg class="standing" viewBox="0 0 24 24" width="24" height="24" aria-hidden="true">{ picture }</svg> }
 }
 
-/// Loads a system's auditor while it `is_needed`. Returns what to show until it has arrived.
+/// Loads a system's auditor while it `is_needed`. Returns the placeholder or the error to show
+/// until the auditor has arrived.
 #[hook]
 pub(crate) fn use_auditor(system: &'static str, is_needed: bool) -> Option<Html> {
     let missing = registry::system(system)

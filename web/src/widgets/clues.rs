@@ -1,4 +1,5 @@
-//! The lines that explain a program's failure. Each leads to its moment in the run.
+//! Renders the clues, the lines that explain why a student's program has failed. Each clue leads to
+//! its moment in the run.
 
 use super::PageContext;
 use quorumscope_course::lesson::{Outcome, Verdict};
@@ -7,7 +8,7 @@ use quorumscope_engine::t;
 use quorumscope_model::action::Navigation;
 use yew::prelude::*;
 
-/// The list of `clues`; the lab's style sheet has its style.
+/// Renders `clues` as a list of buttons. The style of the list is in the lab's style sheet.
 pub(crate) fn list(context: &PageContext, clues: &[(Time, String)]) -> Html {
     let item = |(at, line): &(Time, String)| {
         html! {
@@ -21,7 +22,7 @@ pub(crate) fn list(context: &PageContext, clues: &[(Time, String)]) -> Html {
     }
 }
 
-/// The clues of a lab's failed test, while its run is on stage.
+/// Returns the clues of a lab's failed test, as long as that test's run is on the stage.
 pub(crate) fn of_failed_test(context: &PageContext) -> &[(Time, String)] {
     let study = context.view.ui.place.study.as_ref();
     match study.and_then(|study| study.runs.attempt.as_deref()) {

@@ -11,7 +11,8 @@ pub(crate) struct Props {
     pub(crate) field: Callback<NodeRef, Html>,
 }
 
-/// Sets the text only when the value changes. Yew would set it in every render, and undo typing.
+/// Renders a field, and sets its text only when the value changes. Yew would set the text in every
+/// render, which would undo the user's typing.
 #[component]
 pub(crate) fn Committed(props: &Props) -> Html {
     let node = use_node_ref();
@@ -21,7 +22,8 @@ pub(crate) fn Committed(props: &Props) -> Html {
             input.set_value(value);
             input.set_custom_validity("");
         } else if let Some(area) = field.dyn_ref::<HtmlTextAreaElement>()
-            // Its own text would end a composition, and clear the field's undo history.
+            // Setting the text that the field already has would end a composition, and clear the
+            // field's undo history.
             && area.value() != value.as_str()
         {
             area.set_value(value);

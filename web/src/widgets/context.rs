@@ -1,4 +1,4 @@
-//! The properties of a component: it reads the `View` and emits `Action`s.
+//! Defines the properties through which a component reads the `View` and emits `Action`s.
 
 use crate::browser::app;
 use quorumscope_model::action::Action;
@@ -17,7 +17,7 @@ pub(crate) struct PageContext {
 }
 
 impl PageContext {
-    /// The context of the present view.
+    /// Returns the context for the state's present view.
     pub(crate) fn of(state: &State) -> Self {
         Self {
             view: Rc::clone(&state.view),
@@ -25,13 +25,13 @@ impl PageContext {
         }
     }
 
-    /// A callback that dispatches these actions in order.
+    /// Returns a callback that dispatches these actions in order.
     pub(crate) fn on_all<E: 'static>(&self, actions: Vec<Action>) -> Callback<E> {
         let act = self.act.clone();
         Callback::from(move |_| actions.iter().for_each(|action| act.emit(action.clone())))
     }
 
-    /// A callback that dispatches this action.
+    /// Returns a callback that dispatches this action.
     pub(crate) fn on<E: 'static>(&self, action: impl Into<Action>) -> Callback<E> {
         let act = self.act.clone();
         let action = action.into();

@@ -1,4 +1,8 @@
 //! Opens and closes the page's dialogs, and copies their fields to the clipboard.
+//!
+//! The model says which dialog is open, but the browser can also dismiss a dialog by itself, for
+//! example on Escape. The code here keeps the two in step, with the help of an attribute that
+//! records what the page believes.
 
 use crate::browser::{tasks, window};
 use crate::widgets::PageContext;
@@ -12,14 +16,14 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::{HtmlDialogElement, HtmlDocument, HtmlElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-/// The number of attempts to focus an element, and their interval.
+/// The number of attempts to focus an element. They are `FOCUS_MS` milliseconds apart.
 const FOCUS_TRIES: u8 = 40;
 const FOCUS_MS: u32 = 50;
 
 /// An attribute set on a dialog from when the app opens it until the app has handled its closing.
 const SHOWN: &str = "data-shown";
 
-/// The reference for a dialog element that is open whenever `open` is true.
+/// Returns the `ref` for a dialog element, and keeps the dialog open whenever `open` is true.
 #[hook]
 pub(crate) fn use_dialog(open: bool) -> NodeRef {
     let dialog = use_node_ref();
@@ -77,14 +81,15 @@ pub(crate) fn dismissed(context: &PageContext) -> Callback<Event> {
     })
 }
 
-/// Gives the first element of this kind in a dialog the focus; false if there is none.
+/// Focuses the first element in a dialog that matches `selector`. Returns false if there is none.
 fn focus(dialog: &HtmlDialogElement, selector: &str) -> bool {
     let found = dialog.query_selector(selector).ok().flatten();
     let found = found.and_then(|found| found.dyn_into::<HtmlElement>().ok());
     found.is_some_and(|found| found.focus().is_ok())
 }
 
-/// Focuses an element once it can take the focus: it is rendered and the dialog is closed.
+/// Focuses an element as soon as it can take the focus, which is when it is rendered and any dialog
+/// is closed.
 pub(crate) fn focus_when_ready(id: &'static str) {
     offer_focus(id, FOCUS_TRIES);
 }
@@ -104,7 +109,8 @@ fn offer_focus(id: &'static str, tries: u8) {
     Timeout::new(FOCUS_MS, attempt).forget();
 }
 
-/// Warns of a link that only this computer or its network can reach, or that may be cut short.
+/// Renders warnings about a link that only this computer or its network can reach, or that may be
+/// cut short.
 pub(crate) fn link_warnings(link: &str) -> Html {
     let length = is_long_lesson_link(link).then(|| {
         t!("Some chats and mail programs cut a link this long. For a short link, host the lesson's file beside the page.")
@@ -114,6 +120,7 @@ pub(crate) fn link_warnings(link: &str) -> Html {
         .collect()
 }
 
+/// Returns a warning if the host of `url` is this computer, or lies on a private network.
 fn reach_warning(url: &str) -> Option<&'static str> {
     let authority = url.split('/').nth(2)?;
     let host = match authority.strip_prefix('[') {
@@ -135,7 +142,8 @@ fn reach_warning(url: &str) -> Option<&'static str> {
     is_private.then(|| t!("This link works only on this network. For others, make it on a hosted copy of the page."))
 }
 
-/// Calls `then`, unless the dialog has an invalid field, which is focused and reported instead.
+/// Returns a callback that calls `then`, unless the dialog has an invalid field. In that case the
+/// field is focused and an error is reported.
 pub(crate) fn if_valid(
     dialog: &NodeRef,
     report_error: Callback<String>,
@@ -151,7 +159,8 @@ pub(crate) fn if_valid(
     })
 }
 
-/// Clears the status of a copy when the field's text changes, since the clipboard has the old text.
+/// Clears the status message of a copy when the field's text changes, since the clipboard still has
+/// the old text.
 #[hook]
 pub(crate) fn use_cleared_by(text: String, status: &UseStateHandle<String>) {
     let status = status.clone();
@@ -162,7 +171,7 @@ pub(crate) fn use_cleared_by(text: String, status: &UseStateHandle<String>) {
     });
 }
 
-/// A callback that copies a field's text and reports the result under `name`.
+/// Returns a callback that copies a field's text, and reports the result under `name`.
 pub(crate) fn copy_callback(
     name: &'static str,
     field: &NodeRef,
@@ -185,7 +194,7 @@ pub(crate) fn copy_callback(
 }
 
 /// Copies a field's text with the Clipboard API or, where that is blocked as in many frames, with
-/// `execCommand`. False if both fail; the text stays selected.
+/// `execCommand`. Returns false if both fail, and the text then stays selected.
 async fn copy(field: &NodeRef) -> bool {
     let (Some(area), Some(window)) = (field.cast::<HtmlTextAreaElement>(), web_sys::window())
     else {

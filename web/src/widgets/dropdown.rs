@@ -1,4 +1,7 @@
-//! A button that opens a list of commands or options.
+//! Renders a button that opens a list of commands or options.
+//!
+//! The list closes on Escape, on a click or focus outside it, and normally after one of its
+//! commands is chosen.
 
 use crate::browser::icons::icon;
 use crate::browser::window::document;
@@ -17,7 +20,7 @@ pub(crate) struct Props {
     pub(crate) label: AttrValue,
     /// What the button shows.
     pub(crate) face: Html,
-    /// Renders the list; it is called only while that is open.
+    /// Renders the list. The callback is called only while the list is open.
     pub(crate) contents: Callback<(), Html>,
     /// Whether the list stays open after a command.
     #[prop_or_default]
@@ -33,12 +36,12 @@ pub(crate) fn contents(
     Callback::from(move |()| render(&context))
 }
 
-/// A button for each command.
+/// Renders a button for each command.
 pub(crate) fn items(context: &PageContext, commands: Vec<Command>) -> Html {
     let item = |command: Command| {
         let onclick = command.enabled.then(|| context.on_all(command.actions));
         html! {
-            <button type="button" class="item" aria-pressed={command.checked.map(|it| it.to_string())} aria-disabled={(!command.enabled).then_some("true")} {onclick}>
+            <button type="button" class="item" aria-pressed={command.checked.map(|checked| checked.to_string())} aria-disabled={(!command.enabled).then_some("true")} {onclick}>
                 { t(command.title) }{ (command.checked == Some(true)).then(|| icon("check")) }
             </button>
         }
@@ -46,11 +49,12 @@ pub(crate) fn items(context: &PageContext, commands: Vec<Command>) -> Html {
     commands.into_iter().map(item).collect()
 }
 
+/// Renders the button, and the list while it is open.
 #[component]
 pub(crate) fn Dropdown(props: &Props) -> Html {
     let root = use_node_ref();
     let button = use_node_ref();
-    // The list's style, while it is open.
+    // The CSS that places the list, or `None` while the list is closed.
     let style = use_state_eq(|| None::<String>);
     let is_open = style.is_some();
     use_effect_with(is_open, {
@@ -64,7 +68,8 @@ pub(crate) fn Dropdown(props: &Props) -> Html {
             move || drop(listeners)
         }
     });
-    // The focus returns to the button first, so that a dialog restores it there.
+    // The focus returns to the button first, so that a dialog opened from the list restores the
+    // focus to the button.
     let toggle = {
         let button = button.clone();
         let style = style.setter();
@@ -97,7 +102,7 @@ pub(crate) fn Dropdown(props: &Props) -> Html {
     }
 }
 
-/// Places the list on the side of the button that has more room.
+/// Returns the CSS that places the list on the side of the button that has more room.
 fn placement(button: &Element) -> Option<String> {
     let rect = button.get_bounding_client_rect();
     let page = document()?.document_element()?;
@@ -115,6 +120,7 @@ fn placement(button: &Element) -> Option<String> {
     ))
 }
 
+/// Installs a listener that closes the list when `event` happens outside `root`.
 fn close_outside(
     event: &'static str,
     root: NodeRef,
@@ -132,7 +138,7 @@ fn close_outside(
     }))
 }
 
-/// The up and down arrows move among the commands.
+/// Moves the focus among the commands when the up or down arrow is pressed.
 fn move_focus(event: &KeyboardEvent) -> Option<()> {
     let from = event
         .target_dyn_into::<Element>()

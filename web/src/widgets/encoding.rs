@@ -1,4 +1,8 @@
-//! Opens a file that is not Unicode, once the user has said in which encoding it reads right.
+//! Lets the user choose the encoding of a file that is not Unicode.
+//!
+//! The first attempt to read such a file fails, and the [`Decoder`] remembers the line that it
+//! could not read. The page then shows that line in each common encoding, and reads the file again
+//! with the encoding that the user picks.
 
 use crate::browser::js::method;
 use js_sys::{Array, Function, JSON, Reflect, Uint8Array};
@@ -10,7 +14,7 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-/// What the editors and spreadsheets of each region write.
+/// The encodings that editors and spreadsheets write in each region, separated by spaces.
 const ENCODINGS: &str = "windows-1252 windows-1250 windows-1251 windows-1253 windows-1254 windows-1255 \
     windows-1256 windows-1257 windows-1258 windows-874 iso-8859-2 koi8-r macintosh shift_jis gb18030 big5 \
     euc-kr utf-16le utf-16be";
@@ -18,7 +22,8 @@ const ENCODINGS: &str = "windows-1252 windows-1250 windows-1251 windows-1253 win
 const SAMPLE: usize = 32;
 
 thread_local! {
-    /// The choice for the page's notice, while that has `offers_encodings`.
+    /// The choice of encodings that the page's notice shows while the notice has
+    /// `offers_encodings`.
     pub(crate) static OF_NOTICE: RefCell<Option<Html>> = const { RefCell::new(None) };
 }
 
@@ -31,6 +36,8 @@ struct ChosenEncoding {
     refused: OnceCell<Vec<u8>>,
 }
 
+/// Decodes bytes with the browser's `TextDecoder`. If `is_strict` is true, invalid bytes yield
+/// `None` instead of replacement characters.
 fn decode(encoding: &str, bytes: &[u8], is_strict: bool) -> Option<String> {
     let class: Function = Reflect::get(&js_sys::global(), &"TextDecoder".into())
         .ok()?
@@ -64,17 +71,17 @@ impl Decoder {
         }))
     }
 
-    /// Calls a reader of files with this encoding.
+    /// Calls `read`, a function that reads files, with this encoding in effect.
     pub(crate) fn apply<T>(&self, read: impl FnOnce() -> T) -> T {
         with_encoding(self.0.clone(), read)
     }
 
-    /// Whether a file was a text in another encoding.
+    /// Returns whether a file was refused because it is a text in another encoding.
     pub(crate) fn has_refused(&self) -> bool {
         self.0.refused.get().is_some()
     }
 
-    /// The choice among encodings, if a file needs one.
+    /// Renders the choice among encodings, if a file needs one.
     pub(crate) fn choice(&self, on_choose: Callback<&'static str>) -> Option<Html> {
         let line = self.0.refused.get()?.clone();
         Some(html! { <Choice {line} {on_choose} /> })
@@ -87,7 +94,8 @@ struct Props {
     on_choose: Callback<&'static str>,
 }
 
-/// Shows a line in each encoding, since few people know the name of theirs.
+/// Renders a list that shows the unreadable line in each encoding, since few people know the name
+/// of their file's encoding.
 #[component]
 fn Choice(props: &Props) -> Html {
     let select = use_node_ref();

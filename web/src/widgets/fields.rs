@@ -1,4 +1,8 @@
-//! The fields that edit a scenario, in the main settings and in the Settings panel.
+//! Builds the fields that edit a scenario, in the main settings and in the Settings panel.
+//!
+//! Most functions here return the properties of a field, and not its HTML, so that the same field
+//! can be rendered by different widgets. A field never changes the scenario itself. It emits an
+//! `Edit`, which the model applies.
 
 pub(crate) mod byzantine;
 pub(crate) mod distance;
@@ -19,13 +23,14 @@ use quorumscope_model::edit::sliders::Move;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The maximum of the slider for servers; the text field accepts more.
+/// The maximum of the slider for servers. The text field accepts more.
 const SLIDER_NODES: f64 = 31.0;
 
 /// The maximum of the slider for clients.
 const SLIDER_CLIENTS: f64 = 8.0;
 
-/// A callback that edits the scenario from the field with this id.
+/// Returns a callback that edits the scenario on behalf of the field with this id. `change` makes
+/// the new scenario from the old one and the field's value.
 pub(crate) fn edit<T: 'static>(
     context: &PageContext,
     id: &str,
@@ -37,12 +42,13 @@ pub(crate) fn edit<T: 'static>(
         let change = Rc::clone(&change);
         Action::Edit(Edit::of_field(
             Rc::clone(&field),
-            Box::new(move |it| change(it, &value)),
+            Box::new(move |scenario| change(scenario, &value)),
         ))
     })
 }
 
-/// A callback that moves n, f, the behaviour, the latency or the loss.
+/// Returns a callback that turns a field's value into a `Move`, which changes n, f, the behaviour,
+/// the latency or the loss.
 pub(crate) fn moving<T: 'static>(
     context: &PageContext,
     id: &'static str,
@@ -53,7 +59,7 @@ pub(crate) fn moving<T: 'static>(
         .reform(move |value| Action::Edit(Edit::moving(id, change(value))))
 }
 
-/// The field for a role's node count.
+/// Returns the field for the number of nodes in the role with this index.
 pub(crate) fn count(context: &PageContext, index: usize) -> NumberProps {
     let scenario = &context.view.scenario;
     let role = &scenario.spec.roles[index];
@@ -116,7 +122,7 @@ pub(crate) fn count(context: &PageContext, index: usize) -> NumberProps {
     })
 }
 
-/// The field for the message loss rate of all links.
+/// Returns the field for the message loss rate of all links.
 pub(crate) fn loss_field(context: &PageContext) -> NumberProps {
     let change = moving(context, "loss", |per_cent: f64| {
         Move::Loss((per_cent * 10.0).round() as u16)

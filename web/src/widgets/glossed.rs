@@ -1,5 +1,8 @@
-//! Text whose glossary terms show their definitions: on hover and focus as a tooltip, and on a click
-//! or tap in the search dialog. The player listens for `data-term`.
+//! Renders text in which the terms of the glossary are links.
+//!
+//! A term shows its definition as a tooltip on hover and focus. A click or a tap opens the
+//! definition in the search dialog, which the player arranges by listening for clicks on
+//! `data-term`.
 
 use super::annotated::unbroken_times;
 use gloo_events::EventListener;
@@ -10,7 +13,8 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-/// The tooltip's width, and the space that it keeps from the window's edges, in pixels.
+/// The tooltip's width, in pixels. `MARGIN` is the space that the tooltip keeps from the window's
+/// edges.
 const WIDTH: f64 = 300.0;
 const MARGIN: f64 = 8.0;
 
@@ -18,12 +22,12 @@ thread_local! {
     static MENTIONS: Mentions = Mentions::default();
 }
 
-/// A translated text, with its terms linked.
+/// Renders a translated text with its terms linked.
 pub(crate) fn glossed(text: impl Into<AttrValue>) -> Html {
     html! { <Glossed text={text.into()} /> }
 }
 
-/// The terms in a translated text, with their places.
+/// Finds the glossary terms in a translated text, and returns them with their byte ranges.
 pub(crate) fn terms_in(text: &str) -> Vec<(Range<usize>, &'static Term)> {
     MENTIONS.with(|index| index.find(text))
 }
@@ -38,7 +42,8 @@ struct GlossedProps {
     text: AttrValue,
 }
 
-/// A component, so that a text is searched only when it changes.
+/// Renders a text with its terms linked. This is a component, so that the text is searched only
+/// when it changes.
 #[component]
 fn Glossed(GlossedProps { text }: &GlossedProps) -> Html {
     let mut parts = Vec::new();
@@ -58,11 +63,12 @@ struct MentionProps {
     text: AttrValue,
 }
 
+/// Renders the link of one term, and its tooltip while the link is hovered or focused.
 #[component]
 fn Mention(MentionProps { term, text }: &MentionProps) -> Html {
     let link = use_node_ref();
     let tip = use_node_ref();
-    // The tooltip's style while it is shown.
+    // The CSS that places the tooltip, or `None` while the tooltip is hidden.
     let shown = use_state_eq(|| None::<String>);
     use_effect_with(shown.is_some(), {
         let tip = tip.clone();
@@ -92,7 +98,8 @@ fn Mention(MentionProps { term, text }: &MentionProps) -> Html {
     }
 }
 
-/// Makes one tab stop of the terms that follow each other in a paragraph. Arrow keys move among them.
+/// Handles a key on a term, so that consecutive terms in a paragraph form a single tab stop. The
+/// arrow keys move among them.
 fn move_focus(event: &KeyboardEvent) -> Option<()> {
     let link = event.target_dyn_into::<HtmlElement>()?;
     let all = link
@@ -101,15 +108,16 @@ fn move_focus(event: &KeyboardEvent) -> Option<()> {
         .query_selector_all("a, button")
         .ok()?;
     let all = Vec::from_iter(
-        (0..all.length()).filter_map(|it| all.get(it)?.dyn_into::<HtmlElement>().ok()),
+        (0..all.length()).filter_map(|index| all.get(index)?.dyn_into::<HtmlElement>().ok()),
     );
-    let is_term = |it: &HtmlElement| it.has_attribute("data-term");
+    let is_term = |element: &HtmlElement| element.has_attribute("data-term");
     let terms = all
-        .split(|it| !is_term(it))
+        .split(|element| !is_term(element))
         .find(|part| part.contains(&link))?;
     let index = terms.iter().position(|term| *term == link)?;
     let next = match (event.key().as_str(), event.shift_key()) {
-        // The browser then moves on from the outermost term.
+        // Tab first jumps to the outermost term, and the browser then moves the focus on from
+        // there.
         ("Tab", true) => return terms.first()?.focus().ok(),
         ("Tab", false) => return terms.last()?.focus().ok(),
         ("ArrowRight", _) => index + 1,
@@ -120,9 +128,10 @@ fn move_focus(event: &KeyboardEvent) -> Option<()> {
     terms[next % terms.len()].focus().ok()
 }
 
-/// Puts the tooltip above all else, until Escape is pressed or its term is clicked.
+/// Shows the tooltip above everything else. Returns the listeners that hide it on Escape or on a
+/// click.
 fn raise(tip: &HtmlElement, shown: &UseStateSetter<Option<String>>) -> Option<[EventListener; 2]> {
-    // A browser without popovers leaves it where its fixed position puts it.
+    // In a browser without popovers, the tooltip stays where its fixed position puts it.
     let _ = tip.show_popover();
     let window = web_sys::window()?;
     Some(["keydown", "click"].map(|name| {
@@ -136,7 +145,7 @@ fn raise(tip: &HtmlElement, shown: &UseStateSetter<Option<String>>) -> Option<[E
     }))
 }
 
-/// A position next to the link, on the side of it that has more room.
+/// Returns the CSS that places a tooltip above or below the link, on the side that has more room.
 fn beside(link: &Element) -> Option<String> {
     let root = web_sys::window()?.document()?.document_element()?;
     let wide = f64::from(root.client_width());

@@ -1,4 +1,7 @@
-//! What a screen reader is told of a node on the stage.
+//! Describes a node on the stage in words, for screen readers.
+//!
+//! The description covers what the picture shows of the node, and leaves out whatever the present
+//! view hides.
 
 use quorumscope_engine::drawing::stage::Text;
 use quorumscope_engine::t;
@@ -8,7 +11,8 @@ use quorumscope_session::present::Actor;
 use quorumscope_session::visibility::Fact;
 use quorumscope_session::{regions, rings};
 
-/// A node's accessible name: its card, its faults, and its rings.
+/// Returns a node's accessible name, which describes its card, its faults and its rings. `lag` is
+/// how many log slots the node is behind.
 pub(crate) fn node_label(view: &View, actor: &Actor, lag: u64) -> String {
     let label = card_label(view, actor, lag);
     let is_faulty = !actor.status.honest && view.ui.allows(Fact::OtherNodes);
@@ -18,6 +22,7 @@ pub(crate) fn node_label(view: &View, actor: &Actor, lag: u64) -> String {
     [vec![label], parts.unwrap_or_default()].concat().join("; ")
 }
 
+/// Describes a node by its card, with its states added to the card's tag.
 fn card_label(view: &View, actor: &Actor, lag: u64) -> String {
     let Some(mut card) = view.card(actor.id) else {
         return summary_label(view, actor, lag);
@@ -28,7 +33,7 @@ fn card_label(view: &View, actor: &Actor, lag: u64) -> String {
     card.spoken()
 }
 
-/// The accessible name of a node that has no `Card`.
+/// Returns the accessible name of a node that has no `Card`.
 fn summary_label(view: &View, actor: &Actor, lag: u64) -> String {
     let summary = actor.summary;
     let node = view.present.names().title(&[actor.id]).full;
@@ -69,7 +74,7 @@ fn summary_label(view: &View, actor: &Actor, lag: u64) -> String {
     parts.join(", ")
 }
 
-/// Short labels for a node's faults, its lag, its part in a conflict, and its region.
+/// Returns short labels for a node's faults, its lag, its part in a conflict, and its region.
 fn states(view: &View, actor: &Actor, lag: u64) -> Vec<String> {
     let condition = actor.status;
     let all_seen = view.ui.allows(Fact::OtherNodes);
@@ -103,7 +108,7 @@ fn states(view: &View, actor: &Actor, lag: u64) -> Vec<String> {
         .collect()
 }
 
-/// The number of live nodes that suspect this one.
+/// Returns the number of running nodes that suspect `actor`.
 fn suspicion_count(view: &View, actor: &Actor) -> usize {
     let others = view.present.actors.iter().filter(|other| other.status.up);
     others

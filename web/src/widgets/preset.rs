@@ -9,7 +9,8 @@ use quorumscope_model::ui::Notice;
 use quorumscope_systems::{self as systems, presets};
 use yew::Callback;
 
-/// The preset with this name. If its download fails, a notice says so.
+/// Returns the preset with this name, after downloading its system if necessary. If the download
+/// fails, this shows a notice and returns `None`.
 pub(crate) async fn load(act: &Callback<Action>, name: &str) -> Option<&'static Preset> {
     let system = systems::LISTED
         .iter()

@@ -1,11 +1,13 @@
-//! The site's folders `figures` and `manual`. Only a published site has them, and its host may still
-//! leave them out.
+//! Finds out whether the site has the folders `figures` and `manual`, and the files in them.
+//!
+//! Only a published site has these folders, and its host may still leave them out. The hooks here
+//! therefore download a file to see whether it exists.
 
 use crate::browser::{language, site, tasks, window};
 use quorumscope_model::ui::LANGUAGES;
 use yew::prelude::*;
 
-/// No file that the page looks for is larger.
+/// The size limit of a download, in bytes. No file that the page looks for is larger.
 const MAX_BYTES: usize = 2_000_000;
 
 /// Whether a site has a file.
@@ -13,7 +15,7 @@ const MAX_BYTES: usize = 2_000_000;
 pub(crate) enum Published {
     Unknown,
     No,
-    /// The absolute address of the file.
+    /// The site has the file, at this absolute address.
     At(String),
 }
 
@@ -24,20 +26,21 @@ pub(crate) fn use_published(name: Option<String>) -> Published {
     use_file(path.map(|(name, folder)| folder + &name))
 }
 
-/// The address of the gallery of figures in the page's language, if the site has the gallery.
+/// Returns the address of the gallery of figures in the page's language, if the site has the
+/// gallery.
 #[hook]
 pub(crate) fn use_figures() -> Option<String> {
     use_folder(figures_folder())
 }
 
-/// The address of the manual, if the site has the manual.
+/// Returns the address of the manual, if the site has the manual.
 #[hook]
 pub(crate) fn use_manual() -> Option<String> {
     use_folder(announced("link[rel=help]"))
 }
 
-/// Keeps a folder until its first page turns out to be missing. Waiting for the answer instead would
-/// make the links appear late, and move the items of an open menu.
+/// Returns `folder` until its first page turns out to be missing. Waiting for the answer instead
+/// would make the links appear late, and move the items of an open menu.
 #[hook]
 fn use_folder(folder: Option<String>) -> Option<String> {
     let first_page = use_file(folder.as_ref().map(|folder| format!("{folder}index.html")));
@@ -69,12 +72,14 @@ fn use_file(path: Option<String>) -> Published {
     }
 }
 
-/// The folder that a `<link>` of the page names. The build adds that element when it writes the folder.
+/// Returns the folder that a `<link>` element of the page names. The build adds that element when
+/// it writes the folder.
 fn announced(selector: &str) -> Option<String> {
     let link = window::document()?.query_selector(selector).ok()??;
     link.get_attribute("href")
 }
 
+/// Returns the folder of the figures in the page's language.
 fn figures_folder() -> Option<String> {
     let folder = announced("link[rel=figures]")?;
     let code = language::current();

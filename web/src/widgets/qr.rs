@@ -1,14 +1,14 @@
-//! The QR code of a link.
+//! Generates and renders the QR code of a link.
 
 use qrcodegen::{QrCode, QrCodeEcc};
 use quorumscope_engine::t;
 use std::fmt::Write;
 use yew::prelude::*;
 
-/// The generated QR code or its error; `None` until requested.
+/// The generated QR code or its error. `None` until the code is requested.
 pub(crate) type QrState = UseStateHandle<Option<Result<QrCode, String>>>;
 
-/// A callback that toggles the link's QR code.
+/// Returns a callback that shows or hides the link's QR code.
 pub(crate) fn draw(link: &str, code: &QrState) -> Callback<MouseEvent> {
     let link = link.to_owned();
     let code = code.clone();
@@ -27,7 +27,7 @@ pub(crate) fn draw(link: &str, code: &QrState) -> Callback<MouseEvent> {
     })
 }
 
-/// A QR code as an image.
+/// Renders a QR code as an SVG image.
 pub(crate) fn square(code: &QrCode) -> Html {
     let sheet = format!("-4 -4 {0} {0}", code.size() + 8);
     let mut path = String::new();

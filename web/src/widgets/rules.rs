@@ -1,5 +1,6 @@
-//! Shared controls for removable protocol rules: describing a rule, and starting a challenge, in
-//! which the user injects faults to break the protocol without that rule.
+//! Provides the controls for removable protocol rules that several features share. They describe a
+//! rule, and start a challenge, in which the user injects faults to break the protocol without that
+//! rule.
 
 use super::dialog::focus_when_ready;
 use crate::widgets::PageContext;
@@ -15,15 +16,15 @@ use yew::prelude::*;
 /// The key in `ui.side.expanded` that marks a challenge as active, and the element id of its goal.
 pub(crate) const CHALLENGE: &str = "challenge";
 
-/// Whether to offer challenges (breaking a protocol that lacks a rule). They require the
-/// counterexample search, and are hidden in lessons, which have their own goals.
+/// Returns whether to offer challenges (breaking a protocol that lacks a rule). Challenges require
+/// the counterexample search, and are hidden in lessons, which have their own goals.
 pub(crate) fn offers_challenges(context: &PageContext) -> bool {
     let ui = &context.view.ui;
     ui.place.study.is_none() && ui.may_open(Dialog::Counterexample { searches: false })
 }
 
-/// A click handler that opens a scenario with `rule` removed, for the user to cause a violation by
-/// injecting faults.
+/// Returns a click handler that opens a scenario with `rule` removed, so that the user can try to
+/// cause a violation by injecting faults.
 pub(crate) fn challenge(
     context: &PageContext,
     rule: &'static RemovableRule,
@@ -51,7 +52,7 @@ pub(crate) fn challenge(
     })
 }
 
-/// The rule of the correct protocol, its source, and the public bug if there is one.
+/// Renders the rule of the correct protocol, its source, and the public bug report if there is one.
 pub(crate) fn description(rule: &RemovableRule) -> Html {
     html! {
         <>

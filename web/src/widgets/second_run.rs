@@ -1,9 +1,9 @@
-//! The diagram or chart of a lesson's second run.
+//! Renders the diagram or chart of a lesson's second run, which is shown for comparison.
 
 use quorumscope_model::view::ComparisonRun;
 use yew::prelude::*;
 
-/// The run's title, and its canvas with a text alternative.
+/// Renders the run's title, and its canvas with a text alternative.
 pub(crate) fn picture(run: &ComparisonRun, canvas: NodeRef, description: String) -> Html {
     html! {
         <div class="chart second">
@@ -13,7 +13,8 @@ pub(crate) fn picture(run: &ComparisonRun, canvas: NodeRef, description: String)
     }
 }
 
-/// The pictures of both runs. Without keys, the first would inherit the canvas of a second that goes.
+/// Renders the pictures of both runs in order. Each has a key, because the first picture would
+/// otherwise inherit the second's canvas when the second is removed.
 pub(crate) fn after(first: Html, second: Option<Html>) -> Html {
     html! { <><key="first">{ first }</><key="second">{ second }</></> }
 }

@@ -1,5 +1,5 @@
-//! The fields of the main settings. They avoid glossary links, so that they can load without the
-//! glossary.
+//! Renders the compact fields of the main settings. These fields have no glossary links, so that
+//! they can load without the glossary.
 
 use super::{
     ChoiceProps, NumberProps, Typing, error_line, options, slider, stops, text_input, use_typing,
@@ -10,19 +10,19 @@ use quorumscope_engine::t;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-/// The red mark on a slider.
+/// The red mark on a slider, beyond which the run gets into trouble.
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) struct Threshold {
     /// The last value before the mark.
     pub(crate) value: u32,
     /// Whether the trouble lies above the mark, and not below it.
     pub(crate) fails_above: bool,
-    /// What happens on that side, in a few words.
+    /// What happens on the failing side of the mark, in a few words.
     pub(crate) consequence: &'static str,
 }
 
-/// A number field with a slider, or with minus and plus buttons if the layout has no room for a
-/// slider.
+/// Renders a number field with a slider, or with minus and plus buttons if the layout has no room
+/// for a slider.
 #[component]
 pub(crate) fn Stepper(props: &NumberProps) -> Html {
     let typing = use_typing(props);
@@ -52,12 +52,13 @@ pub(crate) fn Stepper(props: &NumberProps) -> Html {
                 { props.threshold.and_then(|threshold| mark(props, &typing, threshold)) }
             </span>
             { error_line(props, &typing) }
-            <span id={format!("{}-hint", props.id)} hidden=true>{ &props.hint }{ props.note.as_ref().map(|it| format!(" ({it})")) }</span>
+            <span id={format!("{}-hint", props.id)} hidden=true>{ &props.hint }{ props.note.as_ref().map(|note| format!(" ({note})")) }</span>
         </div>
     }
 }
 
-/// The mark and the words that explain it, unless the mark lies outside the slider.
+/// Renders the threshold's mark and the words that explain it, unless the mark lies outside the
+/// slider.
 fn mark(props: &NumberProps, typing: &Typing, threshold: Threshold) -> Option<Html> {
     let at = between(props, typing, f64::from(threshold.value));
     let (side, words) = if threshold.fails_above {
@@ -75,7 +76,8 @@ fn mark(props: &NumberProps, typing: &Typing, threshold: Threshold) -> Option<Ht
     })
 }
 
-/// The place between a value and the next one, as a fraction of the slider's length.
+/// Returns the position halfway between a value and the next value, as a fraction of the slider's
+/// length.
 fn between(props: &NumberProps, typing: &Typing, value: f64) -> f64 {
     if !props.logarithmic {
         return (value + 0.5 - props.min) / (props.reach - props.min);
@@ -84,7 +86,7 @@ fn between(props: &NumberProps, typing: &Typing, value: f64) -> f64 {
     (stops::position(&stops, value) as f64 + 0.5) / (stops.len() as f64 - 1.0)
 }
 
-/// The next value above or below, if there is one.
+/// Returns the next value above or below the field's value, or `None` at the end of the range.
 fn neighbour(props: &NumberProps, typing: &Typing, up: bool) -> Option<f64> {
     // NaN stands for no limit.
     let value = props.value.min(props.max + 1.0).max(props.min - 1.0);
@@ -98,7 +100,7 @@ fn neighbour(props: &NumberProps, typing: &Typing, up: bool) -> Option<f64> {
     (props.min..=props.max).contains(&next).then_some(next)
 }
 
-/// A dropdown for a main setting.
+/// Renders a dropdown for a main setting.
 pub(crate) fn list(props: &ChoiceProps) -> Html {
     let onchange = props
         .change

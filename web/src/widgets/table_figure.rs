@@ -1,4 +1,4 @@
-//! The canvas of a figure that shows a table in place of its run.
+//! Provides the canvas of a figure that shows a table in place of its run.
 
 use crate::browser::surface::Surface;
 use crate::browser::theme::Theme;
@@ -15,11 +15,12 @@ thread_local! {
     static CANVAS: RefCell<Surface> = RefCell::default();
 }
 
-/// Whether the page is a figure of this table.
+/// Returns whether the page is a figure of this table.
 pub(crate) fn is_shown(view: &View, table: &dyn TableFigure) -> bool {
     view.ui.mode.appearance == Appearance::Figure && view.ui.bottom.panel == table.kind().panel()
 }
 
+/// Renders the canvas element, with the table's description for screen readers.
 pub(crate) fn canvas(view: &View, table: &dyn TableFigure) -> Html {
     let canvas = CANVAS.with_borrow(|surface| surface.node.clone());
     let description = view

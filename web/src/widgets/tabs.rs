@@ -1,4 +1,4 @@
-//! A row of tabs; the caller renders their contents.
+//! Renders a row of tabs. The caller renders the contents of the open tab.
 
 use quorumscope_engine::t;
 use yew::prelude::*;
@@ -10,13 +10,13 @@ pub(crate) struct TabsProps {
     pub(crate) label: AttrValue,
     /// The id of the tab panel.
     pub(crate) controls: AttrValue,
-    /// Titles, in English, and whether they are open.
+    /// The English title of each tab, and whether the tab is open.
     pub(crate) tabs: Vec<(&'static str, bool)>,
     /// Called with the index of the chosen tab.
     pub(crate) choose: Callback<usize>,
 }
 
-/// Titles for a row of tabs, one of which is open.
+/// Returns the tabs with these titles, of which the tab at index `open` is open.
 #[must_use]
 pub(crate) fn titles(titles: &[&'static str], open: usize) -> Vec<(&'static str, bool)> {
     let titles = titles.iter().enumerate();
@@ -25,7 +25,8 @@ pub(crate) fn titles(titles: &[&'static str], open: usize) -> Vec<(&'static str,
         .collect()
 }
 
-/// Brings a tab to the middle of a row that is too narrow for all; the page itself does not scroll.
+/// Scrolls a row that is too narrow for all tabs, so that the tab at `index` is in its middle. The
+/// page itself does not scroll.
 fn scroll_to(row: &NodeRef, index: usize) -> Option<()> {
     let row = row.cast::<web_sys::Element>()?;
     let middle = |element: &web_sys::Element| {
@@ -37,7 +38,7 @@ fn scroll_to(row: &NodeRef, index: usize) -> Option<()> {
     Some(())
 }
 
-/// A row of tabs, with arrow keys.
+/// Renders a row of tabs, among which the left and right arrow keys move.
 #[component]
 pub(crate) fn Tabs(props: &TabsProps) -> Html {
     let count = props.tabs.len();

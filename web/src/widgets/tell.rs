@@ -1,9 +1,10 @@
-//! The message that a traitor is about to send to one recipient. Each press changes it.
+//! Renders the button that chooses what a Byzantine node is about to send to one recipient. Each
+//! press changes the message.
 
 use quorumscope_engine::t;
 use yew::prelude::*;
 
-/// The button, which shows what the `recipient` is to get.
+/// Renders the button, which shows what the `recipient` is to get.
 pub(crate) fn content_button(
     recipient: &str,
     content: &str,

@@ -1,4 +1,4 @@
-//! Times and positions on the timeline.
+//! Formats times, and computes positions on the timeline.
 
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::text::language::decimal;
@@ -6,6 +6,7 @@ use quorumscope_engine::text::language::decimal;
 /// Half the thumb's width in pixels, by which the track is inset at each end.
 pub(crate) const THUMB: f64 = 8.0;
 
+/// Returns the CSS position of the point at the fraction `part` of the track.
 pub(crate) fn x(part: f64) -> String {
     format!("calc({THUMB}px + {part:.5} * (100% - 16px))")
 }

@@ -1,8 +1,8 @@
-//! The names of the reasons to distribute a system.
+//! Names the topics of the demos, each of which is a reason to distribute a system.
 
 use quorumscope_engine::t;
 
-/// The title of the demo with this name.
+/// Returns the title of the demo with this name.
 pub(crate) fn title(demo: &str) -> Option<&'static str> {
     Some(match demo {
         "scaling" => t!("Scaling"),

@@ -1,4 +1,5 @@
-//! A text of several lines that takes effect after a pause in typing, or when it is left.
+//! Renders a field for several lines of text, which takes effect after a pause in typing or when
+//! the field is left.
 
 use super::committed::Committed;
 use gloo_timers::callback::Timeout;
@@ -6,7 +7,7 @@ use quorumscope_engine::model::parameter::MAX_CHARACTERS;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-/// The pause, in milliseconds.
+/// How long the user must stop typing before the text takes effect, in milliseconds.
 const PAUSE_MS: u32 = 700;
 
 #[derive(PartialEq, Properties)]
@@ -17,7 +18,7 @@ pub(crate) struct Props {
     pub(crate) leave: Callback<FocusEvent>,
 }
 
-/// The field. Its hint is the element `{id}-hint`.
+/// Renders the field. The caller must render its hint, as an element with the id `{id}-hint`.
 #[component]
 pub(crate) fn TypedText(props: &Props) -> Html {
     let timer = use_mut_ref(|| None::<Timeout>);
@@ -28,7 +29,8 @@ pub(crate) fn TypedText(props: &Props) -> Html {
         let change = props.change.clone();
         Callback::from(move |event: InputEvent| {
             let text = event.target_unchecked_into::<HtmlTextAreaElement>().value();
-            // An empty text stands for the default, which must not fill a field that was just cleared.
+            // An empty text stands for the default. Applying it now would fill the field that the
+            // user has just cleared.
             let is_ready = !text.trim().is_empty();
             let change = change.clone();
             timer.replace(is_ready.then(|| Timeout::new(PAUSE_MS, move || change.emit(text))));

@@ -11,8 +11,10 @@ use quorumscope_session::target::Target;
 use quorumscope_session::verdict::Verdict;
 use yew::prelude::*;
 
-/// The verdict. A click on a violation goes to its instant, and on another verdict to the end; then
-/// the reason is shown.
+/// Renders the verdict, as a button if there is somewhere to go.
+///
+/// A click on a violation goes to its instant, and a click on any other verdict goes to the end of
+/// the run. The reason for the outcome is then shown.
 pub(crate) fn verdict(context: &PageContext, verdict: Verdict, is_main_run: bool) -> Html {
     let Verdict {
         grade,
@@ -34,7 +36,7 @@ pub(crate) fn verdict(context: &PageContext, verdict: Verdict, is_main_run: bool
     };
     let why = explains.then(|| t!("Why?"));
     let Some((index, at)) = violation else {
-        // A run in which nothing has gone wrong yet raises no question.
+        // A run in which nothing has gone wrong yet needs no explanation.
         let is_eventful = view.is_over()
             || view.is_resting
             || !view.scenario.script.is_empty()
@@ -51,7 +53,8 @@ pub(crate) fn verdict(context: &PageContext, verdict: Verdict, is_main_run: bool
             return html! { <button type="button" class={classes!("verdict", class)} data-why={why} {onclick}>{ icon(sign) }<span>{ text }</span></button> };
         }
         if text.is_empty() {
-            // It keeps its room, so that the stage does not move when a verdict comes.
+            // An empty verdict keeps its room, so that the stage does not move when a verdict
+            // appears.
             return html! { <span class="verdict" style="visibility:hidden" hidden={view.withholds_verdict()}>{ icon(sign) }<span>{ "\u{a0}" }</span></span> };
         }
         return html! { <span class={classes!("verdict", class)} tabindex="-1" hidden={view.withholds_verdict()}>{ icon(sign) }<span>{ text }</span></span> };
@@ -59,8 +62,8 @@ pub(crate) fn verdict(context: &PageContext, verdict: Verdict, is_main_run: bool
     let event = view
         .violations
         .iter()
-        .find(|it| is_main_run && usize::from(it.property_index) == index);
-    let onclick = with_reason(match event.map(|it| it.line.id) {
+        .find(|violation| is_main_run && usize::from(violation.property_index) == index);
+    let onclick = with_reason(match event.map(|violation| violation.line.id) {
         // A liveness violation is known only at the end, where its reason is.
         None if explains => Vec::new(),
         Some(_) if explains => vec![Navigation::PauseAt(at).into()],
@@ -71,7 +74,7 @@ pub(crate) fn verdict(context: &PageContext, verdict: Verdict, is_main_run: bool
         None => vec![Navigation::Seek(at).into()],
     });
     html! {
-        <button type="button" class="verdict bad violation" aria-label={t!("{text}: go there", text)} title={event.and_then(|it| it.line.why.clone())} data-why={why} {onclick}>
+        <button type="button" class="verdict bad violation" aria-label={t!("{text}: go there", text)} title={event.and_then(|violation| violation.line.why.clone())} data-why={why} {onclick}>
             { icon(sign) }<span>{ text.clone() }</span>
         </button>
     }

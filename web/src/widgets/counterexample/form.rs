@@ -1,4 +1,8 @@
-//! The form of a search: the property, the fault model and the time limit.
+//! Renders the form of a search for a counterexample: the property, the fault model and the time
+//! limit.
+//!
+//! The fault model says which classes of faults the search may inject, and how many. It starts as
+//! what the system claims to tolerate, and the form warns if the user goes beyond that.
 
 use crate::widgets::Choice;
 use quorumscope_engine::registry;
@@ -10,7 +14,7 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// The time limits on offer.
+/// The time limits that the form offers, in seconds.
 const SECONDS: [u32; 6] = [2, 10, 30, 120, 600, 3600];
 const DEFAULT_SECONDS: u32 = 10;
 
@@ -23,8 +27,8 @@ pub(crate) struct SearchForm {
 }
 
 impl SearchForm {
-    /// The default form: search for a violation of any property, using only faults that the system
-    /// tolerates.
+    /// Returns the default form, which searches for a violation of any property, using only faults
+    /// that the system tolerates.
     pub(crate) fn new(scenario: &Scenario) -> Self {
         let search =
             Search::new(scenario).against(registry::system(scenario.spec.name).removable());
@@ -35,7 +39,8 @@ impl SearchForm {
         }
     }
 
-    /// A callback that edits the form's values.
+    /// Returns a callback that applies `edit` to a copy of the form's values, and passes the copy
+    /// to `change`.
     fn on<E: 'static>(
         &self,
         change: &Callback<Self>,
@@ -52,12 +57,12 @@ impl SearchForm {
 
 type SelectOptions = Rc<[(AttrValue, AttrValue)]>;
 
-/// The form; it cannot be changed while a search runs.
+/// Renders the form, which is disabled while a search runs.
 pub(crate) fn form(inputs: &SearchForm, is_busy: bool, change: &Callback<SearchForm>) -> Html {
     let scenario = &inputs.search.scenario;
     let classes = FaultClass::ALL
         .iter()
-        .filter(|it| it.max_limit(scenario) > 0);
+        .filter(|class| class.max_limit(scenario) > 0);
     html! {
         <fieldset class="finder-form" disabled={is_busy} aria-label={t!("What to search for")}>
             { property(inputs, change) }
@@ -86,8 +91,8 @@ fn property(inputs: &SearchForm, change: &Callback<SearchForm>) -> Html {
         inputs.search.property = all.clone().find(|status| status.name == name);
     });
     html! {
-        <Choice id="finder-property" label={t!("Property to violate")} {options} value={chosen.map_or("", |it| it.name)}
-            hint={chosen.map_or("", |it| t(it.description))} stack=true {change} />
+        <Choice id="finder-property" label={t!("Property to violate")} {options} value={chosen.map_or("", |property| property.name)}
+            hint={chosen.map_or("", |property| t(property.description))} stack=true {change} />
     }
 }
 
@@ -106,13 +111,13 @@ fn time_limit(inputs: &SearchForm, change: &Callback<SearchForm>) -> Html {
     html! { <Choice id="finder-seconds" label={t!("Time limit")} {options} value={inputs.seconds.to_string()} {change} /> }
 }
 
-/// The field of a class of faults: a number of nodes, or a check box.
+/// Renders the field for a class of faults, which is either a number of nodes or a check box.
 fn limit(inputs: &SearchForm, class: FaultClass, change: &Callback<SearchForm>) -> Html {
     let id = format!("finder-{}", class.name());
     let limit = inputs.search.faults.limit(class);
     if class.is_counted() {
         let counts = (0..=class.max_limit(&inputs.search.scenario))
-            .map(|it| AttrValue::from(it.to_string()));
+            .map(|count| AttrValue::from(count.to_string()));
         let options: SelectOptions = counts.map(|count| (count.clone(), count)).collect();
         let change = inputs.on(change, move |inputs, count: String| {
             inputs.search.faults.set(class, count.parse().unwrap_or(0));
@@ -126,14 +131,15 @@ fn limit(inputs: &SearchForm, class: FaultClass, change: &Callback<SearchForm>) 
     html! { <label class="box"><input {id} type="checkbox" checked={limit > 0} {onchange} />{ class.title() }</label> }
 }
 
-/// How the fault model relates to what the system tolerates, and to the scenario's own faults.
+/// Renders remarks on how the fault model relates to what the system tolerates, and to the
+/// scenario's own faults.
 fn remarks(inputs: &SearchForm) -> Html {
     let SearchForm {
         search, tolerated, ..
     } = inputs;
     let beyond = FaultClass::ALL.iter();
-    let beyond = beyond.filter(|it| search.faults.limit(**it) > tolerated.limit(**it));
-    let beyond: Vec<String> = beyond.map(|it| it.title().into()).collect();
+    let beyond = beyond.filter(|class| search.faults.limit(**class) > tolerated.limit(**class));
+    let beyond: Vec<String> = beyond.map(|class| class.title().into()).collect();
     html! {
         <>
             if beyond.is_empty() {

@@ -1,4 +1,9 @@
-//! Searches for a counterexample and shrinks it, both on the worker pool, and reports progress.
+//! Searches for a counterexample, shrinks it, and reports the progress.
+//!
+//! The search tries numbered runs on the worker pool until one violates a property or the time
+//! limit is reached. Shrinking then simplifies that run for as long as it still fails, also on the
+//! pool. Finally the main thread replays the smallest run to describe its steps. The user can stop
+//! at any point, and a search without a finding can be continued.
 
 use super::form::SearchForm;
 use super::story::{FOUND, described};
@@ -17,9 +22,10 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::UseStateSetter;
 
-/// More jobs than any search or shrinking has.
+/// A number of jobs that no search or shrinking ever reaches.
 const MAX_JOBS: u64 = 1 << 40;
-/// How many milliseconds pass between two reports, and how many are spent on a replay at a time.
+/// The interval between two progress reports, in milliseconds. `SLICE` is how long a replay runs at
+/// a time.
 const REPORT_EVERY: f64 = 100.0;
 const SLICE: f64 = 16.0;
 
@@ -28,7 +34,7 @@ const SLICE: f64 = 16.0;
 pub(crate) enum SearchPhase {
     /// Searching, with the elapsed fraction of the time limit.
     Searching(f64),
-    /// This many simplifications have been tried.
+    /// Shrinking a finding, with the number of simplifications tried so far.
     Shrinking(u64),
     Found(Rc<Counterexample>),
     NotFound {
@@ -46,7 +52,7 @@ pub(crate) struct SearchReport {
     /// A note shown if the violation is expected, because theory does not guarantee the property in
     /// this run.
     pub(crate) allowance: Option<String>,
-    /// The time spent on searching, without that on shrinking.
+    /// The seconds spent on searching, not counting the shrinking.
     pub(crate) seconds: f64,
     /// The number of Web Workers; 0 if the main thread does the runs.
     pub(crate) workers: usize,
@@ -135,11 +141,12 @@ impl Searcher {
         self.set_report.set(None);
     }
 
+    /// Sends a signal to the current search. A discarded search is also forgotten.
     fn control(&self, control: CancelSignal) {
         let current = self.current.take();
         self.current.set(
             current
-                .inspect(|it| it.set(control))
+                .inspect(|signal| signal.set(control))
                 .filter(|_| control == CancelSignal::Stop),
         );
     }
@@ -150,11 +157,13 @@ struct RunningSearch {
     report: SearchReport,
     control: Rc<Cell<CancelSignal>>,
     set_report: UseStateSetter<Option<SearchReport>>,
-    /// When it last reported.
+    /// The wall time of the last progress report, in milliseconds.
     last_report: f64,
 }
 
 impl RunningSearch {
+    /// Searches for up to `limit` seconds, then shrinks and explains any finding. Returns the final
+    /// phase.
     async fn finish(&mut self, limit: f64) -> Result<SearchPhase, Problem> {
         let Some(finding) = self.search(limit).await? else {
             let is_cancelled = self.control.get() != CancelSignal::Continue;
@@ -199,7 +208,8 @@ impl RunningSearch {
         Ok(shrunk)
     }
 
-    /// The finding with the lowest run number, if there is one within `limit` seconds.
+    /// Searches for up to `limit` seconds, and returns the finding with the lowest run number, if
+    /// there is one.
     async fn search(&mut self, limit: f64) -> Result<Option<Finding>, Problem> {
         let trials = self.report.trials..MAX_JOBS;
         let mut pool = Pool::start("search", &self.report.search.to_value(), trials)?;
@@ -222,7 +232,8 @@ impl RunningSearch {
         Ok(None)
     }
 
-    /// Reports the stage from time to time; false if the user has ended the search.
+    /// Records the phase, and publishes a report if one is due. Returns false if the user has ended
+    /// the search.
     fn report_progress(&mut self, stage: SearchPhase) -> bool {
         self.report.stage = stage;
         if (Date::now() - self.last_report).abs() >= REPORT_EVERY {

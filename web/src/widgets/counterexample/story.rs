@@ -23,13 +23,13 @@ use yew::prelude::*;
 const STORED: &str = text!("This is a stored run.");
 pub(crate) const FOUND: &str = text!("A search found this run.");
 
-/// The counterexample with a description.
+/// Returns the counterexample with a description that says where it comes from.
 pub(crate) fn described(mut example: Counterexample, origin: &'static str) -> Rc<Counterexample> {
     example.scenario.commentary.description = t(origin).into();
     Rc::new(example)
 }
 
-/// Whether a scenario is the result of a search.
+/// Returns whether a scenario is the result of a search.
 pub(crate) fn is_found(scenario: &Scenario) -> bool {
     scenario.description() == t(FOUND)
 }
@@ -40,11 +40,11 @@ pub(crate) struct StoredProps {
     pub(crate) rule: &'static RemovableRule,
 }
 
-/// The stored counterexample of a rule.
+/// Renders the stored counterexample of a removable rule, with buttons to watch and to compare it.
 #[component]
 pub(crate) fn Stored(StoredProps { context, rule }: &StoredProps) -> Html {
     let stored = use_memo(*rule, |rule| {
-        Counterexample::stored(rule).map(|it| described(it, STORED))
+        Counterexample::stored(rule).map(|example| described(example, STORED))
     });
     let example = match &*stored {
         Ok(example) => example,
@@ -107,7 +107,8 @@ pub(crate) fn steps(
     }
 }
 
-/// The button that opens the run beside the correct protocol, if a rule is removed.
+/// Renders the button that opens the run beside the correct protocol, if the run has a removed
+/// rule.
 pub(crate) fn compare_button(context: &PageContext, example: &Rc<Counterexample>) -> Html {
     html! {
         if rules::removed(&example.scenario).is_some() {
@@ -127,8 +128,11 @@ pub(crate) enum Opening {
     Compare,
 }
 
-/// Opens the counterexample, and selects the step at which the removed rule would have acted. This
-/// ends any "Try it yourself" exercise, so that the run does not count as the user's solution.
+/// Returns a callback that opens the counterexample, and selects the step at which the removed rule
+/// would have acted.
+///
+/// The callback also ends any "Try it yourself" exercise, so that the run does not count as the
+/// user's solution.
 pub(crate) fn open(
     context: &PageContext,
     example: &Rc<Counterexample>,
@@ -176,7 +180,8 @@ struct LinkProps {
     example: ShownCounterexample,
 }
 
-/// The link that opens at the violation; there is none if the page is a local file.
+/// Renders a link that opens the run at the violation. A page that is a local file has no such
+/// link.
 #[component]
 fn Link(props: &LinkProps) -> Html {
     let field = use_node_ref();

@@ -1,4 +1,5 @@
-//! The fields for nodes that are Byzantine from the start: their number and behaviour.
+//! Builds the fields for nodes that are Byzantine from the start: how many there are, which nodes
+//! they are, and how they behave.
 
 use super::moving;
 use crate::widgets::{Choice, ChoiceProps, NumberField, NumberProps, PageContext};
@@ -13,10 +14,10 @@ use quorumscope_systems::attack::occasion;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Larger clusters get only a count field, without a toggle per node.
+/// The largest cluster that gets a toggle for each node. Larger clusters get only a count field.
 const MAX_NAMED: usize = 128;
 
-/// The Byzantine fields, if the system has such behaviours.
+/// Renders the Byzantine fields, if the system has Byzantine behaviours.
 pub(crate) fn byzantine_fields(context: &PageContext) -> Html {
     let scenario = &context.view.scenario;
     let corruptible: Vec<NodeId> = scenario.membership.matching(NodeFilter::Serving).collect();
@@ -35,7 +36,7 @@ pub(crate) fn byzantine_fields(context: &PageContext) -> Html {
     }
 }
 
-/// The field for the number of Byzantine nodes.
+/// Returns the field for the number of Byzantine nodes.
 pub(crate) fn count(context: &PageContext) -> NumberProps {
     let scenario = &context.view.scenario;
     let change = moving(context, "traitors", |f: f64| Move::Traitors(f as usize));
@@ -52,10 +53,10 @@ pub(crate) fn count(context: &PageContext) -> NumberProps {
     })
 }
 
-/// Returns the scenario with one node toggled.
+/// A function that returns the scenario with one node toggled.
 pub(crate) type ToggleNode = dyn Fn(&Scenario, NodeId) -> Scenario;
 
-/// A switch for each node: whether it is Byzantine.
+/// Renders a switch for each node, which sets whether the node is Byzantine.
 fn node_toggles(context: &PageContext, all: &[NodeId], found: &[(NodeId, &'static str)]) -> Html {
     let chosen: Vec<NodeId> = found.iter().map(|(node, _)| *node).collect();
     switches(
@@ -67,7 +68,7 @@ fn node_toggles(context: &PageContext, all: &[NodeId], found: &[(NodeId, &'stati
     )
 }
 
-/// A group with a switch for each of `all` nodes; those of `chosen` are on.
+/// Renders a group with a switch for each node in `all`. The switches of the `chosen` nodes are on.
 pub(crate) fn switches(
     context: &PageContext,
     label: &'static str,
@@ -89,7 +90,8 @@ pub(crate) fn switches(
     }
 }
 
-/// The grouped dropdown of Byzantine behaviours.
+/// Returns the grouped dropdown of Byzantine behaviours. `found` lists the nodes that are Byzantine
+/// now, with their behaviours.
 pub(crate) fn behaviour(context: &PageContext, found: &[(NodeId, &'static str)]) -> ChoiceProps {
     let scenario = &context.view.scenario;
     let behaviour = found.first().map(|(_, behaviour)| *behaviour);

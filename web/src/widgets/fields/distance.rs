@@ -1,4 +1,5 @@
-//! The choice of how far apart the nodes are, which leads to the world map.
+//! Builds the field that chooses how far apart the nodes are. Spreading them over regions leads to
+//! the world map.
 
 use super::edit;
 use crate::widgets::{ChoiceProps, PageContext};
@@ -8,7 +9,8 @@ use quorumscope_model::edit::setup::Field;
 use quorumscope_model::edit::setup::regions::{SPREADS, spread_of, with_spread};
 use yew::prelude::*;
 
-/// The list of distances. A scenario's own regions are one more entry.
+/// Returns the dropdown of distances. If the scenario has regions of its own, they are one more
+/// entry.
 pub(crate) fn distance(context: &PageContext) -> ChoiceProps {
     let id = "distance";
     let chosen = spread_of(&context.view.scenario);

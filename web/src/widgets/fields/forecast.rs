@@ -1,4 +1,4 @@
-//! The forecast of the run's size.
+//! Warns the user when the forecast says that a run will be very large.
 
 use crate::widgets::PageContext;
 use quorumscope_engine::text::language::decimal;
@@ -8,7 +8,7 @@ use yew::prelude::*;
 /// The event count from which a run counts as large.
 const LARGE: u64 = 1_000_000;
 
-/// A warning if the run is large or will not fit in memory.
+/// Renders a warning if the run is large or will not fit in memory.
 pub(crate) fn size_warning(context: &PageContext) -> Html {
     let Some((forecast, fits)) = context.view.forecast else {
         return Html::default();

@@ -1,4 +1,4 @@
-//! The fields for what a message costs a server, and for the order on a link.
+//! Builds the fields for what a message costs a server, and for the order of messages on a link.
 
 use super::{edit, ms, plot};
 use crate::widgets::{ChoiceProps, NumberProps, PageContext};
@@ -7,6 +7,7 @@ use quorumscope_engine::t;
 use quorumscope_model::action::UiAction;
 use std::rc::Rc;
 
+/// Returns the field for the time that a server needs to handle a message.
 pub(crate) fn processing(context: &PageContext) -> NumberProps {
     let change = edit(context, PROCESSING, |scenario, time: &f64| {
         let mut changed = scenario.clone();
@@ -31,6 +32,7 @@ pub(crate) fn processing(context: &PageContext) -> NumberProps {
     })
 }
 
+/// Returns the field for the bandwidth of a server's uplink.
 pub(crate) fn bandwidth(context: &PageContext) -> NumberProps {
     let change = edit(context, BANDWIDTH, |scenario, mbit: &f64| {
         let mut changed = scenario.clone();
@@ -55,6 +57,7 @@ pub(crate) fn bandwidth(context: &PageContext) -> NumberProps {
     })
 }
 
+/// Returns the choice of whether messages arrive in the order of sending.
 pub(crate) fn fifo(context: &PageContext) -> ChoiceProps {
     let change = edit(context, "fifo", |scenario, on: &String| {
         let mut changed = scenario.clone();

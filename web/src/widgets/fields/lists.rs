@@ -1,4 +1,5 @@
-//! The field for a setting that is a list of numbers, `1, 8, 14`, or of node sets, `0, 1 | 1, 2`.
+//! Renders the field for a setting that is a list of numbers, `1, 8, 14`, or of node sets,
+//! `0, 1 | 1, 2`.
 
 use super::edit;
 use crate::widgets::PageContext;
@@ -14,7 +15,8 @@ use quorumscope_model::edit::setup::with_nodes;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// The field takes effect when it is left; a blank one restores the default.
+/// Renders the text field of a list. The text takes effect when the field is left, and a blank text
+/// restores the default.
 pub(crate) fn field(context: &PageContext, parameter: &'static Parameter) -> Html {
     let name = parameter.name;
     let value = context.view.scenario.settings.0.get(name).map(written);
@@ -54,14 +56,15 @@ pub(crate) fn field(context: &PageContext, parameter: &'static Parameter) -> Htm
     }
 }
 
-/// Sets a list. One that has an entry for each node also sets the number of nodes.
+/// Returns the scenario with a list setting changed. A list that has an entry for each node also
+/// sets the number of nodes.
 fn with_list(scenario: &Scenario, name: &'static str, value: Option<Value>) -> Scenario {
     let system = scenario.spec.name;
     let is = |meaning| registry::system(system).means(name, meaning);
     let is_per_node = is(Meaning::Identifiers)
         && registry::system(system)
             .per_node_settings()
-            .any(|it| it.0 == name);
+            .any(|setting| setting.0 == name);
     let is_weights = is(Meaning::Weights);
     let is_quorums = is(Meaning::Quorums);
     let nodes = match &value {
@@ -75,6 +78,7 @@ fn with_list(scenario: &Scenario, name: &'static str, value: Option<Value>) -> S
     changed
 }
 
+/// Formats a list as the field shows it.
 fn written(value: &Value) -> String {
     fn list<T: ToString>(items: &[T]) -> String {
         let items: Vec<_> = items.iter().map(T::to_string).collect();
@@ -90,6 +94,7 @@ fn written(value: &Value) -> String {
     }
 }
 
+/// Parses the field's text, as node sets if the setting holds paths, and otherwise as numbers.
 fn parse(value_type: ParameterType, text: &str) -> Option<Value> {
     if value_type != ParameterType::Paths {
         return numbers(text).map(Value::Numbers);
@@ -100,7 +105,7 @@ fn parse(value_type: ParameterType, text: &str) -> Option<Value> {
     sets.map(Value::Groups)
 }
 
-/// One or more numbers, which may be written as on the stage: `N8`, `K54`.
+/// Parses one or more numbers, which may be written as on the stage: `N8`, `K54`.
 fn numbers(text: &str) -> Option<Vec<i64>> {
     let words = text.split([',', ';', ' ']).filter(|word| !word.is_empty());
     let number = |word: &str| word.trim_start_matches(['N', 'K']).parse().ok();

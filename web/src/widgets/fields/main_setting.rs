@@ -1,4 +1,9 @@
-//! The control of a setting that stays in view: on the first screen, in a frame, or in a figure.
+//! Builds the control of a main setting, which is a setting that stays in view on the first screen,
+//! in a frame, or in a figure.
+//!
+//! A main setting is the same field as in the Settings panel, with some additions. Its slider spans
+//! the range that its figure or its curve gives it, and has a mark where the system's bound starts
+//! or stops holding.
 
 use super::parameters::{Control, ParameterGroup, control};
 use super::{byzantine, count, links, loss_field, moving, ms};
@@ -21,15 +26,16 @@ use quorumscope_model::edit::sliders::Move;
 use quorumscope_systems as systems;
 use yew::prelude::*;
 
-/// The end of the slider of a number in the script, if the figure gives it no range.
+/// The maximum of the slider for a number in the script, if the figure gives the number no range.
 const SLIDER_SCRIPT: f64 = 10_000.0;
 
-/// A field; its slider marks the `bound` on it.
+/// Renders a main setting, with `bound` marked on its slider. Returns `None` if the field does not
+/// apply to the scenario.
 pub(crate) fn input(context: &PageContext, field: Field, bound: Option<&Bound>) -> Option<Html> {
     fitted(context, field, bound).map(widget)
 }
 
-/// The usual widget of a control.
+/// Renders a control with its usual widget, which is a stepper or a list.
 pub(crate) fn widget(control: Control) -> Html {
     match control {
         Control::Number(props) => html! { <Stepper ..props /> },
@@ -37,7 +43,7 @@ pub(crate) fn widget(control: Control) -> Html {
     }
 }
 
-/// The control of a field, with the range that its curve or its figure gives it.
+/// Returns the control of a field, with the range that its curve or its figure gives it.
 pub(crate) fn fitted(
     context: &PageContext,
     field: Field,
@@ -45,7 +51,8 @@ pub(crate) fn fitted(
 ) -> Option<Control> {
     Some(match control_of(context, field)? {
         Control::Number(mut props) => {
-            // A slider spans its curve, and the number beside it takes other values too.
+            // The slider spans the values of its curve, but the number field beside it accepts
+            // other values too.
             let slider = field.slider(&context.view.scenario);
             let of_curve = slider.and_then(|slider| match *slider.values {
                 [first, .., last] => Some([first, last].map(u32::from)),
@@ -67,7 +74,7 @@ pub(crate) fn fitted(
     })
 }
 
-/// The mark of a bound on the slider of a field, whose present value is `current`.
+/// Returns the mark of a bound on the slider of a field, whose present value is `current`.
 fn threshold(scenario: &Scenario, field: Field, bound: &Bound, current: f64) -> Option<Threshold> {
     let value = bound.threshold?;
     let is_below = current <= f64::from(value);
@@ -86,7 +93,8 @@ fn threshold(scenario: &Scenario, field: Field, bound: &Bound, current: f64) -> 
     })
 }
 
-/// What a field's number does not say: the range of a latency, and in a frame what the traitors do.
+/// Returns the note beside a field's label, for what the number alone does not say. That is the
+/// range of a latency, or in a frame the behaviour of the traitors.
 fn note(context: &PageContext, field: Field) -> Option<AttrValue> {
     let scenario = &context.view.scenario;
     match (field, &scenario.latency) {
@@ -106,6 +114,7 @@ fn note(context: &PageContext, field: Field) -> Option<AttrValue> {
     }
 }
 
+/// Returns the plain control of a field, or `None` if the field does not apply.
 fn control_of(context: &PageContext, field: Field) -> Option<Control> {
     let spec = context.view.scenario.spec;
     Some(Control::Number(match field {
@@ -140,7 +149,7 @@ fn control_of(context: &PageContext, field: Field) -> Option<Control> {
     }))
 }
 
-/// The control of a number in the script, unless its action is gone.
+/// Returns the control of a number in the script, or `None` if its action has been removed.
 fn of_script(context: &PageContext, field: ScriptField) -> Option<NumberProps> {
     let value = field.value(&context.view.scenario)?;
     let [min, max] = field.bounds();
@@ -160,6 +169,7 @@ fn of_script(context: &PageContext, field: ScriptField) -> Option<NumberProps> {
     }))
 }
 
+/// Returns the field for the mean latency, with a mark where timeouts begin to expire.
 fn mean_latency(context: &PageContext) -> NumberProps {
     let id = "mean-latency";
     let change = moving(context, id, |mean| Move::Latency(ms(mean)));
@@ -189,7 +199,7 @@ fn mean_latency(context: &PageContext) -> NumberProps {
     })
 }
 
-/// The mean latency above which a timeout can expire in a run without faults.
+/// Returns the mean latency above which a timeout can expire in a run without faults.
 pub(crate) fn timeout_mark(scenario: &Scenario) -> Option<Span> {
     let headroom = headroom(scenario, registry::system(scenario.spec.name).timeouts())?;
     Some(Span(

@@ -1,4 +1,10 @@
-//! The fields for the parameters of the workload and the system, the seed, and the end of the run.
+//! Builds the fields for the parameters of the workload and the system, the seed, and the end of
+//! the run.
+//!
+//! No field here names a system. Each is derived from a declared `Parameter`, whose type decides
+//! between a number field, a dropdown, a text and a set of switches. A dropdown offers only the
+//! values with which the scenario can run, and the range of a main setting is narrowed in the same
+//! way.
 
 use super::byzantine::switches;
 use super::{edit, lists, ms, plot};
@@ -20,19 +26,19 @@ use quorumscope_scene::text::capital;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The maxima of logarithmic sliders, for counts, rates and milliseconds. Text fields accept
-/// more.
+/// The maximum of a logarithmic slider for a count. The next two constants do the same for rates
+/// and for milliseconds. Text fields accept larger values.
 const SLIDER_COUNT: f64 = 1_000.0;
 const SLIDER_RATE: f64 = 10_000.0;
 const SLIDER_MS: f64 = 60_000.0;
 
-/// The value of the arrival rate in a closed loop, which has none.
+/// The value of the arrival rate's field in a closed-loop workload, which has no rate.
 const NO_RATE: f64 = f64::NEG_INFINITY;
 
 /// Writes a field's value to the scenario.
 type Setter = dyn Fn(&mut Scenario, f64);
 
-/// One number of the scenario: its field, and what it sets.
+/// A number in the scenario, with the description of its field and the function that sets it.
 struct Setting {
     id: &'static str,
     label: &'static str,
@@ -43,11 +49,12 @@ struct Setting {
     bounds: (f64, f64, f64, f64),
     logarithmic: bool,
     set: Rc<Setter>,
-    /// Its path in the scenario, if a sweep can vary it.
+    /// The number's path in the scenario, if a sweep can vary it.
     path: Option<String>,
 }
 
 impl Setting {
+    /// Creates a setting for a whole number. `reach` is the slider's maximum, or 0 for no slider.
     fn integer(
         id: &'static str,
         label: &'static str,
@@ -70,6 +77,7 @@ impl Setting {
         }
     }
 
+    /// Creates a setting for a duration in milliseconds.
     fn span(
         id: &'static str,
         label: &'static str,
@@ -107,7 +115,7 @@ impl Setting {
         self
     }
 
-    /// Leaves out the ends of the range that the system refuses.
+    /// Narrows the range, so that it leaves out the values at its ends that the system refuses.
     fn narrow(&mut self, scenario: &Scenario) {
         let is_valid = |value: &f64| {
             let mut changed = scenario.clone();
@@ -127,6 +135,7 @@ impl Setting {
         }
     }
 
+    /// Converts the setting into the properties of a number field.
     fn props(self, context: &PageContext) -> NumberProps {
         let set = self.set;
         let (min, max, reach, step) = self.bounds;
@@ -154,8 +163,8 @@ impl Setting {
     }
 }
 
-/// Opens a sweep of a field. Sweeping the arrival rate makes the workload open-loop, as setting it
-/// does.
+/// Returns a callback that opens a sweep of the field at `path`. Sweeping the arrival rate makes
+/// the workload open-loop, as setting the rate does.
 fn sweep(context: &PageContext, path: String) -> Option<Callback<MouseEvent>> {
     plot::prepared(context, move |scenario| {
         let mut scenario = scenario.clone();
@@ -172,7 +181,7 @@ fn sweep(context: &PageContext, path: String) -> Option<Callback<MouseEvent>> {
     })
 }
 
-/// The title of the collapsed section, listing the kinds of fields in it.
+/// Returns the title of the collapsed section, which lists the kinds of fields in it.
 pub(crate) fn names(spec: &Spec, fields: &[Field]) -> String {
     let takes = |these: fn(ParameterType) -> bool| {
         let fits = |field| matches!(field, Field::System(index) if these(spec.parameters[index].value_type));
@@ -191,8 +200,8 @@ pub(crate) fn names(spec: &Spec, fields: &[Field]) -> String {
     capital(&there.map(|(name, _)| *name).collect::<Vec<_>>().join(", "))
 }
 
-/// The arrival rate field. A closed-loop workload has no rate, so setting one switches to Poisson
-/// arrivals.
+/// Adapts a setting to be the arrival rate. `open` says whether the workload is open-loop. A
+/// closed-loop workload has no rate, so setting one switches to Poisson arrivals.
 fn rate(mut setting: Setting, open: bool) -> Setting {
     let set = Rc::clone(&setting.set);
     setting.unit = "/s";
@@ -211,7 +220,7 @@ fn rate(mut setting: Setting, open: bool) -> Setting {
     setting.log_scale(SLIDER_RATE)
 }
 
-/// The fields of the random seed and of the end of the run.
+/// Renders the fields of the random seed and of the end of the run.
 pub(crate) fn seed_and_end(context: &PageContext) -> Html {
     html! {
         <>
@@ -224,7 +233,8 @@ pub(crate) fn seed_and_end(context: &PageContext) -> Html {
 /// The largest integer that JavaScript represents safely.
 const MAX_SEED: u64 = (1 << 53) - 1;
 
-/// Picks a random seed; keeps the current one if the browser has no random source.
+/// Returns a callback that picks a random seed. The current seed stays if the browser has no source
+/// of randomness.
 fn random_seed(context: &PageContext) -> Callback<MouseEvent> {
     edit(context, "seed", |scenario, _: &MouseEvent| {
         let random_seed = getrandom::u64().map(|random_seed| random_seed & MAX_SEED);
@@ -268,7 +278,7 @@ pub(crate) enum ParameterGroup {
 }
 
 impl ParameterGroup {
-    /// The path of a parameter in the scenario.
+    /// Returns the path of a parameter in the scenario.
     fn path(self, name: &str) -> String {
         match self {
             Self::Workload => format!("workload.{name}"),
@@ -276,7 +286,7 @@ impl ParameterGroup {
         }
     }
 
-    /// The values that are set.
+    /// Returns the values that the scenario sets in this group.
     fn args(self, scenario: &Scenario) -> &Args {
         match self {
             Self::Workload => &scenario.workload,
@@ -298,7 +308,8 @@ impl ParameterGroup {
         }
     }
 
-    /// A callback that sets the parameter `name` from its field's input, converted by `value`.
+    /// Returns a callback that sets the parameter `name` from its field's input, converted by
+    /// `value`.
     fn edit<T: 'static>(
         self,
         context: &PageContext,
@@ -313,7 +324,7 @@ impl ParameterGroup {
     }
 }
 
-/// The field of a parameter; `leading` marks a main setting.
+/// Renders the field of a parameter. `leading` says whether the parameter is a main setting.
 pub(crate) fn field(
     context: &PageContext,
     of: ParameterGroup,
@@ -347,9 +358,10 @@ pub(crate) enum Control {
     Choice(ChoiceProps),
 }
 
-/// The control for a numeric or choice parameter, if the parameter applies. `leading` marks a main
-/// setting: its slider covers even a wide range, and an arrival rate is then shown even for a
-/// closed-loop workload.
+/// Returns the control for a numeric or choice parameter, if the parameter applies.
+///
+/// `leading` marks a main setting. The slider of a main setting covers even a wide range, and an
+/// arrival rate is then shown even for a closed-loop workload.
 pub(crate) fn control(
     context: &PageContext,
     of: ParameterGroup,
@@ -379,7 +391,8 @@ pub(crate) fn control(
         ParameterType::Votes => number(quorum_setting(context, parameter)?),
         ParameterType::Number { min, max } => {
             let mut setting = number_setting(scenario, of, parameter, min, max);
-            // A main setting with the cluster's own limit counts its nodes.
+            // A main setting whose maximum is the cluster's maximum size counts nodes, so its
+            // slider ends at the present number of servers.
             if leading && max == i64::from(scenario.spec.roles[scenario.spec.main_role()].bounds.1)
             {
                 setting.bounds.2 = scenario.servers().into();
@@ -422,7 +435,8 @@ pub(crate) fn control(
     })
 }
 
-/// A setting that is a text. It takes effect when the field is left; a blank one is left out.
+/// Renders the field of a text setting. The text takes effect after a pause in typing or when the
+/// field is left, and a blank text unsets the setting.
 pub(crate) fn free_text(
     context: &PageContext,
     of: ParameterGroup,
@@ -448,7 +462,7 @@ pub(crate) fn free_text(
     }
 }
 
-/// A setting that is a set of nodes: a switch for each.
+/// Renders the field of a setting that is a set of nodes, with a switch for each node.
 fn nodes(context: &PageContext, of: ParameterGroup, parameter: &'static Parameter) -> Html {
     let scenario = &context.view.scenario;
     let name = parameter.name;
@@ -471,7 +485,7 @@ fn nodes(context: &PageContext, of: ParameterGroup, parameter: &'static Paramete
         let mut changed = scenario.clone();
         let others = scenario.membership.matching(NodeFilter::Any);
         let next: Vec<NodeId> = others
-            .filter(|it| now.contains(it) != (*it == node))
+            .filter(|other| now.contains(other) != (*other == node))
             .collect();
         // An empty set means the default, so the last node cannot be deselected unless the default
         // is empty.
@@ -492,14 +506,14 @@ fn nodes(context: &PageContext, of: ParameterGroup, parameter: &'static Paramete
     }
 }
 
-/// The value of a setting, or its default if unset.
+/// Returns the value of a setting, or its default if it is unset.
 fn effective_value(scenario: &Scenario, of: ParameterGroup, name: &str) -> Option<Value> {
     let args = of.args(scenario);
     let set = args.0.get(name).cloned();
     set.or_else(|| (scenario.spec.derived_default)(name, args, &scenario.membership))
 }
 
-/// A setting that is a number.
+/// Returns the setting for a numeric parameter, in the unit that the field shows.
 fn number_setting(
     scenario: &Scenario,
     of: ParameterGroup,
@@ -543,7 +557,7 @@ fn number_setting(
     setting.at(of.path(name)).hint(t(parameter.description))
 }
 
-/// A setting that is a length of time.
+/// Returns the setting for a parameter that is a length of time.
 fn duration_setting(
     scenario: &Scenario,
     of: ParameterGroup,
@@ -591,7 +605,8 @@ fn choice(
     }))
 }
 
-/// The quorum size.
+/// Returns the setting for the quorum size, or `None` if the system has no quorums. The hint names
+/// the size that theory says is safe.
 fn quorum_setting(context: &PageContext, parameter: &'static Parameter) -> Option<Setting> {
     let scenario = &context.view.scenario;
     let spec = scenario.spec;

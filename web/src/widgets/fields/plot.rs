@@ -1,4 +1,5 @@
-//! The action "Plot against this" of a numeric field, which opens a sweep.
+//! Implements the action "Plot against this" of a numeric field. The action opens a sweep, which
+//! repeats the run over a range of the field's values.
 
 use crate::widgets::PageContext;
 use quorumscope_engine::scenario::Scenario;
@@ -9,13 +10,14 @@ use serde_json::json;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Opens a sweep of the field at `path`; `None` where the page must not reveal other runs.
+/// Returns a callback that opens a sweep of the field at `path`, or `None` where the page must not
+/// reveal other runs.
 pub(crate) fn against(context: &PageContext, path: String) -> Option<Callback<MouseEvent>> {
     prepared(context, move |scenario| (scenario.clone(), path.clone()))
 }
 
-/// Like `against`, for a field that the scenario may lack: `prepare` adds the field and returns its
-/// path.
+/// Works like [`against`], for a field that the scenario may lack. `prepare` adds the field, and
+/// returns the new scenario and the field's path.
 pub(crate) fn prepared(
     context: &PageContext,
     prepare: impl Fn(&Scenario) -> (Scenario, String) + 'static,
@@ -27,8 +29,8 @@ pub(crate) fn prepared(
         Callback::from(move |_| {
             let (scenario, path) = prepare(&view.scenario);
             // Keep the previous sweep if it is for the same field and scenario.
-            let is_same = |it: &Rc<SweepRequest>| {
-                *it.scenario == scenario && it.document["vary"][0]["field"] == path
+            let is_same = |request: &Rc<SweepRequest>| {
+                *request.scenario == scenario && request.document["vary"][0]["field"] == path
             };
             if !view.ui.dialogs.sweep.as_ref().is_some_and(is_same) {
                 let document = json!({ "vary": [{ "field": path }] });

@@ -1,4 +1,9 @@
-//! The form with which an instructor makes an assignment link.
+//! Renders the form with which an instructor makes an assignment link.
+//!
+//! The instructor types a keyword, which goes into the link and is later used to mark the students'
+//! result codes. The instructor's own lessons are packed into the link's fragment, unless they are
+//! hosted as a file. A keyword normally also withholds the key, that is, the answers and
+//! explanations, from the packed lessons.
 
 use super::copyable::Copyable;
 use crate::browser::{site, window};
@@ -11,16 +16,16 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// The link parameter for a keyword; `None` if none was typed.
+/// Returns the link parameter for a keyword, or `None` if no keyword was typed.
 pub(crate) fn parameter(keyword: &str) -> Option<String> {
-    let keyword = Some(keyword.trim()).filter(|it| !it.is_empty())?;
+    let keyword = Some(keyword.trim()).filter(|trimmed| !trimmed.is_empty())?;
     Some(format!(
         "{KEYWORD}={}",
         js_sys::encode_uri_component(keyword)
     ))
 }
 
-/// The field for the keyword.
+/// Renders the field for the keyword.
 pub(crate) fn keyword_field(terms: &HandoutOptions, on_change: &Callback<HandoutOptions>) -> Html {
     let before = terms.clone();
     let oninput = on_change.reform(move |event: InputEvent| HandoutOptions {
@@ -34,7 +39,8 @@ pub(crate) fn keyword_field(terms: &HandoutOptions, on_change: &Callback<Handout
     }
 }
 
-/// The exception to the rule that a keyword, and only a keyword, withholds the key.
+/// Renders the check box that overrides whether the answers are withheld. By default they are
+/// withheld exactly if there is a keyword.
 pub(crate) fn key_choice(terms: &HandoutOptions, on_change: &Callback<HandoutOptions>) -> Html {
     let mut toggled = terms.clone();
     let (label, choice) = if terms.has_keyword() {
@@ -53,6 +59,7 @@ pub(crate) fn key_choice(terms: &HandoutOptions, on_change: &Callback<HandoutOpt
     html! { <label class="withhold"><input type="checkbox" {checked} {onchange} />{ label }</label> }
 }
 
+/// Returns the warning that a hosted lesson cannot keep its answers secret.
 pub(crate) fn public_file() -> &'static str {
     t!("A hosted file is public, and so are any answers in it.")
 }
@@ -61,7 +68,8 @@ fn public_chapters() -> &'static str {
     t!("Built-in chapters are public, and so are their answers.")
 }
 
-/// What the students' copy of these original lessons still gives away, and which sections it omits.
+/// Returns warnings about what the students' copy of these original lessons still gives away, and
+/// about the sections that the copy omits.
 pub(crate) fn giveaways<'a>(lessons: impl Iterator<Item = &'a Entry>) -> Vec<String> {
     let (own, built_in): (Vec<_>, Vec<_>) = lessons.partition(|entry| entry.file.is_some());
     let warnings = own
@@ -77,12 +85,13 @@ pub(crate) fn giveaways<'a>(lessons: impl Iterator<Item = &'a Entry>) -> Vec<Str
 pub(crate) struct Props {
     /// The instructor's own lessons; `None` for the built-in course.
     pub(crate) own: Option<Rc<OwnLessons>>,
-    /// The id of the single chapter to assign; `None` assigns all chapters.
+    /// The id of the single chapter to assign, or `None` to assign all chapters.
     #[prop_or_default]
     pub(crate) chapter: Option<String>,
 }
 
-/// The fragment that contains an instructor's lessons, and what it gives away against their will.
+/// Packs an instructor's lessons into a link's fragment. Returns the fragment, and warnings about
+/// what it gives away although the answers are withheld.
 fn packed(own: &OwnLessons, is_withheld: bool) -> Result<(String, Vec<String>), String> {
     let mut bundle = own.bundle.clone();
     let mut warnings = Vec::new();
@@ -97,7 +106,8 @@ fn packed(own: &OwnLessons, is_withheld: bool) -> Result<(String, Vec<String>), 
     Ok((fragment, warnings))
 }
 
-/// The link with this keyword parameter and its warnings, or why there can be none.
+/// Returns the link with this keyword parameter, together with its warnings. The error says why
+/// there can be no link.
 fn link(
     props: &Props,
     keyword: String,
@@ -125,7 +135,7 @@ fn link(
     Ok((format!("{home}?{}{fragment}", pairs.join("&")), warnings))
 }
 
-/// The keyword's field, and the link once it is filled in.
+/// Renders the keyword's field, and the link once a keyword has been typed.
 #[component]
 pub(crate) fn AssignmentLink(props: &Props) -> Html {
     let terms = use_state(HandoutOptions::default);

@@ -1,4 +1,4 @@
-//! A link or a code with a button that copies it.
+//! Renders a link or a code together with a button that copies it.
 
 use crate::widgets::dialog::{copy_callback, link_warnings, use_cleared_by};
 use crate::widgets::qr::{self, QrState};
@@ -15,7 +15,7 @@ pub(crate) struct CopyableProps {
     pub(crate) is_main: bool,
 }
 
-/// A text with a button that copies it.
+/// Renders a read-only text with a button that copies it, and optionally a button for its QR code.
 #[component]
 pub(crate) fn Copyable(props: &CopyableProps) -> Html {
     /// The most bytes that a QR code holds.

@@ -1,4 +1,5 @@
-//! A formula in a lesson's text.
+//! Renders a LaTeX formula in a lesson's text. The typesetter is a feature that is downloaded on
+//! demand.
 
 use crate::features::{Id, Inset, loader};
 use quorumscope_course::lesson::Lesson;
@@ -7,11 +8,12 @@ use yew::prelude::*;
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
     pub(crate) latex: AttrValue,
-    /// Whether it stands on a line of its own.
+    /// Whether the formula stands on a line of its own.
     pub(crate) display: bool,
 }
 
-/// The typeset formula; its source if it is invalid, or until the typesetter has loaded.
+/// Renders the typeset formula. The LaTeX source is shown instead until the typesetter has loaded,
+/// or if the formula is invalid.
 #[component]
 pub(crate) fn Formula(Props { latex, display }: &Props) -> Html {
     loader::use_feature(Id::Formulas);

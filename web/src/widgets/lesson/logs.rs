@@ -1,4 +1,5 @@
-//! The logs of an accusation's witnesses, whose code loads on demand.
+//! Renders the witnesses' logs in a lesson step that asks the student to accuse faulty nodes. The
+//! code that draws them belongs to the audit feature, and loads on demand.
 
 use crate::browser::window;
 use crate::features::{Id, Inset, loader};
@@ -16,16 +17,17 @@ pub(crate) struct Props {
     pub(crate) witnesses: Vec<NodeId>,
     /// Whether the proofs are shown too.
     pub(crate) is_revealed: bool,
-    /// Set for a hearing: gets the messages that are picked.
+    /// Receives the messages that the student picks. If this is set, the logs are shown as a
+    /// hearing.
     #[prop_or_default]
     pub(crate) on_pick: Option<Callback<Vec<Statement>>>,
 }
 
-/// The evidence board of a step's run.
+/// Renders the evidence board of a step's run, or a placeholder until its code has loaded.
 #[component]
 pub(crate) fn Logs(props: &Props) -> Html {
     let has_failed = loader::use_feature(Id::Audit);
-    let scenario = use_memo(props.scenario.clone(), |it| Scenario::clone(it));
+    let scenario = use_memo(props.scenario.clone(), |shared| Scenario::clone(shared));
     let board = match &props.on_pick {
         Some(on_pick) => Inset::Hearing(&scenario, &props.witnesses, on_pick),
         None => Inset::Evidence(&scenario, &props.witnesses, props.is_revealed),
@@ -37,7 +39,7 @@ pub(crate) fn Logs(props: &Props) -> Html {
     })
 }
 
-/// Loads the board if a lesson has an accusation.
+/// Loads the evidence board's code if a lesson has an accusation.
 pub(crate) async fn load_for(lesson: &Lesson) {
     if lesson.steps.iter().any(|step| step.accusation().is_some()) {
         loader::load(Id::Audit).await;

@@ -1,4 +1,7 @@
-//! Renders a lesson's text. Only known elements are created, so the text cannot become markup.
+//! Renders a lesson's text, which has been parsed from Markdown into a tree.
+//!
+//! Only known elements are created, so a lesson from someone else cannot inject markup. An image
+//! may come only from the lesson's own data or from below the page's folder.
 
 use super::formula::Formula;
 use super::translatable::paragraphs;
@@ -12,7 +15,7 @@ use quorumscope_model::study::OwnLessons;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Where the images of one lesson file are.
+/// The source of the images in one lesson file.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Images {
     own: Option<Rc<OwnLessons>>,
@@ -20,7 +23,8 @@ pub(crate) struct Images {
 }
 
 impl Images {
-    /// The images of `file` among an instructor's lessons; without `file`, of their main file.
+    /// Returns the images of `file` among an instructor's lessons, or those of the main file if
+    /// `file` is `None`.
     pub(crate) fn of(own: Option<&Rc<OwnLessons>>, file: Option<&str>) -> Self {
         let main = own.map(|own| own.bundle.main.as_str());
         Self {
@@ -29,7 +33,8 @@ impl Images {
         }
     }
 
-    /// The URL of an image: image data, or a path below the page's folder.
+    /// Returns the URL of an image, which is either image data or a path below the page's folder.
+    /// Any other source yields `None`.
     fn url(&self, source: &str) -> Option<String> {
         let data = |url: &str| url.starts_with("data:image/").then(|| url.to_owned());
         let Some(path) = Bundle::image_path(&self.file, source) else {
@@ -63,7 +68,8 @@ pub(crate) fn prose(text: &Prose, figures: &Figures, images: &Images) -> Html {
     paragraphs(content)
 }
 
-/// Like `prose`, but leaves terms to the feature `lesson`, so that the caller links no glossary.
+/// Renders lesson text like [`prose`], but leaves the terms to the feature `lesson`, so that the
+/// glossary is not linked into the caller's part.
 pub(crate) fn prose_without_glossary(text: &Prose, figures: &Figures, images: &Images) -> Html {
     let term = |id: &str, text: &str| loader::inset(Inset::Term(id, text));
     let content = Renderer {
@@ -75,12 +81,13 @@ pub(crate) fn prose_without_glossary(text: &Prose, figures: &Figures, images: &I
     paragraphs(content)
 }
 
-/// A text that mentions the glossary term with this identifier.
+/// Renders `text` as a link to the glossary term with this identifier, if the term exists.
 pub(crate) fn term(id: &str, text: &str) -> Option<Html> {
     Some(mention(glossary::find(id)?, text.into()))
 }
 
-/// Like `prose`, but without the enclosing block, for a single paragraph such as an answer option.
+/// Renders lesson text like [`prose`], but without the enclosing block. This suits a single
+/// paragraph, such as an answer option.
 pub(crate) fn phrase(text: &Prose, figures: &Figures, images: &Images) -> Html {
     let nodes = match text.0.as_slice() {
         [Node::Element(Tag::Paragraph, content)] => content,
@@ -94,7 +101,7 @@ pub(crate) fn phrase(text: &Prose, figures: &Figures, images: &Images) -> Html {
     .all(nodes, false)
 }
 
-/// The title of a step, with its formulas typeset.
+/// Renders the title of a step, with its formulas typeset.
 pub(crate) fn step_title(step: &Step) -> Html {
     if step
         .heading
@@ -109,6 +116,7 @@ pub(crate) fn step_title(step: &Step) -> Html {
     }
 }
 
+/// Turns the nodes of a lesson's text into HTML.
 struct Renderer<'a> {
     figures: &'a Figures,
     images: &'a Images,
@@ -129,6 +137,8 @@ impl Renderer<'_> {
         Prose(nodes.to_vec()).plain(self.figures)
     }
 
+    /// Renders one element with its children. `in_header` says whether the element is in a table's
+    /// header row.
     fn element(&self, tag: &Tag, nodes: &[Node], in_header: bool) -> Html {
         let content = || self.all(nodes, *tag == Tag::HeaderRow);
         let name = match tag {
@@ -182,7 +192,8 @@ impl Renderer<'_> {
     }
 }
 
-/// A link to a new tab. The course panel opens one with `data-chapter` in place, if it can.
+/// Renders a link that opens in a new tab. A link to a chapter gets `data-chapter`, so that the
+/// course panel can open the chapter in place.
 fn link(address: &str, content: Html) -> Html {
     let chapter = address.strip_prefix("?chapter=").map(str::to_owned);
     html! { <a href={address.to_owned()} data-chapter={chapter} target="_blank" rel="noopener noreferrer">{ content }</a> }

@@ -1,4 +1,8 @@
-//! Lessons on paper: a worksheet with or without answers, and a curriculum's revision sheet.
+//! Prints lessons on paper, as a worksheet with or without answers, or as a curriculum's revision
+//! sheet.
+//!
+//! A worksheet needs the figures and pictures of each step, so the runs are simulated first. The
+//! finished sheet is then added to the document, printed in place of the page, and removed again.
 
 use super::logs::{self, Logs};
 use super::prose::{Images, phrase, prose, step_title};
@@ -36,7 +40,7 @@ impl PartialEq for SheetProps {
     }
 }
 
-/// Buttons that print a lesson as a worksheet, with or without its answers.
+/// Renders the buttons that print a lesson as a worksheet, with or without its answers.
 #[component]
 pub(crate) fn Sheet(props: &SheetProps) -> Html {
     let paper = use_state(|| None::<Html>);
@@ -95,7 +99,7 @@ pub(crate) struct RevisionProps {
     pub(crate) own: Option<Rc<OwnLessons>>,
 }
 
-/// A button that prints the definitions and key points of some lessons.
+/// Renders a button that prints the definitions and key points of some lessons.
 #[component]
 pub(crate) fn RevisionSheet(props: &RevisionProps) -> Html {
     let paper = use_state(|| None::<Html>);
@@ -160,6 +164,7 @@ fn Printer(PrinterProps { paper }: &PrinterProps) -> Html {
     create_portal(content, body.into())
 }
 
+/// Waits for the sheet's images, and then opens the browser's print dialog.
 async fn print(sheet: Element) {
     if let Ok(images) = sheet.query_selector_all("img") {
         for image in (0..images.length()).filter_map(|index| images.item(index)) {
@@ -172,6 +177,8 @@ async fn print(sheet: Element) {
     }
 }
 
+/// Renders a whole worksheet around its rendered `steps`. If `solved` is true, the key points and
+/// the notes for instructors follow.
 fn worksheet(props: &SheetProps, steps: Vec<Html>, solved: bool) -> Html {
     let SheetProps { lesson, images, .. } = props;
     let text = |text| prose(text, &Figures::default(), images);
@@ -190,6 +197,8 @@ fn worksheet(props: &SheetProps, steps: Vec<Html>, solved: bool) -> Html {
     }
 }
 
+/// Renders one step of a worksheet, with its answer if `solved` is true, and otherwise with room to
+/// write.
 fn question(step: &Step, printed: &WorksheetStep, images: &Images, solved: bool) -> Html {
     let figures = &printed.figures;
     let option = |option: &Choice| {
@@ -231,7 +240,7 @@ fn question(step: &Step, printed: &WorksheetStep, images: &Images, solved: bool)
     }
 }
 
-/// An accusation's logs, and a box for each possible part of the answer.
+/// Renders an accusation's logs, with a check box for each server and one for accusing nobody.
 fn accusation(printed: &WorksheetStep, solved: bool) -> Option<Html> {
     let (scenario, ruling) = printed.case.as_ref()?;
     let option = |accused: &[NodeId]| {
@@ -255,6 +264,7 @@ fn accusation(printed: &WorksheetStep, solved: bool) -> Option<Html> {
     })
 }
 
+/// Renders the revision sheet, with the introduction and the key points of each lesson.
 fn revision(
     RevisionProps {
         curriculum,
