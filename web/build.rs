@@ -1,4 +1,5 @@
-//! Keeps the relocations, which the wasm splitter needs.
+//! Tells the linker to keep relocations when the feature `split` is on. The wasm splitter needs
+//! them to divide the program into parts that are downloaded separately.
 
 fn main() {
     println!("cargo::rerun-if-changed=build.rs");

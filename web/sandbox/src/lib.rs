@@ -12,7 +12,8 @@ use wasm_bindgen::prelude::{JsCast, JsValue, wasm_bindgen};
 
 #[wasm_bindgen]
 extern "C" {
-    /// An exported function. It ignores surplus arguments, and a missing result becomes 0.
+    /// A function that the engine exports. The function ignores surplus arguments, and a missing
+    /// result becomes 0.
     type Export;
 
     #[wasm_bindgen(method, catch)]
@@ -33,13 +34,13 @@ pub fn install() {
     INSTALLED.call_once(|| quorumscope_sandbox::install(Rc::new(Browser)));
 }
 
-/// The compiled engine, or `undefined` before it has loaded.
+/// Returns the compiled JavaScript engine, or `undefined` if the engine has not loaded yet.
 #[must_use]
 pub fn engine() -> JsValue {
     property(&property(&js_sys::global(), "quorumscope"), "engine")
 }
 
-/// The text of the polyfills, or `undefined` before it has loaded.
+/// Returns the source text of the polyfills, or `undefined` if the text has not loaded yet.
 #[must_use]
 pub fn polyfills() -> JsValue {
     property(&property(&js_sys::global(), "quorumscope"), "polyfills")
@@ -67,10 +68,12 @@ impl Host for Browser {
     }
 }
 
+/// An instance of the JavaScript engine that runs on the browser's WebAssembly.
 struct BrowserInstance {
     exports: Object,
     memory: WebAssembly::Memory,
-    /// The exports called so far: passing a name to JavaScript costs more than most calls.
+    /// A cache of the exports that have been called so far. Passing a name to JavaScript to look an
+    /// export up costs more than most calls do.
     functions: Vec<(&'static str, Export)>,
 }
 
@@ -85,7 +88,8 @@ impl BrowserInstance {
         &self.functions[index].1
     }
 
-    /// A view of a range of the memory, which is valid until the memory grows.
+    /// Returns a view of `length` bytes of the instance's memory, or a trap if the range is out of
+    /// bounds. The view is valid only until the memory grows.
     fn view(&self, address: u32, length: usize) -> Result<Uint8Array, Trap> {
         let all = Uint8Array::new(&self.memory.buffer());
         let end = address.checked_add(length as u32);

@@ -1,4 +1,7 @@
 //! Exports a run in slices, so that the page stays responsive.
+//!
+//! The page calls [`begin`], then calls [`Writing::go_on`] until the export is complete, and
+//! finally takes the result from [`Writing::file`].
 
 use js_sys::Array;
 use quorumscope_engine::base::problem::Problem;
@@ -25,10 +28,11 @@ pub struct Writing {
     done: bool,
 }
 
-/// Starts to export a scenario's run from `from` to `to`, in microseconds. A figure is fitted to
-/// the size of this name, if there is one.
+/// Starts to export a scenario's run from `from` to `to`, in microseconds. If `size` names a size,
+/// a figure is fitted to it.
 ///
 /// # Errors
+///
 /// Describes why the scenario or format is rejected.
 #[wasm_bindgen]
 pub fn begin(
@@ -49,7 +53,8 @@ pub fn begin(
     Ok(Writing {
         run: run.map_err(|problem| problem.to_string())?.with_size(size),
         format,
-        // A single step of the user's code may outlast the budget.
+        // A single step of the user's code may outlast the time budget, so the time is checked
+        // after each step.
         steps_per_chunk: scenario.code().map_or(STEPS_PER_CHUNK, |_| 1),
         head: String::new(),
         chunks: Array::new(),
@@ -57,7 +62,8 @@ pub fn begin(
     })
 }
 
-/// The text of a refusal. One for the size is a whole sentence, and needs no field's name.
+/// Returns the message for a refused export. A message about the size is a whole sentence, and
+/// needs no field name before it.
 fn refusal(problem: &Problem) -> String {
     if problem.path == "size" {
         problem.message.clone()
@@ -68,10 +74,11 @@ fn refusal(problem: &Problem) -> String {
 
 #[wasm_bindgen]
 impl Writing {
-    /// Continues for about `ms` milliseconds; returns true once the export is complete.
+    /// Continues the export for about `ms` milliseconds. Returns true once the export is complete.
     ///
     /// # Errors
-    /// If the format cannot represent the run.
+    ///
+    /// Fails if the format cannot represent the run.
     pub fn go_on(&mut self, ms: f64) -> Result<bool, JsValue> {
         let end = js_sys::Date::now() + ms;
         let mut text = String::new();
@@ -93,26 +100,28 @@ impl Writing {
         Ok(self.done)
     }
 
-    /// The progress, from 0 to 1.
+    /// Returns the progress, from 0 to 1.
     #[must_use]
     pub fn part(&self) -> f64 {
         self.run.part()
     }
 
-    /// The file name extension.
+    /// Returns the file name extension.
     #[must_use]
     pub fn extension(&self) -> String {
         self.format.extension.into()
     }
 
-    /// The warnings about the complete file, as sentences.
+    /// Returns the warnings about the complete file, as sentences.
     #[must_use]
     pub fn warnings(&self) -> String {
-        let sentence = |it: &String| t!("Warning: {text}.", text = it.trim_end_matches('.'));
+        let sentence =
+            |warning: &String| t!("Warning: {text}.", text = warning.trim_end_matches('.'));
         Vec::from_iter(self.run.warnings().iter().map(sentence)).join(" ")
     }
 
-    /// False for a trace that is too large for the page to import again.
+    /// Returns false for a trace that is too large for the page to import again, and true
+    /// otherwise.
     #[must_use]
     pub fn opens(&self) -> bool {
         let bytes = self.chunks.iter().filter_map(|piece| piece.dyn_into().ok());
@@ -120,9 +129,10 @@ impl Writing {
         self.format.name != "trace" || bytes < MAX_BYTES as f64 && self.run.events() <= MAX_EVENTS
     }
 
-    /// The file, once the export is complete.
+    /// Returns the file. Call this once the export is complete.
     ///
     /// # Errors
+    ///
     /// Propagates browser errors.
     pub fn file(&self) -> Result<Blob, JsValue> {
         let parts = Array::of1(&self.head.as_str().into()).concat(&self.chunks);

@@ -30,7 +30,7 @@ pub fn read(text: &str, present: &str) -> String {
             })),
         }}),
         Err(message) => json!({ "Err": {
-            "message": translated(|| source::link_in(text).err().map(|it| it.to_string()).or_else(|| several_errors(text))).unwrap_or(message),
+            "message": translated(|| source::link_in(text).err().map(|problem| problem.to_string()).or_else(|| several_errors(text))).unwrap_or(message),
             "link": source::link_in(text).ok().flatten(),
             "has_position": source::scenario(text).is_err_and(|error| error.position.is_some()),
         }}),
@@ -38,7 +38,7 @@ pub fn read(text: &str, present: &str) -> String {
     result.to_string()
 }
 
-/// The errors of a scenario file, if it has more than one.
+/// Returns the errors of a scenario file in one text, if the file has more than one.
 fn several_errors(text: &str) -> Option<String> {
     let all = Vec::from_iter(source::errors(text).iter().map(ToString::to_string));
     (all.len() > 1).then(|| all.join("; "))

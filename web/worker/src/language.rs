@@ -1,4 +1,5 @@
-//! The page's language, for error messages and the verdicts of labs. Exported files are always English.
+//! Holds the page's language, for error messages and the verdicts of labs. Exported files are
+//! always in English.
 
 use quorumscope_engine::text::language::{Translator, load_catalogue};
 use std::cell::RefCell;
@@ -8,7 +9,7 @@ thread_local! {
     static PAGE: RefCell<Translator> = const { RefCell::new(Translator::ENGLISH) };
 }
 
-/// Loads a catalogue of the page's language; false if it is invalid.
+/// Loads a catalogue of the page's language. Returns false if the catalogue is invalid.
 #[wasm_bindgen]
 #[must_use]
 pub fn learn(code: &str, catalogue: Vec<u8>) -> bool {

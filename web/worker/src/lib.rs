@@ -1,7 +1,9 @@
-//! The work that needs all systems, as a separate wasm module that loads on demand.
+//! The worker module, a separate wasm module for the work that needs all systems. It is loaded on
+//! demand.
 //!
-//! Web Workers load it for their jobs, and the page for exports and imports of whole runs. A run is
-//! a pure function of its scenario, so the scenario is all that the page hands over.
+//! Web Workers load the module for their jobs, and the page loads it for exports and imports of
+//! whole runs. A run is a pure function of its scenario, so the scenario is all that the page hands
+//! over.
 
 pub mod export;
 pub mod import;

@@ -1,5 +1,8 @@
-//! Runs the jobs of a counterexample search, its shrinking, a parameter sweep, a map of the bound
-//! or the tests of a lab in a Web Worker.
+//! Runs jobs in a Web Worker, for a counterexample search, its shrinking, a parameter sweep, a map
+//! of the bound or the tests of a lab.
+//!
+//! The worker's script reads the task once with [`Jobs::read`], and then calls [`Jobs::work`]
+//! repeatedly for each job number that the page sends.
 
 use crate::language::translated;
 use quorumscope_course::lesson::lab_task;
@@ -35,7 +38,8 @@ impl Jobs {
         })
     }
 
-    /// Starts or continues a job for about `ms` milliseconds; returns its JSON result once it is done.
+    /// Starts or continues a job for about `ms` milliseconds. Returns the job's result as JSON once
+    /// the job is done.
     pub fn work(&mut self, number: f64, ms: f64) -> Option<String> {
         translated(|| self.continue_job(number, ms))
     }
