@@ -1,4 +1,5 @@
-//! Uses the build dependencies, which are there only for their features: see `Cargo.toml`.
+//! An empty build script. It exists so that Cargo uses the build dependencies, which are listed
+//! only for their features (see `Cargo.toml`).
 
 use {syn as _, syn2 as _};
 

@@ -1,4 +1,5 @@
-//! The steps of the figures that need no replay in the page: every preset's, and the primer's.
+//! Precomputes the steps of the figures for every preset and for the primer, so that the page can
+//! show them without a replay.
 
 use anyhow::{Result, anyhow};
 use quorumscope_engine::registry;
@@ -26,7 +27,7 @@ pub(crate) fn write(folder: &Path, language: &str) -> Result<()> {
             Snippet::of(&run.scenario, &link).map_err(|error| anyhow!("{link}: {error}"))?;
         let (name, entry) = match snippet.table() {
             None => finish(prebuilt::entry(snippet.request())),
-            // A map's results hold no text, and are kept, so all languages share its runs.
+            // A map's results contain no text and are cached, so all languages share the same runs.
             Some(TableKind::Bound) => {
                 finish(Survey::of(for_figure(&run.scenario)).completed()).stored()
             }

@@ -1,4 +1,5 @@
-//! A still of every preset, of which `xtask/src/primer/gallery.rs` makes the pages of `figures/`.
+//! Draws a still image of every preset. `xtask/src/primer/gallery.rs` builds the pages of
+//! `figures/` from these stills.
 
 use crate::primer::draw;
 use anyhow::{Context, Result};
@@ -9,7 +10,8 @@ use serde_json::{Value, json};
 use std::fs;
 use std::path::Path;
 
-/// Writes the figures of the current language into `CODE.json`, by system.
+/// Writes the figures of the current language, grouped by system, into a JSON file that is named
+/// after the language's code.
 pub(crate) fn write(folder: &Path, language: &str) -> Result<()> {
     let topics = LISTED.iter().map(|system| topic(system, language));
     let topics = Value::from(topics.collect::<Result<Vec<_>>>()?);
@@ -17,6 +19,8 @@ pub(crate) fn write(folder: &Path, language: &str) -> Result<()> {
     Ok(fs::write(file, topics.to_string())?)
 }
 
+/// Returns a system's section of the gallery: its title, its question, and a figure for each
+/// preset.
 fn topic(system: &Listed, language: &str) -> Result<Value> {
     let mut figures = Vec::new();
     for preset in registry::system(system.name).presets() {

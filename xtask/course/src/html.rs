@@ -1,7 +1,7 @@
-//! A lesson's page as read-only HTML for the side panel.
+//! Renders a lesson's page as read-only HTML, which the side panel shows until the app has loaded.
 //!
-//! It has the elements and classes of the feature `lesson`, so that no text moves when the app
-//! takes over. Controls above the text are inert, and those below it are left out.
+//! The HTML has the same elements and classes as the feature `lesson`, so that no text moves when
+//! the app takes over. Controls above the text are inert, and controls below it are left out.
 
 use html_escape::encode_text;
 use quorumscope_course::lesson::{Choice, Figures, Lesson, Node, Prose, Tag, Task, unbroken};
@@ -9,7 +9,7 @@ use quorumscope_engine::text::language::t;
 
 const TABS: [&str; 5] = ["Lesson", "Settings", "Faults", "Event log", "Inspect"];
 
-/// The introduction of the lesson with this number.
+/// Renders the introduction of the lesson with this number.
 pub(crate) fn introduction(lesson: &Lesson, number: usize) -> String {
     let summary = encode_text(&lesson.summary);
     let text = prose(&lesson.introduction);
@@ -20,7 +20,7 @@ pub(crate) fn introduction(lesson: &Lesson, number: usize) -> String {
     )
 }
 
-/// The question and the options of the step with this index.
+/// Renders the question and the options of the step with this index.
 pub(crate) fn step(lesson: &Lesson, number: usize, index: usize) -> String {
     let step = &lesson.steps[index];
     let title = encode_text(&step.title);
@@ -42,6 +42,7 @@ fn option(option: &Choice) -> String {
     format!(r#"<label class="answer"><input type="radio" disabled><span>{text}</span></label>"#)
 }
 
+/// Wraps a page in the side panel, below an inert tab bar.
 fn panel(page: &str, has_run: bool) -> String {
     let tab = |title| {
         let open = title == TABS[0];
@@ -58,7 +59,8 @@ fn panel(page: &str, has_run: bool) -> String {
     )
 }
 
-/// The title, and a dot for each page; the introduction is page 0.
+/// Renders the lesson's title, and a dot for each page. `open` is the current page, and the
+/// introduction is page 0.
 fn head(lesson: &Lesson, number: usize, open: usize) -> String {
     let steps = (1..=lesson.steps.len()).map(|step| step.to_string());
     let signs = ["i".into()].into_iter().chain(steps).chain(["✓".into()]);

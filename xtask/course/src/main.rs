@@ -1,7 +1,10 @@
-//! `xtask-course FOLDER` writes the chapter files, the figures' steps and the primer's stills into a
-//! folder: in English, and in each language whose catalogues are there. See `docs/maintainers/loading.md`.
+//! Precomputes the course files that the site ships, so that the page need not compute them.
 //!
-//! `xtask-course FOLDER STILLS` writes instead the still of every preset, into the folder `STILLS`.
+//! `xtask-course FOLDER` writes the chapter files, the figures' steps and the primer's stills into
+//! a folder. It writes them in English, and in each language whose catalogues are in that folder.
+//! See `docs/maintainers/loading.md`.
+//!
+//! `xtask-course FOLDER STILLS` instead writes the still of every preset into the folder `STILLS`.
 
 mod figures;
 mod gallery;
@@ -18,7 +21,7 @@ use quorumscope_engine::text::language::{Translator, load_catalogue};
 use std::path::{Path, PathBuf};
 use std::{env, fs, thread};
 
-/// The catalogues that hold texts of lessons, by the end of their names.
+/// The suffixes of the catalogues that hold texts of lessons.
 const CATALOGUES: [&str; 3] = [CHAPTERS, "-glossary.words.bin", ".words.bin"];
 const CHAPTERS: &str = "-chapters.words.bin";
 
@@ -42,7 +45,7 @@ fn main() -> Result<()> {
     Ok(fs::write(folder.join("chapters.json"), identifiers()?)?)
 }
 
-/// The codes of the languages whose catalogues are in a folder.
+/// Returns the codes of the languages whose catalogues are in a folder.
 fn translations(folder: &Path) -> Result<Vec<String>> {
     let mut codes = Vec::new();
     for entry in fs::read_dir(folder)? {
@@ -56,9 +59,10 @@ fn translations(folder: &Path) -> Result<Vec<String>> {
     Ok(codes)
 }
 
-/// Draws the stills of each language on a thread of its own, which has its own translator.
+/// Draws the stills of each language on a separate thread, since each thread has its own
+/// translator.
 fn write_gallery(catalogues: &Path, translations: &[String], stills: &Path) -> Result<()> {
-    /// As much as the main thread has.
+    /// The stack size of each thread, which equals that of the main thread.
     const STACK: usize = 8 << 20;
     let translated = |language: &str| {
         load_catalogues(catalogues, language)?;
@@ -86,7 +90,7 @@ fn load_catalogues(folder: &Path, language: &str) -> Result<()> {
     Ok(())
 }
 
-/// Loads the rest, for the words of the systems.
+/// Loads the language's catalogues other than [`CATALOGUES`], which hold the words of the systems.
 fn load_other_catalogues(folder: &Path, language: &str) -> Result<()> {
     for entry in fs::read_dir(folder)? {
         let name = entry?.file_name().to_string_lossy().into_owned();
@@ -110,7 +114,7 @@ fn write_stills(folder: &Path, language: &str) -> Result<()> {
     Ok(fs::write(file, primer::stills(language)?)?)
 }
 
-/// Writes the files of the current language.
+/// Writes the parsed outlines and lessons, and each lesson's preview, in the current language.
 fn write(folder: &Path, language: &str) -> Result<()> {
     let path = |id: &str, extension: &str| folder.join(format!("{language}-{id}.{extension}"));
     let parsed = |id: &str| prebuilt::write(id).with_context(|| format!("{id} cannot be stored"));
@@ -128,7 +132,7 @@ fn write(folder: &Path, language: &str) -> Result<()> {
     Ok(())
 }
 
-/// The identifiers of the lessons of each outline, by number, as JSON.
+/// Returns the identifiers of each outline's lessons, ordered by number, as JSON.
 fn identifiers() -> Result<String> {
     let listed = prebuilt::OUTLINES.map(|outline| {
         let lessons = library::course_with(outline).lessons;

@@ -1,4 +1,5 @@
-//! What `web/boot/chapter.js` shows of a lesson until the app has loaded: its text and its run.
+//! Builds the preview of a lesson: the text and the run that `web/boot/chapter.js` shows until the
+//! app has loaded.
 
 use crate::{html, screen};
 use anyhow::Result;
@@ -8,8 +9,8 @@ use quorumscope_engine::base::time::Time;
 use quorumscope_export::link::{self, LinkExtras};
 use serde_json::{Value, json};
 
-/// The pages of the lesson with this number, by the parameter `step`. The first is its
-/// introduction, or `null` if it opens with a step.
+/// Returns the pages of the lesson with this number, indexed by the link parameter `step`. The
+/// first page is the introduction, or `null` if the lesson opens with a step.
 pub(crate) fn pages(lesson: &Lesson, number: usize) -> Result<Value> {
     let introduction = || json!({ "html": html::introduction(lesson, number), "systems": [] });
     let mut pages = vec![lesson.opens_with_introduction().then(introduction).into()];
@@ -25,7 +26,8 @@ pub(crate) fn pages(lesson: &Lesson, number: usize) -> Result<Value> {
     Ok(Value::Array(pages))
 }
 
-/// The systems of a step, the layout of its stage, and its first run as the fragment of a link.
+/// Returns the systems of a step, the layout of its stage, and its first run as the fragment of a
+/// link.
 fn run(step: &Step) -> Result<Value> {
     let scenarios = step.scenarios()?;
     let mut systems: Vec<_> = scenarios

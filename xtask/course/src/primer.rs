@@ -1,4 +1,5 @@
-//! The stills of the primer's figures, which `xtask/src/primer.rs` puts into its page.
+//! Draws a still image of each figure in the primer. `xtask/src/primer.rs` puts these stills into
+//! the primer's page.
 
 use anyhow::{Context, Result, anyhow};
 use quorumscope_course::search::primer::{self, PrimerSection};
@@ -7,13 +8,14 @@ use quorumscope_model::address;
 use quorumscope_model::state::snippet::{Drawn, Snippet};
 use serde_json::json;
 
-/// The forms of each figure in the current language, by its link, as JSON.
+/// Returns a JSON object that maps each figure's link to the figure's forms (HTML, SVG and
+/// embedding code) in the current language.
 pub(crate) fn stills(language: &str) -> Result<String> {
     let mut stills = serde_json::Map::new();
     for section in sections() {
         for (index, link) in section.figures().enumerate() {
             let drawn = draw(link, language)?;
-            // The page has the script once.
+            // Drop the figure's script, since the page includes it once for all figures.
             let (_, html) = drawn.html.split_once("</script>\n").context("no script")?;
             let file = format!("stills/{}.svg", name(section, index));
             let still = json!({
@@ -29,7 +31,8 @@ pub(crate) fn stills(language: &str) -> Result<String> {
     Ok(serde_json::to_string(&stills)?)
 }
 
-/// The name of a figure's file. Notes refer to it, so it lasts as the section's address does.
+/// Returns the name of a figure's file. Readers' notes refer to this name, so it is as stable as
+/// the section's address.
 fn name(section: PrimerSection, index: usize) -> String {
     match (section.anchor, index) {
         ("", 0) => "opening".into(),
@@ -46,7 +49,8 @@ pub(crate) fn links() -> impl Iterator<Item = &'static str> {
     sections().flat_map(PrimerSection::figures)
 }
 
-/// What *Share* writes for a figure, for an English page in a folder of the site or for its translation.
+/// Draws a figure as *Share* would, with paths for an English page in a folder of the site or for
+/// its translation.
 pub(crate) fn draw(link: &str, language: &str) -> Result<Drawn> {
     // A translation is one folder deeper than the English page.
     let root = if language == "en" { "../" } else { "../../" };

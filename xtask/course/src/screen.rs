@@ -1,8 +1,10 @@
-//! A screen of the tour as HTML, with the cards of its real run and its buttons.
+//! Renders a screen of the tour as static HTML, which is shown until the app has loaded.
 //!
-//! It has the elements and classes of the feature `screen`, so that nothing moves when the app takes
-//! over. The visitor's choice is the sum of `data-choice` over the pressed buttons and the shown
-//! messages; see `web/boot/screen.js`.
+//! The screen has the cards of its real run, and its buttons. It uses the same elements and classes
+//! as the feature `screen`, so that nothing moves when the app takes over.
+//!
+//! A visitor can already make a choice. The choice is the sum of `data-choice` over the pressed
+//! buttons and the shown messages; see `web/boot/screen.js`.
 
 use crate::html::prose;
 use anyhow::{Context, Result};
@@ -15,10 +17,11 @@ use quorumscope_model::plain::{self, Card, PlainRequest, Votes};
 use quorumscope_session::session::Session;
 use std::cmp::Ordering;
 
-/// In a longer row, the count of votes has fewer words.
+/// The most cards in a row that leaves room for the full count of votes. In a longer row, the count
+/// has fewer words.
 const MAX_WIDE_CARDS: usize = 4;
 
-/// The whole page for the step with this index.
+/// Renders the whole page for the step with this index.
 pub(crate) fn html(lesson: &Lesson, index: usize) -> Result<String> {
     let step = &lesson.steps[index];
     let screen = step
@@ -53,6 +56,7 @@ const fn only_if(holds: bool, text: &str) -> &str {
     if holds { text } else { "" }
 }
 
+/// Renders the inert progress bar, with a dot for each of the `steps`.
 fn bar(steps: usize, open: usize) -> String {
     let dot = |index: usize| match index.cmp(&open) {
         Ordering::Less => r#"<li><button class="past"></button></li>"#,
@@ -63,6 +67,8 @@ fn bar(steps: usize, open: usize) -> String {
     format!(r#"<div class="screen-bar" inert aria-hidden="true"><ol>{dots}</ol></div>"#)
 }
 
+/// Renders the stage at `start`: the cards of the step's run, and those of the second run if there
+/// is one.
 fn stage(step: &Step, screen: &Screen, scenarios: &[Scenario], start: Time) -> String {
     let mut content = String::new();
     let mut columns = 1;
@@ -70,7 +76,8 @@ fn stage(step: &Step, screen: &Screen, scenarios: &[Scenario], start: Time) -> S
     for index in [0].into_iter().chain(step.beside()) {
         let (cards, mut rows) = rows(screen, &scenarios[index], start);
         let all = || cards.iter().flatten();
-        if index == 0 && all().any(|it| it.is_traitor) && all().any(|it| it.votes.is_some()) {
+        if index == 0 && all().any(|card| card.is_traitor) && all().any(|card| card.votes.is_some())
+        {
             let keys = [
                 ("cast", t!("honest vote")),
                 ("cast lie", t!("traitor's vote")),
@@ -100,16 +107,17 @@ fn stage(step: &Step, screen: &Screen, scenarios: &[Scenario], start: Time) -> S
     )
 }
 
-/// The cards of a run at the step's start, and their HTML with the traitor's messages.
+/// Returns the cards of a run at the step's start, and their HTML, which includes a button for each
+/// of the traitor's messages.
 fn rows(screen: &Screen, scenario: &Scenario, start: Time) -> ([Vec<Card>; 2], String) {
     let mut session = Session::open(scenario);
     session.seek(start);
     session.continue_move(&mut || true);
     let reader = session.reader();
     let present = session.present(Span::ZERO);
-    let cards = reader.with_world(|it| plain::cards(it, &present, &screen.details, false));
+    let cards = reader.with_world(|world| plain::cards(world, &present, &screen.details, false));
     let message = |recipient: &str, bit: usize, client: usize| {
-        let request = reader.with_world(|it| PlainRequest::of_client(client, it, &present));
+        let request = reader.with_world(|world| PlainRequest::of_client(client, world, &present));
         let label = t!(
             "{recipient} gets: {content}",
             recipient,
@@ -125,16 +133,18 @@ fn rows(screen: &Screen, scenario: &Scenario, start: Time) -> ([Vec<Card>; 2], S
         )
     };
     let is_narrow = cards.iter().any(|row| row.len() > MAX_WIDE_CARDS);
-    let item = |it: &Card| {
+    let item = |node_card: &Card| {
         let bit = screen
             .addressed(scenario)
             .iter()
-            .position(|node| *node == it.node);
-        let messages = bit.map(|bit| message(&it.name, bit, 0) + &message(&it.name, bit, 1));
+            .position(|node| *node == node_card.node);
+        let messages =
+            bit.map(|bit| message(&node_card.name, bit, 0) + &message(&node_card.name, bit, 1));
         tag(
             "li",
             "",
-            &(messages.unwrap_or_default() + &card(it, &it.spoken(&present), is_narrow)),
+            &(messages.unwrap_or_default()
+                + &card(node_card, &node_card.spoken(&present), is_narrow)),
         )
     };
     let row = |row: &Vec<Card>| tag("ul", "", &row.iter().map(item).collect::<String>());
@@ -190,6 +200,8 @@ fn votes(votes: &Votes, is_narrow: bool) -> String {
     )
 }
 
+/// Renders the buttons below the stage. `is_told` says whether the visitor chooses the traitor's
+/// messages.
 fn controls(screen: &Screen, is_told: bool) -> String {
     let mut rows = screen.rows(0);
     let strong = only_if(rows.is_empty(), "strong");
@@ -219,7 +231,7 @@ fn controls(screen: &Screen, is_told: bool) -> String {
             r#"<div role="group" aria-label="{prompt}"><span>{prompt}</span>{buttons}</div>"#
         );
     }
-    // It is invisible, and only keeps its room.
+    // This button is invisible, and only reserves its space.
     let onward = escaped(if screen.opens_full_page || screen.is_required {
         screen.next.as_str()
     } else {

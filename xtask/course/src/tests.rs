@@ -1,4 +1,4 @@
-//! The chapter files against the lessons that they are made of.
+//! Checks the chapter files against the lessons from which they are made.
 
 use crate::preview;
 use quorumscope_course::curriculum::Curriculum;
@@ -30,7 +30,7 @@ fn every_prebuilt_lesson_equals_the_parsed_one() {
     }
 }
 
-/// What the page reads of a lesson that is not loaded.
+/// Returns what the page reads of a lesson that is not loaded.
 fn listing(lesson: &Lesson) -> String {
     let steps: Vec<_> = (lesson.steps.iter())
         .map(|step| {
@@ -52,15 +52,16 @@ fn each_outline_knows_all_goals_that_progress_can_name() {
     let outlines = prebuilt::OUTLINES.map(outline);
     let mut retired = 0;
     for lesson in library::lessons() {
-        let numbered = (1..=lesson.steps.len()).map(|it| format!("{}.{it}", lesson.id));
+        let numbered = (1..=lesson.steps.len()).map(|number| format!("{}.{number}", lesson.id));
         let goals = lesson.steps.iter().filter(|step| step.goal().is_some());
         for name in numbered.chain(goals.map(|goal| goal.name.clone())) {
             let expected = library::step(&name).filter(|step| step.has_personal_seed());
-            let expected = expected.as_ref().map(|it| &it.name);
-            retired += usize::from(expected.is_some_and(|it| it.starts_with("retired.")));
+            let expected = expected.as_ref().map(|step| &step.name);
+            retired +=
+                usize::from(expected.is_some_and(|goal_name| goal_name.starts_with("retired.")));
             for outline in &outlines {
                 assert_eq!(
-                    prebuilt::personal_step(outline, &name).map(|it| &it.name),
+                    prebuilt::personal_step(outline, &name).map(|step| &step.name),
                     expected
                 );
             }
@@ -104,7 +105,8 @@ fn no_preview_depends_on_an_answer_or_shows_hidden_faults() {
             .iter_mut()
             .map(Rc::make_mut)
             .for_each(remove_answer);
-        let [pages, keyless] = [&*lesson, &keyless].map(|it| preview::pages(it, 1).unwrap());
+        let [pages, keyless] =
+            [&*lesson, &keyless].map(|version| preview::pages(version, 1).unwrap());
         assert_eq!(pages[0], keyless[0]);
         for (number, step) in (1..).zip(&lesson.steps) {
             let page = &pages[number];
@@ -118,7 +120,7 @@ fn no_preview_depends_on_an_answer_or_shows_hidden_faults() {
             let shown = step.runs.first().filter(|_| !step.hides_faults());
             assert_eq!(
                 run,
-                shown.map(|it| it.scenario().unwrap().unannotated()),
+                shown.map(|first| first.scenario().unwrap().unannotated()),
                 "{name}"
             );
         }

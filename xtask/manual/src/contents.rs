@@ -1,4 +1,5 @@
-//! The table of contents, taken from the tables of `docs/README.md`, so that there is only one list.
+//! Builds the manual's table of contents from the tables in `docs/README.md`, so that only one list
+//! of pages is maintained.
 
 use crate::links::{place, resolve};
 use crate::markdown::{events, label};
@@ -10,7 +11,7 @@ use xshell::Shell;
 
 const INDEX: &str = "docs/README.md";
 
-/// mdBook's `SUMMARY.md`. Fails if one of the pages among `files` is not listed.
+/// Returns the text of mdBook's `SUMMARY.md`. Fails if a page among `files` is not listed.
 pub(crate) fn summary(shell: &Shell, files: &[RelativePathBuf]) -> Result<String> {
     let mut contents = Contents {
         summary: "# Summary\n\n[Start here](index.md)\n".into(),
@@ -24,6 +25,7 @@ pub(crate) fn summary(shell: &Shell, files: &[RelativePathBuf]) -> Result<String
     Ok(summary)
 }
 
+/// A table of contents in the making, with the pages that have not been listed yet.
 struct Contents {
     summary: String,
     unlisted: Vec<RelativePathBuf>,
@@ -62,8 +64,10 @@ impl Contents {
         Ok(())
     }
 
+    /// Lists a page. If the page is a folder's index, the pages that it links to are listed below
+    /// it.
     fn add(&mut self, shell: &Shell, title: &str, page: &RelativePath, depth: usize) -> Result<()> {
-        let found = self.unlisted.iter().position(|it| it == page);
+        let found = self.unlisted.iter().position(|unlisted| unlisted == page);
         let found = found.with_context(|| format!("{page} is listed twice, or is no page"))?;
         let place = place(&self.unlisted.remove(found)).context("a page has no place")?;
         writeln!(self.summary, "{}- [{title}]({place})", "  ".repeat(depth))?;

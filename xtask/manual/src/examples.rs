@@ -1,4 +1,8 @@
-//! Turns the examples of a page into links that open them in the simulator.
+//! Turns the examples on a page of the manual into links that open them in the simulator.
+//!
+//! A code span that is a complete query becomes a link. A fenced block gets a link below it, if the
+//! command line can pack the block as a scenario or a lesson, or if the block contains the page's
+//! address.
 
 use crate::markdown::{edited, events};
 use anyhow::Result;
@@ -6,13 +10,15 @@ use pulldown_cmark::{CodeBlockKind, Event, Tag, TagEnd};
 use std::path::Path;
 use xshell::{Shell, cmd};
 
-/// What the manual writes for the address of the page.
+/// The address that the manual uses as a stand-in for that of the page.
 const PLACEHOLDER: &str = "https://quorumscope.example/";
-/// The title of these links, by which the style sheet marks them.
+/// The title of the generated links, by which the style sheet recognises them.
 const TITLE: &str = "Open in the page";
 
-/// Links each code span that is a query, and each block that is a scenario, a lesson or a frame.
-/// `site` is the address of the page.
+/// Returns `text` with a link for each code span that is a query, and for each block that is a
+/// scenario, a lesson or a frame.
+///
+/// `program` is the command line, and `site` is the address of the page.
 pub(crate) fn link(shell: &Shell, program: &Path, site: &str, text: &str) -> Result<String> {
     let mut edits = Vec::new();
     let mut in_link = false;
@@ -45,7 +51,7 @@ pub(crate) fn link(shell: &Shell, program: &Path, site: &str, text: &str) -> Res
     Ok(edited(text, edits))
 }
 
-/// Whether a code span is a whole query, without a gap or a placeholder such as `NAME`.
+/// Returns whether a code span is a complete query, without a gap or a placeholder such as `NAME`.
 fn is_query(code: &str) -> bool {
     let is_placeholder = |value: &str| {
         value.is_empty() || (value.len() > 2 && value.bytes().all(|byte| byte.is_ascii_uppercase()))
@@ -59,7 +65,8 @@ fn is_query(code: &str) -> bool {
         && !values.any(is_placeholder)
 }
 
-/// What a block shows, and the addresses that open it, from `?` or `#` on.
+/// Returns the links for a block. Each is a phrase for what the block shows, and an address that
+/// starts at its `?` or `#`.
 fn addresses(
     shell: &Shell,
     program: &Path,
@@ -84,10 +91,13 @@ fn addresses(
         .find('#')
         .filter(|_| output.status.success())
         .map(|at| address[at..].trim());
-    Ok(address.map(|it| (what, it.into())).into_iter().collect())
+    Ok(address
+        .map(|fragment| (what, fragment.into()))
+        .into_iter()
+        .collect())
 }
 
-/// The queries of the page's addresses in a block.
+/// Returns the query of each address of the page that appears in a block.
 fn queries(body: &str) -> impl Iterator<Item = &str> {
     let rests = body.split(PLACEHOLDER).skip(1);
     let paths = rests.filter_map(|rest| rest.split(['"', ' ', '\n', '}', ')']).next());

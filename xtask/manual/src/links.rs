@@ -1,4 +1,8 @@
-//! Where each file goes in the published manual, and the links between them.
+//! Decides where each file goes in the published manual, and rewrites the links between the files.
+//!
+//! The Markdown sources link to each other by their paths in the repository. The manual has a
+//! different layout and lacks most of the repository's files, so each relative link must be
+//! adapted.
 
 use crate::markdown::{edited, events, label};
 use anyhow::{Context, Result};
@@ -6,16 +10,17 @@ use pulldown_cmark::{Event, Tag};
 use relative_path::{RelativePath, RelativePathBuf};
 use xshell::Shell;
 
-/// The pages that are not in `docs/`, and their places.
+/// The pages that are not in `docs/`, each with its path in the manual.
 pub(crate) const OUTSIDE_DOCS: [(&str, &str); 3] = [
     ("CHANGELOG.md", "guides/changelog.md"),
     ("ARCHITECTURE.md", "maintainers/architecture.md"),
     ("CONTRIBUTING.md", "maintainers/contributing.md"),
 ];
 
-/// The path of a file in the manual, if it belongs to it.
+/// Returns the path of a repository file in the manual, or `None` if the file is not part of the
+/// manual.
 pub(crate) fn place(file: &RelativePath) -> Option<RelativePathBuf> {
-    if let Some((_, place)) = OUTSIDE_DOCS.iter().find(|(it, _)| file == *it) {
+    if let Some((_, place)) = OUTSIDE_DOCS.iter().find(|(outside, _)| file == *outside) {
         return Some(place.into());
     }
     let place = file.strip_prefix("docs").ok()?;
@@ -25,18 +30,18 @@ pub(crate) fn place(file: &RelativePath) -> Option<RelativePathBuf> {
     })
 }
 
-/// The address of the page, relative to a place in the manual.
+/// Returns the address of the simulator's page, relative to a path in the manual.
 pub(crate) fn site(place: &RelativePath) -> String {
     "../".repeat(place.components().count())
 }
 
-/// The file that a link in `from` leads to.
+/// Returns the file that a link to `target` in the file `from` leads to.
 pub(crate) fn resolve(from: &RelativePath, target: &str) -> RelativePathBuf {
     from.with_file_name(target).normalize()
 }
 
-/// Adapts the links and pictures of a page. A link to a chapter or the primer opens it on the site,
-/// and one to any other file of the repository becomes plain text.
+/// Adapts the links and pictures of a page. A link to a chapter or to the primer opens it on the
+/// site. A link to any other file outside the manual becomes plain text.
 pub(crate) fn adapt(shell: &Shell, file: &RelativePath, text: &str) -> Result<String> {
     let here = place(file).context("not a page of the manual")?;
     let folder = here.parent().unwrap_or(&here);
@@ -65,7 +70,7 @@ pub(crate) fn adapt(shell: &Shell, file: &RelativePath, text: &str) -> Result<St
     Ok(edited(text, edits))
 }
 
-/// The query that opens a file of the course in the page.
+/// Returns the query that opens a file of the course in the page, or `None` for any other file.
 fn course_query(shell: &Shell, file: &RelativePath) -> Result<Option<String>> {
     if file == "course/index.md" {
         return Ok(Some("?course=1".into()));

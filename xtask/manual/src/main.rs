@@ -1,8 +1,10 @@
-//! `xtask-manual FOLDER QUORUMSCOPE` builds the manual into a folder beside the page. `QUORUMSCOPE`
-//! is the command line, which turns the examples into links.
+//! Builds the published manual.
 //!
-//! The pages are written to be read in the repository. This program adapts their links, and mdBook
-//! renders them.
+//! `xtask-manual FOLDER QUORUMSCOPE` writes the manual into a folder beside the page. `QUORUMSCOPE`
+//! is the path of the command line, which turns the examples into links.
+//!
+//! The pages are written to be read in the repository. This program adapts their links in a
+//! temporary copy, and mdBook renders that copy.
 
 mod contents;
 mod examples;
@@ -30,7 +32,8 @@ fn main() -> Result<()> {
     remove_unload_handler(&shell, &book.config.build.build_dir)
 }
 
-/// mdBook's script sets an empty `unload` handler, which Chrome refuses with an error on every page.
+/// Removes the empty `unload` handler from mdBook's script. Chrome refuses that handler with an
+/// error on every page.
 fn remove_unload_handler(shell: &Shell, folder: &Path) -> Result<()> {
     const HANDLER: &str = "window.onunload = function() { };";
     for file in shell.read_dir(folder)? {
@@ -42,14 +45,14 @@ fn remove_unload_handler(shell: &Shell, folder: &Path) -> Result<()> {
     Ok(())
 }
 
-/// A shell in the root of the repository.
+/// Returns a shell in the root of the repository.
 fn repository() -> Result<Shell> {
     let shell = Shell::new()?;
     shell.change_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("../.."));
     Ok(shell)
 }
 
-/// The files of the manual, by their paths from the root of the repository.
+/// Lists the files of the manual, by their paths from the root of the repository.
 fn files(shell: &Shell) -> Result<Vec<RelativePathBuf>> {
     let root = shell.current_dir();
     let mut files = Vec::from(links::OUTSIDE_DOCS.map(|(file, _)| file.into()));
@@ -63,7 +66,8 @@ fn files(shell: &Shell) -> Result<Vec<RelativePathBuf>> {
     Ok(files)
 }
 
-/// Writes what mdBook reads into `book`.
+/// Writes mdBook's input into the folder `book`: the adapted pages, the table of contents and the
+/// theme.
 fn stage(shell: &Shell, program: &Path, book: &Path) -> Result<()> {
     let files = files(shell)?;
     let source = book.join("src");

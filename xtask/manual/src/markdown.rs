@@ -6,7 +6,7 @@ use std::ops::Range;
 /// A range of bytes, and the text that replaces it.
 pub(crate) type Edit = (Range<usize>, String);
 
-/// The events of a page, each with its range of bytes.
+/// Parses a page into Markdown events, each with its range of bytes.
 pub(crate) fn events(text: &str) -> impl Iterator<Item = (Event<'_>, Range<usize>)> {
     Parser::new_ext(text, Options::ENABLE_TABLES).into_offset_iter()
 }
@@ -21,7 +21,7 @@ pub(crate) fn edited(text: &str, mut edits: Vec<Edit>) -> String {
     text
 }
 
-/// The label of an inline link, from the link's source.
+/// Extracts the label from the source of an inline link.
 pub(crate) fn label(link: &str) -> &str {
     let label = link.rsplit_once("](").map_or(link, |(label, _)| label);
     label.split_once('[').map_or(label, |(_, label)| label)

@@ -1,4 +1,8 @@
-//! `cargo xtask archive`: packs the command line, and tests a copy that is unpacked elsewhere.
+//! `cargo xtask archive`: packs the command line for one platform, and tests the archive.
+//!
+//! The test unpacks the archive into another folder, as a user would. It then runs a starter
+//! scenario of every system, and checks that the presets have the same trace hashes as on every
+//! other platform.
 
 use crate::{archive, licences};
 use anyhow::{Context, Result, ensure};
@@ -16,7 +20,8 @@ pub(crate) const TARGETS: [&str; 5] = [
     "aarch64-apple-darwin",
     "x86_64-pc-windows-msvc",
 ];
-/// No Visual C++ runtime to install, and the 8 MiB main stack of the other platforms.
+/// Flags for Windows, so that users need no Visual C++ runtime and the main stack has the 8 MiB of
+/// the other platforms.
 const MSVC_FLAGS: &str = "-C target-feature=+crt-static -C link-arg=-STACK:8388608";
 
 /// Which build of the command line a task uses.
@@ -56,7 +61,7 @@ impl Build {
     }
 }
 
-/// The target of this machine.
+/// Returns the target triple of this machine.
 pub(crate) fn host() -> Result<String> {
     let shell = project::shell()?;
     Ok(cmd!(shell, "rustc --print host-tuple").read()?)
@@ -104,6 +109,7 @@ pub(crate) fn release(build: &Build) -> Result<()> {
     Ok(())
 }
 
+/// Checks that the unpacked program runs every system, and reproduces the recorded trace hashes.
 fn test(shell: &Shell, program: &Path) -> Result<()> {
     cmd!(shell, "{program} --version").run()?;
     cmd!(shell, "{program} chapters").read()?;
@@ -147,7 +153,7 @@ fn trace_hash(shell: &Shell, program: &Path, scenario: &str) -> Result<String> {
     field(&String::from_utf8(output.stdout)?, "trace_hash")
 }
 
-/// The names of the program's systems.
+/// Returns the names of the program's systems.
 pub(crate) fn systems(shell: &Shell, program: &Path) -> Result<Vec<String>> {
     let lines = cmd!(shell, "{program} describe --json").read()?;
     ensure!(!lines.is_empty(), "the program describes no system");

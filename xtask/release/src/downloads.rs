@@ -56,7 +56,8 @@ pub(crate) fn test() -> Result<()> {
 
 /// Builds the page with the manual and a preview page for each preset; `url` is where it is hosted.
 pub(crate) fn published_site(url: Option<&str>) -> Result<()> {
-    // The previews need this build of the core. Made first, it writes the chapters too.
+    // The previews need this build of the core. Building it first lets the page's build use it to
+    // write the chapters too.
     project::test_build("quorumscope")?;
     page::fresh(page::Purpose::Publishing)?;
     if let Some(url) = url {

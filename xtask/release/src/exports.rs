@@ -11,8 +11,8 @@ use wasmparser::{Parser, Payload};
 /// The start of the name that `core/engine/src/registry/linked.rs` declares.
 const REGISTRY: &str = "quorumscope_registry_";
 
-/// The wasm module without the registry's export. Other sections keep their bytes, so relocations
-/// stay valid.
+/// Returns the wasm module without the registry's export. Other sections keep their bytes, so
+/// relocations stay valid.
 pub(crate) fn without_registry(wasm: &[u8]) -> Result<Vec<u8>> {
     let mut module = Module::new();
     for payload in Parser::new(0).parse_all(wasm) {

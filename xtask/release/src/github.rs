@@ -1,4 +1,8 @@
-//! `cargo xtask github`: publishes releases, and adds them to the site, through GitHub's program `gh`.
+//! `cargo xtask github`: publishes releases, and adds them to the site, through GitHub's program
+//! `gh`.
+//!
+//! Besides the current page, the site serves every published release under `v/X.Y.Z/`. Each
+//! deployment downloads those releases again, and checks that the site still fits on GitHub Pages.
 
 use crate::downloads::{SINGLE, SITE};
 use crate::{archive, sums};
@@ -33,6 +37,7 @@ pub(crate) fn run(step: ReleaseStep) -> Result<()> {
     }
 }
 
+/// Checks that the tag and `CITATION.cff` both name this crate's version.
 fn check_tag(tag: &str) -> Result<()> {
     ensure!(
         tag == format!("v{VERSION}"),
@@ -41,12 +46,13 @@ fn check_tag(tag: &str) -> Result<()> {
     let citation = project::shell()?.read_file("CITATION.cff")?;
     let line = format!("version: {VERSION}");
     ensure!(
-        citation.lines().any(|it| it == line),
+        citation.lines().any(|cited| cited == line),
         "CITATION.cff lacks `{line}`"
     );
     Ok(())
 }
 
+/// Creates a GitHub release from the files in `release/`, and starts a deployment of the site.
 fn publish() -> Result<()> {
     let shell = project::shell()?;
     let folder = project::release();
@@ -59,10 +65,11 @@ fn publish() -> Result<()> {
             files.push(file);
         }
     }
-    // The archives of the command line have arrived since the sums were written.
+    // Rewrite the sums, since the archives of the command line were added after they were written.
     let sums = folder.join(sums::FILE);
     shell.write_file(&sums, lines)?;
-    // A release cannot be taken back, and each joins the site for good.
+    // A release cannot be taken back and stays on the site for good, so first check that the site
+    // will still fit.
     let site = shell.create_temp_dir()?;
     archive::unzip(&folder.join(SITE), site.path())?;
     add_releases(site.path())?;
@@ -96,6 +103,7 @@ fn check_size(site: &Path, limit: u64) -> Result<()> {
     Ok(())
 }
 
+/// Downloads every published release that has a site, and unpacks it into `site`.
 fn add_releases(site: &Path) -> Result<()> {
     let shell = project::shell()?;
     // Oldest first, so that the newest single file ends up at the top.
@@ -125,6 +133,8 @@ fn add_releases(site: &Path) -> Result<()> {
     Ok(())
 }
 
+/// Verifies a release's downloads, and copies them into the site under `v/VERSION/`. The
+/// single-file page also replaces the copy at the site's root.
 fn add(downloads: &Path, version: &str, site: &Path) -> Result<()> {
     let [zip, single] = [SITE, SINGLE].map(|name| downloads.join(name));
     sums::check(&zip)?;

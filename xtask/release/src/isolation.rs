@@ -1,5 +1,9 @@
-//! Checks that a system's code is downloaded with that system, by the function names in the
-//! splitter's modules. The size limits notice a leak only once it has used up their margin.
+//! Checks that a system's code is downloaded only with that system.
+//!
+//! The page's wasm is split into parts that load on demand. A stray reference can pull a system's
+//! code into a part that every visitor loads. The size limits notice such a leak only once it has
+//! used up their margin, so this module looks at the function names in the splitter's modules
+//! instead.
 
 use crate::{split, visits};
 use anyhow::{Context, Result, ensure};
@@ -10,10 +14,10 @@ use xtask::site::Needs;
 
 /// The stem of the module that every part needs.
 const MAIN: &str = "main";
-/// The bytes of one system's code, before optimization, that every visitor may download. The
+/// The most bytes of one system's code, before optimisation, that every visitor may download. The
 /// counterparts of a comparison take up to half of this.
 const MAX_LEAK: usize = 4_000;
-/// The parts that an ordinary visit does not use. They may hold code of every system.
+/// The parts that an ordinary visit does not use. These parts may hold code of every system.
 const SPECIALIZED: &[&str] = &[
     "lesson",
     "importing",
@@ -88,7 +92,7 @@ fn check_readers(modules: &Needs, functions: &Functions) -> Result<()> {
     Ok(())
 }
 
-/// The functions of the first part and of these.
+/// Returns the functions in the main module and in the modules that the `parts` need.
 fn linked<'a>(
     parts: impl IntoIterator<Item = &'a str>,
     modules: &Needs,
@@ -100,13 +104,13 @@ fn linked<'a>(
     lists.flatten().collect()
 }
 
-/// The Rust path in a symbol of either mangling scheme. It leaves out the crate that instantiated a
-/// generic function, which a v0 symbol also names.
+/// Returns the Rust path in a symbol of either mangling scheme. The path leaves out the crate that
+/// instantiated a generic function, which a v0 symbol also names.
 fn path_of(symbol: &str) -> String {
     format!("{:#}", rustc_demangle::demangle(symbol))
 }
 
-/// The path and size of each function that a module defines.
+/// Returns the path and size of each function that a module defines.
 fn functions_of(wasm: &[u8]) -> Result<Vec<(String, usize)>> {
     let mut sizes = Vec::new();
     let mut functions = Vec::new();

@@ -1,7 +1,8 @@
-//! The licence notices that every artifact carries.
+//! Generates and checks the licence notices that every artifact carries.
 //!
 //! cargo-about takes minutes to compile and run, so its result is kept in `static/`. A build only
-//! checks that it covers the crates that are linked.
+//! checks that the stored notices cover the crates that are linked. `cargo xtask licences`
+//! regenerates them.
 
 use crate::{cli, programs};
 use anyhow::{Context, Result, ensure};
@@ -13,7 +14,7 @@ use xtask::site::LICENCES;
 use xtask::{project, tools};
 
 const CARGO_ABOUT: &str = "0.9.3";
-/// Only the comparison of texts needs optimizing.
+/// The flags for installing cargo-about. Only the crates that compare texts need to be optimised.
 const INSTALL_FLAGS: [&str; 4] = [
     "--features=cli",
     "--config=profile.dev.debug-assertions=false",
@@ -43,12 +44,12 @@ fn file() -> PathBuf {
     project::root().join("static").join(LICENCES)
 }
 
-/// The notices; fails unless they cover the page.
+/// Returns the notices, or fails if they do not cover all crates of the page.
 pub(crate) fn of_page() -> Result<String> {
     covering(&linked(&PAGE, tools::WASM)?)
 }
 
-/// The notices; fails unless they cover the command line for a target.
+/// Returns the notices, or fails if they do not cover all crates of the command line for `target`.
 pub(crate) fn of_cli(target: &str) -> Result<String> {
     covering(&linked(&CLI, target)?)
 }
@@ -69,7 +70,7 @@ fn check(text: &str, crates: &Crates) -> Result<()> {
     Ok(())
 }
 
-/// The third-party crates that are linked into packages.
+/// Returns the third-party crates that are linked into the `packages` for `target`.
 fn linked(packages: &[&str], target: &str) -> Result<Crates> {
     let shell = project::shell()?;
     let tree = cmd!(
@@ -119,7 +120,8 @@ pub(crate) fn update() -> Result<()> {
     Ok(shell.write_file(file(), text)?)
 }
 
-/// Each distinct text in cargo-about's report, with those of `crates` that use it.
+/// Formats each distinct licence text in cargo-about's report, together with the `crates` that use
+/// it.
 fn sections(report: &Value, crates: &Crates) -> String {
     let list = |value: &Value| value.as_array().cloned().unwrap_or_default();
     let string = |value: &Value| value.as_str().unwrap_or_default().replace('\r', "");

@@ -13,7 +13,7 @@ use wasm_encoder::{
 };
 use wasmparser::{Import, Parser, Payload, TypeRef};
 
-/// One module that has the same effect as instantiating all of `chunks`.
+/// Returns a single module that has the same effect as instantiating all `chunks`.
 pub(crate) fn merge<'a>(chunks: impl IntoIterator<Item = &'a Vec<u8>>) -> Result<Vec<u8>> {
     let mut merged = Merged::default();
     for chunk in chunks {
@@ -22,7 +22,7 @@ pub(crate) fn merge<'a>(chunks: impl IntoIterator<Item = &'a Vec<u8>>) -> Result
     merged.finish()
 }
 
-/// The bytes of code and data that a chunk adds to a merged module.
+/// Returns the bytes of code and data that a chunk adds to a merged module.
 pub(crate) fn content_size(chunk: &[u8]) -> Result<usize> {
     let mut size = 0;
     for payload in Parser::new(0).parse_all(chunk) {
@@ -54,6 +54,7 @@ impl Reencode for Offsets {
     }
 }
 
+/// The sections of the merged module, which grow with each added chunk.
 #[derive(Default)]
 struct Merged<'a> {
     types: TypeSection,
@@ -68,6 +69,8 @@ struct Merged<'a> {
 }
 
 impl<'a> Merged<'a> {
+    /// Appends a chunk's sections, and renumbers its types and functions to follow those already
+    /// present.
     fn add(&mut self, chunk: &'a [u8]) -> Result<()> {
         let mut offsets = Offsets {
             types: self.types.len(),
@@ -108,6 +111,7 @@ impl<'a> Merged<'a> {
         Ok(())
     }
 
+    /// Records an import of a global, a memory or a table. All chunks must agree on these imports.
     fn import(&mut self, import: Import<'a>) -> Result<()> {
         let kind = match import.ty {
             TypeRef::Global(_) => "global",

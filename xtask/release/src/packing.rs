@@ -1,13 +1,18 @@
-//! Decides which shared chunks go into the same file.
+//! Decides which shared chunks of the page's wasm go into the same file.
 //!
-//! The splitter makes one chunk for each set of parts that share code: over a thousand. Joining two
-//! saves a request in each visit that needs both, and wastes bytes in each that needs only one.
+//! The splitter makes one chunk for each set of parts that share code, which gives over a thousand
+//! chunks. Joining two chunks saves a request in each visit that needs both, and wastes bytes in
+//! each visit that needs only one.
+//!
+//! [`pack`] puts a cost on both requests and bytes, sums it over a list of typical visits, and
+//! greedily joins chunks while the sum falls.
 
 use fixedbitset::FixedBitSet;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-/// The cost of a request, in bytes before optimization. About a third of those are transferred.
+/// The cost of a request, expressed in bytes before optimisation. About a third of such bytes are
+/// transferred.
 const REQUEST_COST: usize = 8_000;
 /// How many times a byte counts in a measured visit.
 const MEASURED_FACTOR: usize = 300;
@@ -15,7 +20,7 @@ const MEASURED_FACTOR: usize = 300;
 /// Code and data that several parts share.
 pub(crate) struct Chunk<'a> {
     pub(crate) size: usize,
-    /// The parts that need it.
+    /// The parts that need the chunk.
     pub(crate) parts: BTreeSet<&'a str>,
 }
 
@@ -28,16 +33,16 @@ pub(crate) struct Load<'a> {
     pub(crate) is_measured: bool,
 }
 
-/// A group of chunks. Its sets hold the indices of visits.
+/// A group of chunks that are downloaded as one file. The bit sets hold indices of visits.
 #[derive(Default)]
 struct File {
     chunks: Vec<usize>,
     size: usize,
     /// The visits that need the file.
     needed: FixedBitSet,
-    /// Those of them that have it already.
+    /// The visits that need the file and have already loaded it.
     cached: FixedBitSet,
-    /// Those of them that are measured.
+    /// The visits that need the file and are measured.
     measured: FixedBitSet,
     cost: usize,
 }
@@ -61,7 +66,7 @@ impl File {
         file
     }
 
-    /// What one file with the chunks of both would cost, summed over all visits.
+    /// Returns the cost of a file with the chunks of both files, summed over all visits.
     fn joint_cost(&self, other: &Self) -> usize {
         let visits = self.needed.union_count(&other.needed);
         let requests = visits - self.cached.union_count(&other.cached);
@@ -79,7 +84,7 @@ impl File {
     }
 }
 
-/// Groups the indices of `chunks` into files. Each file, the smallest first, joins the one with
+/// Groups the indices of `chunks` into files. Each file, the smallest first, joins the file with
 /// which it saves most, until no such step lowers the cost.
 pub(crate) fn pack(chunks: &[Chunk<'_>], loads: &[Load<'_>]) -> Vec<Vec<usize>> {
     let file = |(index, chunk)| File::new(index, chunk, loads);

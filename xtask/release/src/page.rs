@@ -1,4 +1,8 @@
-//! Builds the shipped page into `dist/`: optimized for size, and split into parts.
+//! Builds the shipped page into `dist/`, optimised for size and split into parts.
+//!
+//! The page's wasm is split and packed while the worker, the translations and the chapters are
+//! built in parallel. Splitting is skipped if its inputs are unchanged, and a stamp lets [`fresh`]
+//! skip the whole build.
 
 use crate::{licences, split, visits, weight};
 use anyhow::Result;
@@ -11,11 +15,12 @@ use xtask::primer::gallery;
 use xtask::stamp::{self, Stamp};
 use xtask::{binaryen, lab, project, site, tools, words};
 
-/// What a build is for. Both have the same page.
+/// What a build is for. Both purposes give the same page, but differ in the worker.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Purpose {
     Publishing,
-    /// The worker, which has no size limit, is left as the compiler made it.
+    /// A build for the checks. The worker, which has no size limit, is left as the compiler made
+    /// it.
     Gate,
 }
 

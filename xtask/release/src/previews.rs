@@ -1,8 +1,8 @@
-//! What link previews and search engines read: a static page for each preset, under `presets/`, and
-//! the picture of the page itself.
+//! Writes what link previews and search engines read: a static page for each preset, under
+//! `presets/`, and the picture of the page itself.
 //!
-//! Crawlers ignore URL fragments and scripts, so the title, description and image are plain HTML;
-//! the simulation is in an iframe below them. The list shows the manual's pictures.
+//! Crawlers ignore URL fragments and scripts, so the title, description and image are plain HTML.
+//! The simulation is in an iframe below them. The list of presets shows the manual's pictures.
 
 use crate::sitemap;
 use anyhow::Result;
@@ -10,7 +10,7 @@ use serde_json::Value;
 use std::path::Path;
 use xtask::{boot, project};
 
-/// The picture of every preview, by its path from the site's root. It is a PNG, because several
+/// The path of every preview's picture from the site's root. The picture is a PNG, because several
 /// services show no WebP.
 const PICTURE: &str = "preview.png";
 const STYLE: &str = "body{margin:0 auto;max-width:60rem;padding:1rem;font:1rem/1.5 system-ui,sans-serif;color:#18222e;background:#f4f2ec}\
@@ -62,7 +62,7 @@ fn escaped(text: &str) -> String {
     html_escape::encode_double_quoted_attribute(text).into_owned()
 }
 
-/// The HTML head of a preview page; `here` is its path from the site's root.
+/// Returns the HTML head of a preview page. `here` is the page's path from the site's root.
 fn head(title: &str, story: &str, here: &str, url: Option<&str>) -> String {
     let title = escaped(title);
     let story = escaped(story);
@@ -98,14 +98,15 @@ fn page(preset: &Value, url: Option<&str>) -> String {
     )
 }
 
-/// The part of the list that has one system's presets.
+/// Returns the section of the list that has one system's presets.
 fn section(title: &str, picture: &str, presets: &[&Value]) -> String {
     let mut html = format!(
         "<h2>{}</h2>\n<img src=\"../{picture}\" alt=\"\" width=\"880\" height=\"540\" loading=\"lazy\">\n<ul>\n",
         escaped(title)
     );
     for preset in presets {
-        let [name, title, story] = ["name", "title", "story"].map(|it| escaped(text(preset, it)));
+        let [name, title, story] =
+            ["name", "title", "story"].map(|field| escaped(text(preset, field)));
         html += &format!("<li><a href=\"{name}/\">{title}</a><br>{story}</li>\n");
     }
     html + "</ul>\n"

@@ -6,8 +6,8 @@ use std::path::PathBuf;
 use xshell::cmd;
 use xtask::project;
 
-/// Returns a program's path, after installing it if necessary: prebuilt from conda-forge, or else
-/// with `cargo install` and these flags.
+/// Returns a program's path, after installing the program if necessary. A prebuilt package from
+/// conda-forge is tried first, and then `cargo install` with these `flags`.
 pub(crate) fn install(name: &str, version: &str, flags: &[&str]) -> Result<PathBuf> {
     let shell = project::shell()?;
     let tools = project::root().join(".tools/programs");

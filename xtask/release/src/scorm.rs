@@ -1,6 +1,7 @@
-//! The course as packages for learning management systems: SCORM 1.2 and SCORM 2004.
+//! Packages the course for learning management systems (LMS), in SCORM 1.2 and SCORM 2004.
 //!
-//! Each holds the single-file page, the LMS adapter script, the licence notices and a manifest.
+//! Each package holds the single-file page, the LMS adapter script, the licence notices and a
+//! manifest.
 
 #[path = "../../../web/src/browser/lms/manifest.rs"]
 mod manifest;

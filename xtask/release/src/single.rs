@@ -1,7 +1,7 @@
-//! The single-file page, which opens from disk because all its resources are inlined.
+//! Builds the single-file page, which opens from disk because all its resources are inlined.
 //!
-//! Browsers refuse modules and fetches from `file:`, so the glue is a plain
-//! script here and the wasm is text: deflated, then base64.
+//! Browsers refuse modules and fetches from `file:` addresses. The JavaScript glue is therefore a
+//! plain script here, and the wasm is embedded as text: deflated, then encoded in base64.
 
 use crate::licences;
 use anyhow::{Context, Result, ensure};
@@ -70,14 +70,14 @@ impl Part {
         })
     }
 
-    /// The script elements for the encoded module and its glue.
+    /// Returns the script elements for the encoded module and its glue.
     fn scripts(&self, id: &str) -> String {
         let Self { glue, wasm, level } = self;
         format!("{}<script>{glue}</script>\n", packed(id, wasm, *level))
     }
 }
 
-/// An inert script element that holds the bytes, deflated and base64-encoded.
+/// Returns an inert script element that holds the bytes, deflated and encoded in base64.
 fn packed(id: &str, bytes: &[u8], level: u8) -> String {
     let text = BASE64_STANDARD.encode(compress_to_vec(bytes, level));
     format!("<script id=\"{id}\" type=\"text/plain\">{text}</script>\n")

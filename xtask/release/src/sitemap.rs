@@ -1,4 +1,5 @@
-//! What search engines need the site's address for: its sitemap, and the primer's picture and translations.
+//! Adds the metadata for search engines that depends on the site's address: the sitemap, and the
+//! primer's picture and links to its translations.
 
 use anyhow::Result;
 use std::fmt::Write;
@@ -29,8 +30,8 @@ pub(crate) fn write(site: &Path, url: &str) -> Result<()> {
     Ok(fs::write(site.join("sitemap.xml"), sitemap(url, &pages))?)
 }
 
-/// The address of the current site. A release lies below it in `v/X.Y.Z/`, and must not compete with
-/// it in search results.
+/// Returns the address of the current site. A release lies below that address in `v/X.Y.Z/`, and
+/// must not compete with the current site in search results.
 pub(crate) fn unversioned(url: &str) -> &str {
     let release = concat!("v/", env!("CARGO_PKG_VERSION"), "/");
     url.strip_suffix(release)
@@ -38,6 +39,8 @@ pub(crate) fn unversioned(url: &str) -> &str {
         .unwrap_or(url)
 }
 
+/// Returns the tags for the head of the primer in one language: its preview picture, its canonical
+/// address and its translations.
 fn primer_tags(url: &str, language: &str, languages: &[String]) -> String {
     let own = primer::path(language);
     let folder = primer::FOLDER;

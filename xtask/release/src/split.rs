@@ -1,5 +1,9 @@
 //! Splits the page's wasm into a main module for the first frame, and parts that load in the
 //! background or on demand.
+//!
+//! The splitter produces one module with each part's own code, and many small chunks that several
+//! parts share. This module packs the shared chunks into fewer files, optimises all files, and
+//! writes the script that loads them. It also records which files each part needs.
 
 use crate::packing::{self, Chunk};
 use crate::{exports, merge, table, visits};
@@ -48,7 +52,8 @@ pub(crate) fn split(built: &Path, folder: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Merges and optimizes the splitter's modules. `modules` has their file stems in `scratch`, by part.
+/// Merges and optimises the splitter's modules, writes them to `folder`, and returns the files that
+/// each part needs. `modules` lists the file stems in `scratch`, by part.
 fn write_parts(modules: &Needs, scratch: &Path, folder: &Path) -> Result<Needs> {
     let mut users: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
     for (part, stems) in modules {
@@ -95,7 +100,8 @@ fn write_parts(modules: &Needs, scratch: &Path, folder: &Path) -> Result<Needs> 
     Ok(needs)
 }
 
-/// The script whose exports the split points import. It replaces the splitter's own.
+/// Returns the script whose exports the split points import. This script replaces the splitter's
+/// own.
 fn loader_script(needs: &Needs) -> String {
     let mut script = String::from(include_str!("parts.js"));
     // Once the main module runs, `initSync` only returns its exports.
@@ -106,7 +112,8 @@ fn loader_script(needs: &Needs) -> String {
     script
 }
 
-/// The files that each split point needs: its wasm, as recorded by the last build, and its style sheet.
+/// Returns the files that each split point needs: its wasm, as recorded by the last build, and its
+/// style sheet.
 pub(crate) fn needs() -> Result<Needs> {
     let mut needs = recorded(NEEDS)?;
     for (file, _) in site::feature_styles()? {
@@ -117,7 +124,8 @@ pub(crate) fn needs() -> Result<Needs> {
     Ok(needs)
 }
 
-/// The file stems in [`scratch`] of the modules that each split point needs, before packing.
+/// Returns the file stems in [`scratch`] of the modules that each split point needs, before
+/// packing.
 pub(crate) fn modules() -> Result<Needs> {
     recorded(MODULES)
 }
@@ -128,7 +136,8 @@ fn recorded(name: &str) -> Result<Needs> {
     Ok(serde_json::from_str(&text)?)
 }
 
-/// The folder with the splitter's output. Its modules still have the names of their functions.
+/// Returns the folder with the splitter's output. The modules there still have the names of their
+/// functions.
 pub(crate) fn scratch() -> PathBuf {
     project::target().join("split")
 }

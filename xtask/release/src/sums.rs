@@ -1,4 +1,4 @@
-//! The file `SHA256SUMS`, in the format of `sha256sum`.
+//! Writes and checks the file `SHA256SUMS`, in the format of `sha256sum`.
 
 use anyhow::{Result, ensure};
 use sha2::{Digest, Sha256};
@@ -8,14 +8,14 @@ use xtask::site;
 
 pub(crate) const FILE: &str = "SHA256SUMS";
 
-/// The line for one file.
+/// Returns the checksum line for one file.
 pub(crate) fn line(name: &str, bytes: &[u8]) -> String {
     let digest = Sha256::digest(bytes);
     let hex: String = digest.iter().map(|byte| format!("{byte:02x}")).collect();
     format!("{hex}  {name}\n")
 }
 
-/// Fails unless the sums beside a file have its line.
+/// Fails unless the `SHA256SUMS` beside a file contains that file's checksum.
 pub(crate) fn check(file: &Path) -> Result<()> {
     let (name, bytes) = site::read(file)?;
     let sums = fs::read_to_string(file.with_file_name(FILE))?;

@@ -1,13 +1,14 @@
-//! Removes the element segments that leave the main module's function table as it is.
+//! Removes the element segments that have no effect on the main module's function table.
 //!
-//! The splitter writes null into every slot that a chunk fills later, but a new table is all null.
+//! The splitter writes null into every slot that a chunk fills later. A new table is all null
+//! anyway, so those segments only add to the download.
 
 use anyhow::Result;
 use wasm_encoder::reencode::{Reencode, RoundtripReencoder};
 use wasm_encoder::{ElementSection, Module, RawSection};
 use wasmparser::{ElementItems, Operator, Parser, Payload};
 
-/// The wasm module without element segments that are empty or all null.
+/// Returns the wasm module without the element segments that are empty or all null.
 pub(crate) fn without_null_segments(wasm: &[u8]) -> Result<Vec<u8>> {
     let mut module = Module::new();
     for payload in Parser::new(0).parse_all(wasm) {
@@ -33,7 +34,8 @@ fn all_null(items: ElementItems<'_>) -> bool {
     match items {
         ElementItems::Functions(functions) => functions.count() == 0,
         ElementItems::Expressions(_, expressions) => expressions.into_iter().all(|expression| {
-            let operator = expression.and_then(|it| it.get_operators_reader().read());
+            let operator =
+                expression.and_then(|expression| expression.get_operators_reader().read());
             matches!(operator, Ok(Operator::RefNull { .. }))
         }),
     }

@@ -13,16 +13,17 @@ use std::fs;
 use xtask::site::Needs;
 use xtask::{lab, project, typeface};
 
-/// Groups of names. A name with a dot is a file, and any other a part.
+/// Groups of names of downloads. A name with a dot is a file, and any other name is a part.
 type Downloads = &'static [&'static [&'static str]];
 
-/// A row of the table of download sizes.
+/// A kind of visit whose downloads are measured. Each visit is a row in the table of download
+/// sizes.
 pub(crate) struct Visit {
     pub(crate) name: &'static str,
     loads: Downloads,
     /// What is loaded already, and does not count.
     after: Downloads,
-    /// In gzipped bytes. A visit without a limit is only printed.
+    /// The size limit in gzipped bytes. The size of a visit without a limit is only printed.
     pub(crate) limit: Option<usize>,
 }
 
@@ -33,13 +34,14 @@ const WORKER: &str = "worker_bg.wasm";
 const READING: &str = "reading";
 const PRESETS: &str = "whole_pbft";
 
-/// What plays a link, and the typeface, which every visit downloads but nothing waits for.
+/// The downloads needed to play a link, plus the typeface, which every visit downloads but nothing
+/// waits for.
 const START: &[&str] = &[HTML, GLUE, "parts.js", MAIN, READING, typeface::FILE];
 /// The parts that every page but the tour and a figure loads before its other features.
 const PLAYER: &[&str] = &["player", "layout", "links", "captions"];
 /// The further features that the bare address shows.
 const FIRST_SCREEN: &[&str] = &["overview", "experiments", "diagram"];
-/// What makes `?preset=normal-case&figure` live.
+/// The downloads that make `?preset=normal-case&figure` interactive.
 const FIGURE: &[&str] = &[
     "player",
     "links",
@@ -51,7 +53,7 @@ const FIGURE: &[&str] = &[
 ];
 /// The text of `?chapter=raft&step=1`.
 const CHAPTER: &[&str] = &[HTML, "en-raft.steps.json"];
-/// What grades that step, beside the player.
+/// The downloads needed to grade that step, in addition to the player.
 const LESSON: &[&str] = &[
     "raft",
     "whole_raft",
@@ -60,7 +62,8 @@ const LESSON: &[&str] = &[
     "en-course.lesson.bin",
     "en-raft.lesson.bin",
 ];
-/// The early screen of `?tour`, and what plays it.
+/// The static screen that `?tour` shows first. `TOUR` lists the downloads that make the tour
+/// playable.
 const TOUR_TEXT: &[&str] = &[HTML, "en-tour.steps.json", "screen.css"];
 const TOUR: &[&str] = &["player", "layout", "links", "screen", "en-tour.lesson.bin"];
 
@@ -129,7 +132,8 @@ impl Visit {
     }
 }
 
-/// A part, after those that come before it. A link's system plays before the player arrives.
+/// Returns a visit that loads one part, after the parts that always precede it. A link's system
+/// plays before the player arrives.
 pub(crate) fn load_of<'a>(part: &'a str, needs: &Needs) -> Load<'a> {
     let earlier = match part {
         READING | "player" => Vec::new(),
@@ -144,7 +148,7 @@ pub(crate) fn load_of<'a>(part: &'a str, needs: &Needs) -> Load<'a> {
     }
 }
 
-/// The measured visits, and one for each part.
+/// Returns the measured visits, and one visit for each part.
 pub(crate) fn loads(needs: &Needs) -> Vec<Load<'_>> {
     let mut loads: Vec<Load<'_>> = MEASURED.iter().map(Visit::load).collect();
     loads.extend(needs.keys().map(|part| load_of(part, needs)));
@@ -154,13 +158,17 @@ pub(crate) fn loads(needs: &Needs) -> Vec<Load<'_>> {
 /// Writes the files of each measured visit, with those loaded before it, for the browser tests.
 pub(crate) fn record(needs: &Needs) -> Result<()> {
     let all = |visit: &Visit| files(&[visit.after, visit.loads].concat().concat(), needs);
-    let visits: BTreeMap<_, _> = MEASURED.iter().map(|it| (it.name, all(it))).collect();
+    let visits: BTreeMap<_, _> = MEASURED
+        .iter()
+        .map(|visit| (visit.name, all(visit)))
+        .collect();
     let path = project::target().join("visits.json");
     let record = serde_json::json!({ "files": visits, "openVisitLimit": OPEN_VISIT_LIMIT });
     Ok(fs::write(path, record.to_string())?)
 }
 
-/// The names of the systems other than the default one, which are those of their first parts.
+/// Returns the names of the systems other than the default system. Each name is also the name of
+/// that system's first part.
 pub(crate) fn further_systems(needs: &Needs) -> impl Iterator<Item = &str> {
     let others = needs.keys().filter(|part| *part != PRESETS);
     others.filter_map(|part| part.strip_prefix("whole_"))

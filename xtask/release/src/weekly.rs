@@ -1,4 +1,8 @@
-//! `cargo xtask weekly`: the checks that take too long for every push, or that time alone can break.
+//! `cargo xtask weekly`: runs the checks that take too long for every push, or that can start to
+//! fail without any change to the code.
+//!
+//! These include soak tests with random scenarios, long property tests, mutation tests of the labs,
+//! and checks of the dependencies and of the oldest supported Rust.
 
 use crate::{cli, programs};
 use anyhow::{Context, Result, bail, ensure};
@@ -9,11 +13,13 @@ use std::time::{Duration, Instant};
 use xshell::cmd;
 use xtask::{project, tools};
 
-/// The test modules. The slow tier skips the last; the others have property tests that take a seed.
+/// The test modules to run. The first two have property tests that take a seed, and the last is
+/// skipped by the slow tier.
 const MODULES: [&str; 3] = ["scenarios::", "determinism::", "weekly::"];
 const CASES: u64 = 2000;
 const SOAK_MILLISECONDS: u64 = 120_000;
-/// Small batches locate a panic or a hang, neither of which prints its seed.
+/// The number of seeds in one batch. Small batches help to locate a panic or a hang, neither of
+/// which prints its seed.
 const BATCH: u64 = 200;
 const BATCH_TIMEOUT: Duration = Duration::from_secs(600);
 const CARGO_DENY: &str = "0.22.3";
@@ -102,6 +108,7 @@ pub(crate) fn run(step: WeeklyStep) -> Result<()> {
     }
 }
 
+/// Checks that the workspace and the wasm packages compile with the `rust-version` in `Cargo.toml`.
 fn oldest_rust(toolchain: Option<&str>) -> Result<()> {
     let shell = project::shell()?;
     let wasm = tools::WASM;
@@ -146,6 +153,7 @@ fn all(results: impl Iterator<Item = Result<()>>) -> Result<()> {
     bail!("these commands fail at commit {commit}:{failures}")
 }
 
+/// Runs batches of a soak `plan` with consecutive seeds, until the sample's time is up.
 fn soak(program: &Path, plan: &str, sample: &Sample) -> Result<()> {
     let end = Instant::now() + Duration::from_millis(sample.scale(SOAK_MILLISECONDS));
     let mut from = sample.seed;
@@ -163,7 +171,8 @@ fn soak(program: &Path, plan: &str, sample: &Sample) -> Result<()> {
     Ok(())
 }
 
-/// Runs the program quietly; an error has its output.
+/// Runs the program without printing its output, and kills it after [`BATCH_TIMEOUT`]. If the
+/// program fails, the error contains its output.
 fn run_batch(program: &Path, arguments: &str) -> Result<()> {
     let path = project::target().join("soak.log");
     let log = std::fs::File::create(&path)?;
@@ -190,6 +199,8 @@ fn run_batch(program: &Path, arguments: &str) -> Result<()> {
     Ok(())
 }
 
+/// Runs the tests of a module with the sample's seed and number of cases. Fails if the module has
+/// no tests.
 fn test(module: &str, sample: &Sample) -> Result<()> {
     let shell = project::shell()?;
     let Sample { seed, percent } = sample;

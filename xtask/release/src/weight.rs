@@ -9,11 +9,12 @@ use std::fs;
 use xtask::project;
 use xtask::site::Needs;
 
-/// A row of the table.
+/// A row in the table of download sizes.
 pub(crate) struct Row {
     name: String,
     files: BTreeSet<String>,
-    /// In gzipped bytes; `None` if the build lacks one of its files or parts.
+    /// The total size in gzipped bytes, or `None` if the build lacks one of the row's files or
+    /// parts.
     size: Option<usize>,
     limit: Option<usize>,
 }
@@ -31,7 +32,8 @@ pub(crate) fn weigh(needs: &Needs) -> Result<Vec<Row>> {
     }))
 }
 
-/// The measured visits, and then what each part adds to those that come before it.
+/// Returns a row for each measured visit, and then a row for what each part adds to the parts that
+/// precede it.
 fn rows(needs: &Needs, size_of: impl Fn(&str) -> Option<usize> + Sync) -> Vec<Row> {
     let row = |name: String, load: Load<'_>, limit| Row {
         name,
@@ -80,7 +82,8 @@ pub(crate) fn check(rows: &[Row]) -> Result<()> {
     Ok(())
 }
 
-/// A gzip file is a deflate stream between a header of ten bytes and a trailer of eight.
+/// Returns the gzipped size of `bytes`. A gzip file is a deflate stream between a header of ten
+/// bytes and a trailer of eight.
 fn gzipped(bytes: &[u8]) -> usize {
     miniz_oxide::deflate::compress_to_vec(bytes, 9).len() + 18
 }
