@@ -1,4 +1,7 @@
-//! Optimizes wasm modules for size with binaryen, and caches each output by its input.
+//! Optimises wasm modules for size with binaryen, and caches the results.
+//!
+//! The cache is keyed by a digest of the input module and of binaryen's configuration, so a rebuild
+//! optimises only the modules that have changed. Entries that go unused for a week are deleted.
 
 use crate::{project, site};
 use anyhow::{Result, ensure};
@@ -8,7 +11,7 @@ use std::path::{Path, PathBuf};
 use std::time::{Duration, SystemTime};
 use xshell::cmd;
 
-/// What decides the output besides the module: the options, and binaryen's version.
+/// The files that determine the output besides the module: binaryen's options and its version.
 pub const CONFIGURATION: [&str; 3] = [
     "xtask/src/shrink.mjs",
     "xtask/src/function-order.mjs",
@@ -28,7 +31,8 @@ pub fn shrink(files: &[PathBuf]) -> Result<()> {
     )
 }
 
-/// Replaces the files that `cache` knows by their stored output, and gives the others to `transform`.
+/// Replaces each file that is in `cache` by its stored output. The other files are passed to
+/// `transform`, which changes them in place, and are then added to the cache.
 fn cached(
     files: &[PathBuf],
     configuration: &[PathBuf],
@@ -56,18 +60,19 @@ fn cached(
         fs::rename(partial, entry)?;
     }
     for entry in fs::read_dir(cache)?.flatten() {
-        let used = entry.metadata().and_then(|it| it.modified());
-        if used.is_ok_and(|it| it + LIFETIME < SystemTime::now()) {
+        let used = entry.metadata().and_then(|metadata| metadata.modified());
+        if used.is_ok_and(|time| time + LIFETIME < SystemTime::now()) {
             let _ = fs::remove_file(entry.path());
         }
     }
     Ok(())
 }
 
+/// Runs binaryen on the files, in parallel.
 fn optimize(mut files: Vec<&PathBuf>) -> Result<()> {
     let size = |file: &Path| fs::metadata(file).map_or(0, |data| data.len());
     files.sort_by_key(|file| std::cmp::Reverse(size(file)));
-    // One process per core; round robin over the sorted files balances the load.
+    // Start one process per core. Dealing out the sorted files in turn balances the load.
     let workers = rayon::current_num_threads().min(files.len());
     (0..workers).into_par_iter().try_for_each(|worker| {
         let batch = files.iter().skip(worker).step_by(workers);
@@ -90,7 +95,7 @@ mod tests {
     #[test]
     fn only_a_new_input_or_configuration_is_optimized() {
         let folder = project::shell().unwrap().create_temp_dir().unwrap();
-        let [module, script, cache] = ["a", "b", "c"].map(|it| [folder.path().join(it)]);
+        let [module, script, cache] = ["a", "b", "c"].map(|name| [folder.path().join(name)]);
         for (input, options, misses) in [("x", "1", 1), ("y", "1", 1), ("x", "1", 0), ("x", "2", 1)]
         {
             fs::write(&module[0], input).unwrap();
@@ -98,7 +103,7 @@ mod tests {
             let output = [input, options].concat();
             let transform = |files: Vec<&PathBuf>| {
                 assert_eq!(files.len(), misses, "{output}");
-                Ok(files.iter().try_for_each(|it| fs::write(it, &output))?)
+                Ok(files.iter().try_for_each(|file| fs::write(file, &output))?)
             };
             cached(&module, &script, &cache[0], transform).unwrap();
             assert_eq!(fs::read_to_string(&module[0]).unwrap(), output);

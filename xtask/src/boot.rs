@@ -1,4 +1,8 @@
 //! Inlines the loader (`web/boot/`) and the still picture into `index.html`.
+//!
+//! The loader is the JavaScript that fetches the wasm, and the still picture is shown until the
+//! wasm has arrived. The loader also gets a JSON description of the build, which says where the
+//! program's files are.
 
 mod modules;
 
@@ -20,7 +24,7 @@ const STILL: &str = "<!-- The build inserts the still picture here. -->";
 pub enum Source<'a> {
     /// In files on a site.
     Site {
-        /// The relative URL of their folder, with a final slash.
+        /// The relative URL of the files' folder, with a final slash.
         parts: &'a str,
         /// The files of each split point.
         needs: &'a Needs,
@@ -34,12 +38,13 @@ pub enum Source<'a> {
     },
 }
 
-/// Completes the markup of `index.html`.
+/// Returns the markup of `index.html` with the loader, the description of the build and the still
+/// picture inserted.
 pub fn inline(html: &str, source: Source<'_>) -> Result<String> {
     for mark in [LOADER, STILL] {
         ensure!(html.contains(mark), "index.html lacks {mark}");
     }
-    // `web/boot/build.js` has the type of this object.
+    // `web/boot/build.js` declares the type of this object.
     let (entry, mut build) = match source {
         Source::Site {
             parts,
@@ -52,7 +57,10 @@ pub fn inline(html: &str, source: Source<'_>) -> Result<String> {
         Source::Single { home } => ("single.js", json!({ "home": home, "needs": {} })),
     };
     build["version"] = env!("CARGO_PKG_VERSION").into();
-    build["styles"] = site::feature_styles()?.into_iter().map(|it| it.0).collect();
+    build["styles"] = site::feature_styles()?
+        .into_iter()
+        .map(|file| file.0)
+        .collect();
     build["defaultSystem"] = default_system()?.into();
     build["stillPresets"] = serde_json::from_str(&read("generated/still-presets.json")?)?;
     build["views"] = serde_json::from_str(&read("generated/views.json")?)?;
@@ -68,19 +76,20 @@ pub fn inline(html: &str, source: Source<'_>) -> Result<String> {
     Ok(html.replace(LOADER, &scripts))
 }
 
-/// Each system's `name` and `title`, and the titles of its `presets` by their names.
+/// Returns each system's `name` and `title`, and the titles of its `presets` by their names.
 pub fn systems() -> Result<Vec<Value>> {
     Ok(serde_json::from_str(&read("generated/titles.json")?)?)
 }
 
-/// The name of the system that is always loaded, which is listed first.
+/// Returns the name of the system that is always loaded, which is listed first.
 pub(crate) fn default_system() -> Result<String> {
     let systems = systems()?;
     let name = systems.first().and_then(|system| system["name"].as_str());
     Ok(name.context("titles.json lists no system")?.into())
 }
 
-/// The titles of all systems and presets in one language, as `web/boot/run.js` reads them.
+/// Returns the titles of all systems and presets in one language, as the JSON that
+/// `web/boot/run.js` reads.
 pub(crate) fn titles(translations: &BTreeMap<String, String>) -> Result<Vec<u8>> {
     let translate = |title: &mut Value| {
         if let Some(translation) = title.as_str().and_then(|title| translations.get(title)) {

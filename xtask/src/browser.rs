@@ -1,4 +1,8 @@
-//! Finds or installs Chromium, Firefox and `WebKitGTK`, and runs scripts of `tests/browser/`.
+//! Finds or installs the browsers that the tests use: Chromium, Firefox and `WebKitGTK`.
+//!
+//! A browser counts as installed if a probe script can launch it. Otherwise it is downloaded into
+//! the project, or installed as a Debian package if this program runs as root. The submodule
+//! `runner` runs the test files in `tests/browser/`.
 
 mod runner;
 
@@ -11,9 +15,10 @@ use xshell::{Cmd, Shell, cmd};
 /// A browser, and how to install it.
 pub struct Browser {
     name: &'static str,
-    /// A script that launches and closes it; a downloaded browser may lack system libraries.
+    /// A script that launches and closes the browser. A launch is needed because a downloaded
+    /// browser may lack system libraries.
     probe_script: &'static str,
-    /// Node's arguments to download it into the project; empty if there is no download.
+    /// Node's arguments to download the browser into the project. Empty if there is no download.
     download_args: &'static [&'static str],
     /// Alternative sets of Debian packages, tried in order.
     packages: &'static [&'static [&'static str]],
@@ -77,7 +82,7 @@ pub fn install_for_slow_tier() -> Result<()> {
 const BROWSERS: &str = ".tools/browsers";
 
 impl Browser {
-    /// Whether the browser is installed and launches.
+    /// Returns whether the browser is installed and launches.
     fn is_available(&self, shell: &Shell) -> bool {
         let start = node(shell).args(["-e", self.probe_script]);
         start.quiet().ignore_stderr().run().is_ok()
@@ -117,7 +122,7 @@ fn apt_install(shell: &Shell, packages: &[&str]) -> Result<()> {
     Ok(())
 }
 
-/// A `node` command that finds the project's downloaded browsers.
+/// Returns a `node` command that finds the project's downloaded browsers.
 pub fn node(shell: &Shell) -> Cmd<'_> {
     with_browsers(cmd!(shell, "node"))
 }

@@ -16,7 +16,8 @@ const QUICK: [&str; 4] = [
     "schema.test.mjs",
     "smoke.test.mjs",
 ];
-/// The files that need another build than the development page, or another browser, or many minutes.
+/// The test files that only the slow tier runs. Each needs another build than the development page,
+/// another browser, or many minutes.
 pub(crate) const SLOW_ONLY: [&str; 21] = [
     "deaths",
     "determinism",

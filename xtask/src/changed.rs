@@ -1,4 +1,8 @@
-//! `cargo xtask test changed`: the checks of the paths that differ from a commit.
+//! `cargo xtask test changed`: runs only the checks that concern the paths that differ from a
+//! commit.
+//!
+//! Git lists the changed paths, and a [`Plan`] maps them to lint steps, Rust tests and browser
+//! tests. The cheap checks run first, so that a failure shows early.
 
 mod plan;
 
@@ -9,13 +13,14 @@ use xshell::cmd;
 use xtask::costs::cargo_test;
 use xtask::project;
 
-/// What `cargo xtask test` calls these checks.
+/// The name of these checks in `cargo xtask test`.
 pub(crate) const NAME: &str = "changed";
 
-/// Checks what differs from a commit, files that git does not know yet included.
+/// Checks the files that differ from `commit`, including untracked files. With `keep_going`, a
+/// failure does not stop the later checks.
 pub(crate) fn test(commit: &str, keep_going: bool) -> Result<()> {
     let shell = project::shell()?;
-    // A moved file is a change of both its places.
+    // With `--no-renames`, a moved file counts as a change of both its paths.
     let known = cmd!(shell, "git diff --name-only --no-renames -z {commit} --").read();
     let known = known.with_context(|| format!("cannot compare with {commit}"))?;
     let new = cmd!(shell, "git ls-files --others --exclude-standard -z").read()?;
@@ -57,7 +62,8 @@ pub(crate) fn test_paths(paths: &[&str], keep_going: bool) -> Result<()> {
     Ok(())
 }
 
-/// For each call of `cargo test`, its targets and its filters.
+/// Returns the targets and the filters for each call of `cargo test`, in the order in which to run
+/// them.
 fn rust_selections(plan: &Plan) -> Vec<(String, String)> {
     let mut all = Vec::new();
     for program in plan
@@ -72,7 +78,8 @@ fn rust_selections(plan: &Plan) -> Vec<(String, String)> {
         all.push(("--test it".into(), filters.collect()));
     }
     if !plan.libraries.is_empty() {
-        // They are nearer to the change than the programs across systems, so they fail sooner.
+        // Unit tests are nearer to the change than the test programs that span systems, so they go
+        // first and fail sooner.
         let selection = unit_tests::selection(&plan.libraries);
         all.insert(plan.systems.len(), (selection, String::new()));
     }
@@ -82,7 +89,7 @@ fn rust_selections(plan: &Plan) -> Vec<(String, String)> {
     all
 }
 
-/// Runs the quick tests and the gate's, with every preset and seed of the changed systems.
+/// Runs the quick tests and those of the gate, with every preset and seed of the changed systems.
 fn rust_tests(plan: &Plan, targets: &str, filters: &str) -> Result<()> {
     let shell = project::shell()?;
     let arguments = format!(

@@ -1,8 +1,9 @@
-//! What the checks cost: the wall and CPU seconds of each step, and of its parts.
+//! Records what the checks cost: the wall and CPU seconds of each step, and of the step's parts.
 //!
-//! Each step has a file in `target/costs/`, which holds its last run. A program adds its row there
-//! by running under `xtask measure`, so that programs which run together are measured apart.
-//! Cargo runs each compiler under xtask too, whichever tool of the step has started the build.
+//! Each step has a file in `target/costs/`, which holds the rows of its last run. A program adds
+//! its row by running under `xtask measure`, so that programs that run at the same time are
+//! measured separately. Cargo also runs each compiler under xtask, as a `RUSTC_WRAPPER`, whichever
+//! tool of the step has started the build.
 
 mod cpu;
 mod long_tests;
@@ -22,13 +23,13 @@ use xshell::{Cmd, Shell, cmd};
 
 /// The name of the step that is running.
 static STEP: Mutex<String> = Mutex::new(String::new());
-/// The part that stands for a whole step, its builds included.
+/// The name of the part that stands for a whole step, including its builds.
 const WHOLE: &str = "(whole step)";
-/// How the name of a part begins if it is a run of the compiler.
+/// The prefix of a part's name if the part is a run of the compiler.
 const COMPILE: &str = "compile ";
-/// A test or a crate gets a row of its own if it takes more seconds than this.
+/// A test or a crate gets a row of its own if it takes more than this many seconds.
 const LONG: f64 = 5.0;
-/// Tells the compiler's wrapper the name of the step.
+/// The environment variable that tells the compiler's wrapper the name of the step.
 const STEP_VARIABLE: &str = "QUORUMSCOPE_STEP";
 
 fn folder() -> PathBuf {
@@ -50,6 +51,7 @@ fn running_step() -> String {
     STEP.lock().unwrap_or_else(PoisonError::into_inner).clone()
 }
 
+/// Calls `run`, and appends its wall and CPU time to the step's file.
 fn record<T>(step: &str, part: &str, run: impl FnOnce() -> Result<T>) -> Result<T> {
     let start = Instant::now();
     let before = cpu::seconds();
@@ -61,7 +63,7 @@ fn record<T>(step: &str, part: &str, run: impl FnOnce() -> Result<T>) -> Result<
 
 fn append(step: &str, part: &str, wall: f64, cpu: Option<f64>) -> Result<()> {
     let cpu = cpu.map_or("-".into(), |seconds| format!("{seconds:.2}"));
-    // A single write, because two programs may end together.
+    // Use a single write, because two programs may finish at the same time.
     let row = format!("{wall:.2}\t{cpu}\t{step}\t{part}\n");
     let mut file = File::options().append(true).open(file(step))?;
     Ok(file.write_all(row.as_bytes())?)
@@ -80,7 +82,8 @@ pub(crate) fn record_browser_tests(file: &str, report: &str) -> Result<()> {
     record_tests(&running_step(), file, report)
 }
 
-/// `xtask measure`: runs a command as a part of a step. Without a name, it is Cargo's test program.
+/// `xtask measure`: runs a command as a part of a step, and exits with the command's status.
+/// Without a `name`, the command is taken to be a test program of Cargo's.
 pub fn measure(step: &str, name: Option<String>, words: &[String]) -> Result<()> {
     let (program, arguments) = words.split_first().context("no command")?;
     let target = target_name(program).filter(|_| name.is_none());
@@ -101,13 +104,14 @@ pub fn measure(step: &str, name: Option<String>, words: &[String]) -> Result<()>
     exit_with(record(step, &name, || cpu::with_descendants(run))?, &name)
 }
 
-/// Cargo tells a failure from a crash by the exit code.
+/// Exits with the same code as the measured command, because Cargo uses the code to tell a failure
+/// from a crash.
 fn exit_with(status: ExitStatus, name: &str) -> Result<()> {
     std::process::exit(status.code().with_context(|| format!("{name}: {status}"))?)
 }
 
-/// Lets the builds of a shell count for the running step, unless the user has chosen a compiler or
-/// a wrapper. Cargo rebuilds nothing because of a wrapper.
+/// Makes the builds of a shell count towards the running step, unless the user has chosen a
+/// compiler or a wrapper. Setting a wrapper does not make Cargo rebuild anything.
 pub(crate) fn configure(shell: &Shell) {
     let step = running_step();
     let choices = ["RUSTC", "RUSTC_WRAPPER", "RUSTC_WORKSPACE_WRAPPER"];
@@ -137,25 +141,28 @@ pub fn wrap_compiler() -> Result<()> {
     exit_with(record(&step, &name, run)?, &name)
 }
 
-/// The name of a test program, without Cargo's hash. The programs of rustdoc have none.
+/// Returns the name of a test program, without Cargo's hash. Returns `None` for the programs of
+/// rustdoc, which have no hash.
 fn target_name(program: &str) -> Option<&str> {
     let stem = Path::new(program).file_stem()?.to_str()?;
     stem.rsplit_once('-').map(|(name, _)| name)
 }
 
-/// Not `current_exe`, whose file is replaced if a source of xtask is edited meanwhile.
+/// Returns the path of this program. `current_exe` is unsuitable, because its file is replaced if a
+/// source of xtask is edited meanwhile.
 fn xtask() -> String {
     project::target().join("debug/xtask").display().to_string()
 }
 
-/// The words before a command that measure it as a part of the running step.
+/// Returns the words to put before a command, so that it is measured as a part of the running step.
 pub(crate) fn runner(name: Option<&str>) -> Vec<String> {
     let mut words = vec![xtask(), "measure".into(), running_step()];
     words.extend(name.into_iter().chain(["--"]).map(String::from));
     words
 }
 
-/// `cargo test` with these arguments, separated by spaces, and with each test program measured.
+/// Returns a `cargo test` command with these space-separated arguments, which measures each test
+/// program.
 pub fn cargo_test<'a>(shell: &'a Shell, arguments: &str) -> Cmd<'a> {
     eprintln!("$ cargo test {arguments}");
     let runner = serde_json::Value::from(runner(None));
@@ -167,7 +174,7 @@ pub fn cargo_test<'a>(shell: &'a Shell, arguments: &str) -> Cmd<'a> {
     command.args(arguments.split_whitespace()).quiet()
 }
 
-/// Prints the last run of these steps; of all steps if none is named.
+/// Prints the costs of the last run of these steps, or of all steps if none is named.
 pub fn print(steps: &[&str]) -> Result<()> {
     let files = match steps {
         [] => project::shell()?

@@ -1,4 +1,7 @@
-//! The development build of the page: one module, without LTO or binaryen.
+//! Makes the development build of the page, which is a single module without LTO or binaryen.
+//!
+//! This build has every feature, but is large and slow. `cargo xtask serve` and the quick browser
+//! tests use it.
 
 use anyhow::{Result, ensure};
 use std::fs;
@@ -17,7 +20,8 @@ pub(crate) const NOTICE: &str = "This is a development build: it has every featu
 /// The names of the page's module, and of the module for exports and imports.
 const MODULES: [&str; 2] = ["quorumscope-web", "worker"];
 
-/// Where `serve` and the tests keep this build, so that it never replaces the page in `dist/`.
+/// Returns the folder in which `serve` and the tests keep this build, so that it never replaces the
+/// page in `dist/`.
 pub(crate) fn folder() -> PathBuf {
     project::target().join("draft-page")
 }
@@ -26,10 +30,11 @@ fn parts() -> PathBuf {
     project::target().join("draft-parts")
 }
 
-/// Builds the page for a server, in a process of its own. Generating the bindings takes gigabytes,
-/// which the allocator would keep for as long as the server runs.
+/// Builds the page for a server, in a separate process. Generating the bindings takes gigabytes,
+/// which the allocator would otherwise keep for as long as the server runs.
 pub(crate) struct Builder {
-    /// This program. It is looked up once, because Linux loses its path when Cargo rebuilds it.
+    /// The path of this program. The path is looked up once, because Linux loses it when Cargo
+    /// rebuilds the program.
     program: PathBuf,
     watch: bool,
 }
@@ -40,7 +45,7 @@ impl Builder {
         Ok(Self { program, watch })
     }
 
-    /// Builds the page into [`folder`]: `always`, or only if it is stale.
+    /// Builds the page into [`folder`]. Unless `always` is set, a build that is up to date is kept.
     pub(crate) fn build(&self, always: bool) -> Result<()> {
         let mut command = Command::new(&self.program);
         command.arg("draft");

@@ -1,4 +1,6 @@
-//! The gate's share of the slow tier's tests, which `tests/gate.json` selects.
+//! Runs the tests of the gate, which is the share of the slow tier that `tests/gate.json` selects.
+//!
+//! That file lists the Rust tests to skip and the browser tests to run.
 
 use crate::steps;
 use anyhow::{Context, Result};
@@ -18,12 +20,13 @@ fn section(name: &str) -> Result<Section> {
         .with_context(|| format!("{FILE} lacks {name}"))
 }
 
-/// Runs the exhaustive Rust tests that are not left to the slow tier. So a new one is in the gate.
+/// Runs the exhaustive Rust tests, except those that are left to the slow tier. A new test is
+/// therefore in the gate by default.
 pub(crate) fn rust() -> Result<()> {
     steps::exhaustive_tests(&project::shell()?, &skips()?)
 }
 
-/// The arguments of a test program that leave out the tests of the slow tier alone.
+/// Returns the arguments that make a test program skip the tests that only the slow tier runs.
 pub(crate) fn skips() -> Result<Vec<String>> {
     let names = section("rust_skipped")?.into_values().flatten();
     Ok(names.map(|name| format!("--skip={name}")).collect())
@@ -64,7 +67,7 @@ mod tests {
             let listed = selections(&Section::from_iter(all.remove_entry(&feature)));
             let own = subjects::browser_files(&feature).unwrap();
             assert!(
-                listed.iter().any(|it| own.contains(&it.file)),
+                listed.iter().any(|selection| own.contains(&selection.file)),
                 "{FILE} needs a test of {feature}, from {own:?}"
             );
         }

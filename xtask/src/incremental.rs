@@ -1,8 +1,9 @@
-//! Spares someone who only runs the project the incremental cache, which costs a first build about
-//! a fifth of its time.
+//! Turns off Cargo's incremental cache for someone who only runs the project. The cache costs a
+//! first build about a fifth of its time.
 //!
 //! Cargo's own commands, `serve --watch` and the tests of a change or a system always use the
-//! cache. Once it exists, the code is being edited, and every task shares that build.
+//! cache. Once the cache exists, the code is evidently being edited, so every task shares that
+//! build.
 
 use crate::{project, tools};
 use std::path::Path;
@@ -13,13 +14,14 @@ const VARIABLE: &str = "CARGO_INCREMENTAL";
 
 static IS_OFF: AtomicBool = AtomicBool::new(false);
 
-/// Turns the cache off for the commands of this task, unless it exists or the user has chosen.
+/// Turns the cache off for the commands of this task, unless the cache exists or the user has set
+/// `CARGO_INCREMENTAL`.
 pub fn skip_unless_editing() {
     let is_wanted = std::env::var_os(VARIABLE).is_some() || has_cache(&project::target());
     IS_OFF.store(!is_wanted, Ordering::Relaxed);
 }
 
-/// Passes that choice to the commands of a shell.
+/// Passes the choice of [`skip_unless_editing`] on to the commands of a shell.
 pub(crate) fn configure(shell: &Shell) {
     if IS_OFF.load(Ordering::Relaxed) {
         shell.set_var(VARIABLE, "0");

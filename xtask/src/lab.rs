@@ -14,12 +14,12 @@ pub const POLYFILLS: &str = "polyfills.txt";
 pub const EDITOR: &str = "editor.js";
 /// The file with the outlines of the land.
 pub const LAND: &str = "land.bin";
-/// The file with the licences of all four.
+/// The file with the licences of the engine, the polyfills, the editor and the land.
 pub const LICENCES: &str = "lab-licences.txt";
 /// The copyright notices that the engine's package omits.
 const NOTICE: &str = include_str!("../quickjs-notice.txt");
 
-/// The files that run programs, and their licence notices.
+/// Returns the files that run users' programs, and their licence notices.
 pub fn engine() -> Result<(Vec<site::File>, String)> {
     let root = project::root();
     let scratch = project::target().join("quickjs");
@@ -36,7 +36,7 @@ pub fn engine() -> Result<(Vec<site::File>, String)> {
     Ok((files, licences))
 }
 
-/// The file of the land, and its licence notice.
+/// Returns the file with the outlines of the land, and its licence notice.
 pub fn land() -> Result<(site::File, String)> {
     tools::npm_packages()?;
     let shell = project::shell()?;
@@ -45,7 +45,7 @@ pub fn land() -> Result<(site::File, String)> {
     Ok(((LAND.into(), shell.read_binary_file(file)?), licence))
 }
 
-/// Writes these files and their licences into `folder`.
+/// Writes all files that are made from npm's packages, and their licences, into `folder`.
 pub fn build(folder: &Path) -> Result<()> {
     tools::npm_packages()?;
     let (mut files, licences) = engine()?;

@@ -4,7 +4,7 @@ use anyhow::{Result, ensure};
 use std::fs;
 use std::path::Path;
 
-/// What a deployment adds to the site after the build.
+/// The names that a deployment adds to the site after the build, which a lesson must not use.
 const RESERVED: [&str; 5] = [
     crate::manual::FOLDER,
     "presets",

@@ -1,4 +1,8 @@
 //! The project's task runner: `cargo xtask serve | build | test | setup | …`.
+//!
+//! This file parses the command line and dispatches each task to its module. Tasks that need the
+//! shipped page are forwarded to the release tools in `xtask/release/`, which are compiled only
+//! when they are needed.
 
 mod browser_tests;
 mod changed;
@@ -92,7 +96,7 @@ enum Task {
     },
     /// Write a small system into core/systems/, and register it
     NewSystem {
-        /// Its name in scenarios and links: lower-case letters and digits
+        /// The system's name in scenarios and links: lower-case letters and digits
         name: String,
     },
     /// Rewrite what is generated from a system: goldens, the reference, stills and stored links
@@ -182,7 +186,8 @@ fn main() -> ExitCode {
     }
 }
 
-/// Whether a task is one that is repeated after each edit.
+/// Returns whether a task is typically repeated after each edit, and so benefits from the
+/// incremental cache.
 fn is_for_editing(task: &Task) -> bool {
     match task {
         Task::Serve { watch, .. } | Task::Draft { watch, .. } => *watch,
@@ -254,6 +259,7 @@ fn run_task(task: Task) -> Result<()> {
     }
 }
 
+/// Returns the named steps, or else the steps of the chosen tier.
 fn chosen_steps(names: &[String], gate: bool, slow: bool) -> Vec<&str> {
     match names {
         [] if gate => steps::GATE.into(),
@@ -327,7 +333,7 @@ mod tests {
                     names, gate, slow, ..
                 } = parse(call).expect(call)
                 {
-                    missing.retain(|it| !chosen_steps(&names, gate, slow).contains(it));
+                    missing.retain(|step| !chosen_steps(&names, gate, slow).contains(step));
                 }
             }
             assert_eq!(missing, [""; 0], "{file}");

@@ -8,7 +8,7 @@ use xshell::cmd;
 /// The manual's folder, beside the page.
 pub const FOLDER: &str = "manual";
 
-/// The element of `index.html` by which the page's help knows that the manual is there.
+/// The element of `index.html` that tells the page's help that the manual is available.
 pub(crate) const LINK: &str = r#"<link rel="help" href="manual/">"#;
 
 /// Builds the manual into the folder of a site, and links the page to it.

@@ -1,4 +1,7 @@
-//! Compiles the page's wasm modules, generates their bindings and optimizes them.
+//! Compiles the page's wasm modules, generates their JavaScript bindings, and optimises them.
+//!
+//! [`page`] runs Cargo for a [`Variant`] and a [`Profile`]. [`bind`] then runs wasm-bindgen on a
+//! compiled module, and for a release also shortens its import names and runs binaryen.
 
 use crate::{binaryen, imports, project, tools};
 use anyhow::Result;
@@ -28,7 +31,7 @@ pub enum Profile {
 }
 
 impl Profile {
-    /// Its name in `Cargo.toml`.
+    /// Returns the profile's name in `Cargo.toml`.
     fn name(self) -> &'static str {
         match self {
             Self::Draft => "dev",
@@ -36,7 +39,7 @@ impl Profile {
         }
     }
 
-    /// The path of a module that cargo built with this profile.
+    /// Returns the path of a module that Cargo has built with this profile.
     fn output(self, file: &str) -> PathBuf {
         let folder = match self {
             Self::Draft => "debug",
@@ -51,7 +54,7 @@ impl Profile {
 pub enum Variant {
     /// With split points, so that its parts load on demand.
     Split,
-    /// One module with every system.
+    /// A single module with every system.
     Whole,
     /// As `Whole`, plus the Echo system of the tests.
     WithEcho,
@@ -128,12 +131,13 @@ pub fn bind(
         .keep_debug(profile == Profile::Release)
         .typescript(false);
     bindgen.omit_default_module_path(false);
-    // Function names are half of a draft, and a single file inflates all of it at each start.
+    // Function names make up half of a draft, and the single-file page would have to decompress
+    // them at each start.
     bindgen.remove_name_section(profile == Profile::Draft && matches!(glue, Glue::Global(_)));
     let mut output = bindgen.input_path(wasm).out_name(name).generate_output()?;
     if profile == Profile::Draft {
         output.emit(folder)?;
-        // Freeing the module's millions of instructions takes a second.
+        // Freeing the module's millions of instructions takes a second, so do it in the background.
         std::thread::spawn(move || drop(output));
         return Ok(());
     }

@@ -1,8 +1,8 @@
-//! `cargo xtask new-system`: writes a system's crate, and registers it.
+//! `cargo xtask new-system`: writes a new system's crate, and registers it.
 //!
 //! The protocol is a copy of Echo, which every test build compiles. `xtask/templates/` has the
-//! declarations and presets that a system needs in this repository. All files are made in memory first, so a refusal
-//! changes nothing.
+//! declarations and presets that a system needs in this repository. All files are first built in
+//! memory, so that a refusal changes nothing on disk.
 
 mod name;
 mod registration;
@@ -18,7 +18,7 @@ use xtask::project;
 
 /// A file to write.
 struct NewFile {
-    /// Its path from the workspace root.
+    /// The file's path from the workspace root.
     path: String,
     text: String,
 }
@@ -52,11 +52,13 @@ docs/maintainers/system-crates.md has the rest.",
     Ok(())
 }
 
-/// Updates what tools derive from the sources.
+/// Updates the files that tools derive from the sources: the lock file, the formatting and the
+/// generated files.
 fn complete(shell: &Shell, name: &Name) -> Result<()> {
-    // The other commands are `--locked`.
+    // Update the lock file first, because the other commands run with `--locked`.
     cmd!(shell, "cargo update --workspace --offline").run()?;
-    // The name decides the order of imports and the length of lines.
+    // The name affects the order of imports and the length of lines, so the copied code must be
+    // reformatted.
     let package = name.package();
     cmd!(
         shell,
@@ -66,7 +68,7 @@ fn complete(shell: &Shell, name: &Name) -> Result<()> {
     regenerate::run(&name.0)
 }
 
-/// A packaged crate holds the licences, so its folder has them.
+/// Links the licence files into the crate's folder, since a packaged crate must contain them.
 fn link_licences(folder: &Path) -> Result<()> {
     for licence in ["LICENSE-APACHE", "LICENSE-MIT"] {
         let original = Path::new("../../..").join(licence);
@@ -78,7 +80,8 @@ fn link_licences(folder: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Replaces the one occurrence of `old`. Any other number means that the text has changed shape.
+/// Replaces the only occurrence of `old`. Fails for any other number of occurrences, which means
+/// that the text has changed shape.
 fn replace_once(text: &str, old: &str, new: &str) -> Result<String> {
     let count = text.matches(old).count();
     ensure!(count == 1, "expected {old:?} once, and found {count}");

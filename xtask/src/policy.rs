@@ -1,13 +1,16 @@
-//! The content security policy: what the page may load and run, written into the page itself.
+//! Writes the content security policy, which says what the page may load and run, into the page
+//! itself.
 //!
-//! It is a `meta` element, so it applies on every host, in the single-file page, on the development
-//! server and in the browser tests. It does not restrict framing: anyone may embed the page.
+//! The policy is a `meta` element, so it applies on every host, in the single-file page, on the
+//! development server and in the browser tests. It does not restrict framing, so anyone may embed
+//! the page.
 
 use anyhow::{Context, Result};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use sha2::{Digest, Sha256};
 
-/// The element after which the policy goes: it must come before anything that it governs.
+/// The element after which the policy is inserted. The policy must come before anything that it
+/// governs.
 const CHARSET_TAG: &str = "<meta charset=\"utf-8\"";
 
 /// Inserts the policy into a page, allowing each inline script by its hash.
@@ -33,6 +36,7 @@ pub fn with_origin(html: &str, url: &str) -> String {
     html.replace(&named, bare).replace(bare, &named)
 }
 
+/// Returns the policy for a page, with the hash of each of the page's inline scripts.
 fn policy(html: &str) -> String {
     let hashes: String = inline_scripts(html)
         .map(|script| {
@@ -61,7 +65,7 @@ fn policy(html: &str) -> String {
     .join("; ")
 }
 
-/// The bodies of the scripts that have no `src`.
+/// Returns the bodies of the scripts that have no `src`.
 fn inline_scripts(html: &str) -> impl Iterator<Item = &str> {
     html.split("<script").skip(1).filter_map(|rest| {
         let (tag, body) = rest.split_once('>')?;

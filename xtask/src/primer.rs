@@ -1,7 +1,8 @@
-//! The primer: `primer/index.md` as a static page in each language.
+//! Builds the primer, by rendering `primer/index.md` as a static page in each language.
 //!
 //! The text needs no compiled core, so every build has it. Only the shipped build has the figures'
-//! stills, which `xtask/course` draws; elsewhere a figure is empty until it has loaded.
+//! still images, which `xtask/course` draws. In other builds, a figure is empty until it has
+//! loaded.
 
 mod blocks;
 pub mod gallery;
@@ -18,13 +19,14 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
-/// Its folder, in the repository and in the site.
+/// The primer's folder, in the repository and in the site.
 pub const FOLDER: &str = "primer";
-/// The source of its texts.
+/// The Markdown source of the primer.
 pub(crate) const SOURCE: &str = "primer/index.md";
-/// The end of the name of a language's file of stills: a JSON object, from a figure's link to its forms.
+/// The suffix of a language's file of stills. That file is a JSON object that maps each figure's
+/// link to the figure's forms.
 pub(crate) const STILLS: &str = "-primer.json";
-/// What the page says besides the Markdown.
+/// The texts on the page that do not come from the Markdown.
 const LABELS: [&str; 20] = [
     "Primer",
     "Explore",
@@ -51,7 +53,7 @@ const LABELS: [&str; 20] = [
 /// The primer in one language.
 struct Edition {
     code: String,
-    /// The translations, by their English.
+    /// The translations, keyed by their English text.
     words: BTreeMap<String, String>,
     /// The forms of each figure, by its link: see `xtask/course/src/primer.rs`.
     stills: BTreeMap<String, Value>,
@@ -73,7 +75,7 @@ impl Edition {
     }
 }
 
-/// The path of a language's page from the site's root.
+/// Returns the path of a language's page from the site's root.
 #[must_use]
 pub fn path(language: &str) -> String {
     in_language(FOLDER, language)
@@ -86,7 +88,7 @@ fn in_language(folder: &str, language: &str) -> String {
     }
 }
 
-/// A field of what `xtask/course` has written.
+/// Returns a string field of an object that `xtask/course` has written, or an empty string.
 fn field<'a>(object: &'a Value, name: &str) -> &'a str {
     object[name].as_str().unwrap_or_default()
 }
@@ -103,13 +105,14 @@ fn style(files: &[&str]) -> Result<String> {
     Ok(String::from_iter(boot::code_lines(&sheets)))
 }
 
-/// The codes of its languages, English first.
+/// Returns the codes of the primer's languages, English first.
 pub fn languages() -> Result<Vec<String>> {
     let others = words::files()?.into_iter().map(|(code, _)| code);
     Ok(std::iter::once("en".into()).chain(others).collect())
 }
 
-/// Writes its folder into a site. `stills` are the files that `xtask/course` has made, if any.
+/// Writes the primer's folder into a site. `stills` are the files that `xtask/course` has made, if
+/// any.
 pub fn write(site: &Path, stills: &[File]) -> Result<()> {
     let shell = project::shell()?;
     for (name, bytes) in files(stills)? {
@@ -118,8 +121,8 @@ pub fn write(site: &Path, stills: &[File]) -> Result<()> {
     write_pictures(site, stills)
 }
 
-/// Writes the pictures that only other sites show: that of link previews, and the stills for notes.
-/// The folder of the primer must exist.
+/// Writes the pictures that only other sites show: the picture for link previews, and the stills
+/// for readers' notes. The folder of the primer must exist.
 pub(crate) fn write_pictures(site: &Path, stills: &[File]) -> Result<()> {
     for code in languages()? {
         for figure in Edition::of(&code, stills)?.stills.values() {
@@ -130,7 +133,7 @@ pub(crate) fn write_pictures(site: &Path, stills: &[File]) -> Result<()> {
     Ok(project::shell()?.copy_file(picture, site.join(FOLDER))?)
 }
 
-/// Its pages and its script, by their paths from the site's root.
+/// Returns the primer's pages and script, by their paths from the site's root.
 pub(crate) fn files(stills: &[File]) -> Result<Vec<File>> {
     let source = read("index.md")?;
     let blocks = blocks::parse(&source).context(SOURCE)?;
@@ -148,11 +151,11 @@ pub(crate) fn files(stills: &[File]) -> Result<Vec<File>> {
 /// A text to translate.
 pub(crate) struct PrimerText {
     pub(crate) english: String,
-    /// Whether it names an idea, which the page's search lists too.
+    /// Whether the text names an idea, which the page's search lists too.
     pub(crate) is_listed: bool,
 }
 
-/// All of its texts.
+/// Returns all texts of the primer that need a translation.
 pub(crate) fn texts() -> Result<Vec<PrimerText>> {
     let source = read("index.md")?;
     let blocks = blocks::parse(&source).context(SOURCE)?;

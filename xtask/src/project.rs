@@ -1,16 +1,16 @@
-//! The project's paths, and a shell in its root.
+//! Locates the project's folders, and runs commands and the project's own tools in its root.
 
 use anyhow::Result;
 use std::path::{Path, PathBuf};
 use xshell::{Shell, cmd};
 
-/// The workspace root.
+/// Returns the workspace root.
 pub fn root() -> PathBuf {
     let here = Path::new(env!("CARGO_MANIFEST_DIR"));
     here.parent().unwrap_or(here).to_path_buf()
 }
 
-/// A shell whose working directory is the workspace root.
+/// Returns a shell whose working directory is the workspace root.
 pub fn shell() -> Result<Shell> {
     let shell = Shell::new()?;
     shell.change_dir(root());
@@ -35,7 +35,8 @@ pub fn write_chapters(folder: &Path, is_published: bool) -> Result<()> {
     if is_published {
         return course_tool(&[folder]);
     }
-    // The gate draws no stills, so the tests' build of the core and the model spares another.
+    // The gate draws no stills, so it can reuse the tests' build of the core and the model instead
+    // of making another.
     Ok(shell()?
         .cmd(test_build("xtask-course")?)
         .arg(folder)
@@ -72,17 +73,18 @@ pub fn test_build(program: &str) -> Result<PathBuf> {
     Ok(target().join("debug").join(program))
 }
 
-/// The folder of the built site.
+/// Returns the folder of the built site.
 pub fn dist() -> PathBuf {
     root().join("dist")
 }
 
-/// The folder of the release artifacts.
+/// Returns the folder of the release artifacts.
 pub fn release() -> PathBuf {
     root().join("release")
 }
 
-/// Cargo's target directory, found from this executable's path in its `debug` folder.
+/// Returns Cargo's target directory, which is found from this executable's path in its `debug`
+/// folder.
 pub fn target() -> PathBuf {
     let exe = std::env::current_exe().unwrap_or_default();
     exe.ancestors()

@@ -1,11 +1,14 @@
 //! `cargo xtask regenerate`: rewrites the files that are generated from a system.
+//!
+//! These files are written by the tests that normally compare them, so this task runs those tests
+//! with `UPDATE_GOLDENS` set.
 
 use crate::unit_tests;
 use anyhow::Result;
 use xshell::cmd;
 use xtask::project;
 
-/// The tests of the programs `it` and `cli` that write such files, as filters.
+/// Filters for the tests in the programs `it` and `cli` that write generated files.
 const INTEGRATION_TESTS: [&str; 5] = [
     "goldens::",
     "reference::",
@@ -14,7 +17,8 @@ const INTEGRATION_TESTS: [&str; 5] = [
     "the_table_of_every_system_is_unchanged",
 ];
 
-/// Those of the page and its model. The last three take minutes, unless `SYSTEMS` selects one system.
+/// Filters for the unit tests of the page and its model that write generated files. The last three
+/// take minutes, unless `SYSTEMS` selects one system.
 const UNIT_TESTS: [&str; 5] = [
     "the_names_of_the_buttons_are_unchanged",
     "page::stills::",
@@ -32,7 +36,8 @@ pub(crate) fn run(system: &str) -> Result<()> {
     shell.set_var("SYSTEMS", system);
     let libraries = unit_tests::selection(&["quorumscope-model".to_owned()]);
     for (targets, filters) in [
-        // With a mistake in a preset, all others fail without naming its line.
+        // Check the presets first. With a mistake in a preset, all other tests fail without naming
+        // its line.
         (
             "--test it",
             &["presets::every_file_opens_as_its_preset"][..],

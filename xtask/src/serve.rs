@@ -1,4 +1,7 @@
-//! A static file server for viewing the page on localhost.
+//! `cargo xtask serve`: builds the page, and serves it on localhost with a small static file
+//! server.
+//!
+//! With `--watch`, the page is rebuilt when a source changes, and the browser reloads it.
 
 use crate::draft;
 use crate::watch::Watch;
@@ -19,7 +22,8 @@ const THREADS: usize = 4;
 
 /// Builds the page and serves it until stopped; with `watch`, rebuilds it after each change.
 pub(crate) fn serve(port: Option<u16>, watch: bool, release: bool) -> Result<()> {
-    // A port that is taken is reported before the build, not minutes later.
+    // Listen first, so that a port that is taken is reported before the build and not minutes
+    // later.
     let server = listen(port)?;
     let builder = draft::Builder::new(watch)?;
     let watch = watch.then(|| Watch::start(&builder)).transpose()?;
@@ -27,7 +31,8 @@ pub(crate) fn serve(port: Option<u16>, watch: bool, release: bool) -> Result<()>
         project::release_tools(["fresh"])?;
         project::dist()
     } else {
-        // A page that is current may lack the incremental cache, for which the first edit would wait.
+        // When watching, build even if the page is current. It may lack the incremental cache, for
+        // which the first edit would then wait.
         builder.build(watch.is_some())?;
         println!("\n{}\n", draft::NOTICE);
         draft::folder()
@@ -79,6 +84,7 @@ const HEADERS: [&str; 6] = [
     "X-Content-Type-Options: nosniff",
 ];
 
+/// Answers a GET or HEAD request with a file from `folder`.
 fn respond(request: Request, folder: &Path, watch: Option<&Watch>) -> std::io::Result<()> {
     let found = resolve(request.url()).and_then(|path| {
         let stored = || fs::read(folder.join(&path)).ok();
@@ -92,7 +98,7 @@ fn respond(request: Request, folder: &Path, watch: Option<&Watch>) -> std::io::R
         _ => ("405 Method Not Allowed", "text/plain", Vec::new()),
     };
     let with_body = *request.method() != Method::Head;
-    // The library's own responses drop the Connection header.
+    // Write the response by hand, because the library's own responses drop the Connection header.
     let mut out = request.into_writer();
     let headers = HEADERS.join("\r\n");
     let length = body.len();
@@ -106,7 +112,8 @@ fn respond(request: Request, folder: &Path, watch: Option<&Watch>) -> std::io::R
     out.flush()
 }
 
-/// The file behind a request's target, or nothing if it points outside the folder.
+/// Returns the relative path that a request's target names, or `None` if the target points outside
+/// the served folder.
 fn resolve(target: &str) -> Option<PathBuf> {
     let path = target.split(['?', '#']).next()?.strip_prefix('/')?;
     let mut path = percent_decode_str(path).decode_utf8().ok()?.into_owned();
@@ -123,7 +130,7 @@ fn resolve(target: &str) -> Option<PathBuf> {
     inside.then_some(path)
 }
 
-/// A file's MIME type.
+/// Returns a file's MIME type.
 fn mime(file: &Path) -> &'static str {
     match file
         .extension()

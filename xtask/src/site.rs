@@ -1,8 +1,9 @@
-//! Assembles the static site. `index.html` lists its assets in `data-trunk` links, which Trunk also
-//! reads.
+//! Assembles the static site from `index.html`, its assets and the build outputs.
+//!
+//! `index.html` lists its assets in `data-trunk` links, which Trunk also reads.
 //!
 //! Build outputs go into a folder named by their content hash, so a browser can cache them for ever
-//! and never mixes two builds. They refer to each other by relative names, so none has to be
+//! and never mixes two builds. The outputs refer to each other by relative names, so none has to be
 //! rewritten.
 
 use crate::boot::{self, Source};
@@ -47,9 +48,12 @@ pub fn write(parts: &Path, needs: &Needs, output: &Path) -> Result<()> {
     for entry in fs::read_dir(parts)? {
         hashed.push(read(&entry?.path())?);
     }
-    // `xtask/course` lists the lessons for the loader.
-    let list = hashed.extract_if(.., |it| it.0 == "chapters.json").next();
-    let lessons = list.map_or(Ok(Value::Null), |it| serde_json::from_slice(&it.1))?;
+    // `xtask/course` lists the lessons in this file, which is inlined for the loader instead of
+    // being published.
+    let list = hashed
+        .extract_if(.., |file| file.0 == "chapters.json")
+        .next();
+    let lessons = list.map_or(Ok(Value::Null), |file| serde_json::from_slice(&file.1))?;
     let stills = hashed.extract_if(.., |(name, _)| name.ends_with(primer::STILLS));
     let stills = Vec::from_iter(stills);
     let mut files = primer::files(&stills)?;
@@ -91,7 +95,7 @@ pub fn source() -> Result<String> {
     fs::read_to_string(project::root().join("index.html")).context("index.html")
 }
 
-/// The asset that a line of `index.html` declares, if any.
+/// Returns the asset that a line of `index.html` declares, if any.
 pub fn asset(line: &str) -> Option<Asset<'_>> {
     let value = |name: &str| line.split(name).nth(1)?.split('"').next();
     let kind = value("data-trunk rel=\"")?;
@@ -103,7 +107,7 @@ pub fn asset(line: &str) -> Option<Asset<'_>> {
     }
 }
 
-/// A style sheet as an inline `style` element, without its lines of comment.
+/// Returns a style sheet as an inline `style` element, without its comment lines.
 pub fn style(path: &str) -> Result<String> {
     let (_, bytes) = read(&project::root().join(path))?;
     let style = String::from_utf8(bytes)?;
@@ -115,8 +119,8 @@ pub fn style(path: &str) -> Result<String> {
     Ok(format!("<style>{}</style>", lines.join("\n")))
 }
 
-/// The style sheet of each feature that has one, as `FEATURE.css`. They are not compiled into the
-/// wasm, so that editing one needs no compiler.
+/// Returns the style sheet of each feature that has one, as `FEATURE.css`. The sheets are not
+/// compiled into the wasm, so that editing one needs no compiler.
 pub fn feature_styles() -> Result<Vec<File>> {
     let mut files = Vec::new();
     for folder in project::shell()?.read_dir("web/src/features")? {
@@ -130,7 +134,8 @@ pub fn feature_styles() -> Result<Vec<File>> {
     Ok(files)
 }
 
-/// The script for host pages, joined from `static/embed.js` and the modules that it imports.
+/// Returns the script for host pages, joined from `static/embed.js` and the modules that it
+/// imports.
 pub fn embed_script() -> Result<File> {
     let source = |file: &str| {
         let (_, bytes) = read(&project::root().join("static").join(file))?;
@@ -156,7 +161,7 @@ pub fn read(path: &Path) -> Result<File> {
     Ok((name.into_owned(), bytes))
 }
 
-/// The final `index.html`, which loads its parts from `folder`.
+/// Returns the final `index.html`, which loads its parts from `folder`.
 fn page(source: &str, folder: &str, needs: &Needs, lessons: &Value) -> Result<String> {
     let mut html = String::new();
     for line in source.lines() {
@@ -179,7 +184,7 @@ fn page(source: &str, folder: &str, needs: &Needs, lessons: &Value) -> Result<St
     )
 }
 
-/// The service worker of a site with these files.
+/// Fills in the service worker's placeholders, for a site with these files.
 fn service_worker(source: &str, files: &[File], needs: &Needs) -> Result<String> {
     let has_placeholders = [VERSION, LAZY, NEEDS]
         .iter()
@@ -197,13 +202,13 @@ fn service_worker(source: &str, files: &[File], needs: &Needs) -> Result<String>
     Ok(source.replace(NEEDS, &NEEDS.replace("{}", &serde_json::to_string(needs)?)))
 }
 
-/// A hash of the base names and contents of these files.
+/// Returns a hash of the base names and contents of the files at these paths.
 pub fn digest_of(paths: impl IntoIterator<Item = impl AsRef<Path>>) -> Result<String> {
     let files: Result<Vec<File>> = paths.into_iter().map(|path| read(path.as_ref())).collect();
     Ok(digest(&files?))
 }
 
-/// A hash of the files' names and contents.
+/// Returns a hash of the files' names and contents.
 fn digest(files: &[File]) -> String {
     let mut digest = Sha256::new();
     for (name, bytes) in files {

@@ -8,7 +8,7 @@ use std::path::Path;
 use std::process::Command;
 use xtask::{project, words};
 
-/// An export of each writer, and the still.
+/// The export formats to save: one for each writer, and the still.
 const FORMATS: [&str; 11] = [
     "svg",
     "mermaid",
@@ -37,7 +37,7 @@ pub(crate) fn save(folder: &Path) -> Result<()> {
     fs::create_dir_all(folder)?;
     fs::write(folder.join("messages"), words::identifiers()?.join("\n"))?;
     calls.par_iter().try_for_each(|call| {
-        // A refusal is a result too.
+        // A refusal is a result too, so the exit status is ignored and the error output is saved.
         let output = Command::new(&program).args(call.split(' ')).output()?;
         let file = folder.join(call.replace(" --", " ").replace(' ', "."));
         Ok(fs::write(file, [output.stdout, output.stderr].concat())?)

@@ -1,4 +1,7 @@
-//! Tells whether a built page is older than its sources.
+//! Tells whether a built page is older than its sources, so that a task can skip a rebuild.
+//!
+//! A finished build records a [`Stamp`]. The build is current if its folder still has the stamped
+//! `index.html`, and no source has been modified since the build began.
 
 use crate::primer::gallery;
 use crate::{manual, project};
@@ -23,15 +26,15 @@ const SOURCES: [&str; 12] = [
     "package-lock.json",
 ];
 
-/// A copy of a build's `index.html`, dated to the start of that build. It distinguishes the build
-/// from any other in the same folder, such as Trunk's.
+/// A copy of a build's `index.html`, dated to the start of that build. The copy distinguishes the
+/// build from any other in the same folder, such as Trunk's.
 pub struct Stamp {
     index: PathBuf,
     copy: PathBuf,
 }
 
 impl Stamp {
-    /// The stamp of the build called `name`, whose page is in `folder`.
+    /// Returns the stamp of the build called `name`, whose page is in `folder`.
     pub fn new(name: &str, folder: &Path) -> Self {
         Self {
             index: folder.join("index.html"),
@@ -39,8 +42,8 @@ impl Stamp {
         }
     }
 
-    /// Whether the folder holds this build, made from the present sources. A manual or figures that
-    /// were added later change nothing in that.
+    /// Returns whether the folder holds this build, made from the present sources. Adding the
+    /// manual or the figures later does not make the build stale.
     pub fn is_current(&self) -> bool {
         let bare = |page: String| page.replace(manual::LINK, "").replace(gallery::LINK, "");
         let read = |file| fs::read_to_string(file).ok().map(bare);
@@ -56,12 +59,12 @@ impl Stamp {
     }
 }
 
-/// The stamp of the page in `dist/` that is ready to publish.
+/// Returns the stamp of the page in `dist/` that is ready to publish.
 pub fn published() -> Stamp {
     Stamp::new("dist", &project::dist())
 }
 
-/// The stamp of the page in `dist/` that the gate builds, whose worker is not optimized.
+/// Returns the stamp of the page in `dist/` that the gate builds, whose worker is not optimised.
 pub fn for_gate() -> Stamp {
     Stamp::new("dist-of-gate", &project::dist())
 }
@@ -71,7 +74,7 @@ pub fn shipped_page_is_current() -> bool {
     published().is_current() || for_gate().is_current()
 }
 
-/// When a source of the page last changed.
+/// Returns when a source of the page last changed.
 pub fn last_change() -> Option<SystemTime> {
     newest(&SOURCES.map(|name| project::root().join(name)))
 }
@@ -80,8 +83,8 @@ fn newest(files: &[PathBuf]) -> Option<SystemTime> {
     files.iter().filter_map(|file| modified(file)).max()
 }
 
-/// The latest modification time of a file or directory tree, without its tests. Deleting a file
-/// modifies its folder.
+/// Returns the latest modification time in a file or directory tree, ignoring its tests. Deleted
+/// files count too, because deleting a file modifies its folder.
 fn modified(file: &Path) -> Option<SystemTime> {
     let own = fs::metadata(file).and_then(|data| data.modified()).ok();
     let below = fs::read_dir(file)

@@ -1,4 +1,9 @@
-//! `cargo xtask test`: the steps of all tiers, their order, and the table at the end.
+//! `cargo xtask test`: defines the steps of all test tiers, runs them in order, and prints a
+//! summary.
+//!
+//! There are three tiers. [`QUICK`] runs by default, [`GATE`] is what every change must pass in
+//! addition, and [`SLOW`] runs weekly and before a release. A name on the command line can also
+//! select a single step, a system or a feature of the page.
 
 use crate::{browser_tests, changed, gate, new_system, packaging, subjects, trunk, unit_tests};
 use anyhow::{Context, Result, ensure};
@@ -8,7 +13,7 @@ use xshell::{Shell, cmd};
 use xtask::costs::{self, cargo_test};
 use xtask::{project, tools};
 
-/// One check, with advice to print if it fails.
+/// A named check, with advice to print if it fails.
 struct Step {
     name: &'static str,
     description: &'static str,
@@ -18,7 +23,7 @@ struct Step {
 
 /// The quick tier. Fast steps come first, so that small mistakes show early.
 pub(crate) const QUICK: [&str; 6] = ["fmt", "tidy", "rust", "tools", "wasm", "browser"];
-/// What every change must pass after the quick tier, whose builds it reuses.
+/// The gate: the steps that every change must pass after the quick tier, whose builds they reuse.
 pub(crate) const GATE: [&str; 7] = [
     "js",
     "clippy",
@@ -28,7 +33,8 @@ pub(crate) const GATE: [&str; 7] = [
     "weight",
     "browser-gate",
 ];
-/// The slow tier, for a release and once a week. It includes every check of [`GATE`].
+/// The slow tier, which runs for a release and once a week. This tier covers every check of
+/// [`GATE`].
 pub(crate) const SLOW: [&str; 11] = [
     "js",
     "clippy",
@@ -160,7 +166,7 @@ const STEPS: &[Step] = &[
     },
 ];
 
-/// Leaves out the longest tests, which only the weekly workflow runs.
+/// The argument that skips the longest tests, which only the weekly workflow runs.
 pub(crate) const SKIP_WEEKLY: &str = "--skip=weekly::";
 
 const RUST_HELP: &str = "the failing test is named above; rerun it with `cargo test NAME`";
@@ -170,7 +176,8 @@ const CHANGED_HELP: &str = "rerun the failing test with `UNSAMPLED=all cargo tes
 const BROWSER_HELP: &str =
     "run one file: `node --test tests/browser/NAME.test.mjs`; pictures are in tests/browser/shots";
 
-/// The names that `cargo xtask test NAME` knows: the steps, `changed`, the systems and the features.
+/// Returns the names that `cargo xtask test NAME` accepts: the steps, `changed`, the systems and
+/// the features.
 pub(crate) fn names() -> Vec<String> {
     let steps = STEPS.iter().map(|step| step.name.into()).collect();
     [
@@ -182,12 +189,12 @@ pub(crate) fn names() -> Vec<String> {
     .concat()
 }
 
-/// Whether a name is that of a step, and not of a system or a feature.
+/// Returns whether `name` is a step, as opposed to a system or a feature.
 pub(crate) fn is_step(name: &str) -> bool {
     STEPS.iter().any(|step| step.name == name)
 }
 
-/// These steps in the order of `.ci/run`, which has the lints first.
+/// Returns the named steps in the order of `.ci/run`, which has the lints first.
 pub(crate) fn in_order(names: &BTreeSet<String>) -> impl Iterator<Item = &'static str> {
     let lints = ["fmt", "tidy", "js", "clippy"];
     let others = STEPS
@@ -200,7 +207,7 @@ pub(crate) fn in_order(names: &BTreeSet<String>) -> impl Iterator<Item = &'stati
         .filter(|name| names.contains(*name))
 }
 
-/// Runs a step as a part of the one that is running.
+/// Runs a step as a part of the step that is already running.
 pub(crate) fn run_within(name: &str) -> Result<()> {
     let step = STEPS
         .iter()
@@ -240,6 +247,7 @@ pub(crate) fn test(chosen: &[&str], since: &str, keep_going: bool) -> Result<()>
     Ok(())
 }
 
+/// Runs the step, system or feature called `name`, and returns its result and duration.
 fn run(name: &str, since: &str, keep_going: bool) -> (Result<()>, Duration) {
     if let Some(step) = STEPS.iter().find(|step| step.name == name) {
         timed(name, step.description, step.help, step.run)
@@ -337,7 +345,7 @@ pub(crate) fn exhaustive_tests(shell: &Shell, arguments: &[String]) -> Result<()
 fn rust_slow() -> Result<()> {
     let shell = project::shell()?;
     shell.set_var(subjects::UNSAMPLED, "all");
-    // The quick tests sample their loops too.
+    // The quick tests also sample their loops, so run them again without sampling.
     cargo_test(&shell, "--tests").run()?;
     exhaustive_tests(&shell, &[])?;
     cargo_test(&shell, "--package xtask-manual --profile dev").run()?;

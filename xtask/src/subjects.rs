@@ -1,4 +1,7 @@
-//! The systems and the page's features, and the tests that bear their names.
+//! Lists the systems and the page's features, and finds the tests that belong to each.
+//!
+//! Both are discovered from their folders, so `cargo xtask test NAME` accepts a new system or
+//! feature without a list to update.
 
 use crate::steps::SKIP_WEEKLY;
 use crate::{browser_tests, unit_tests};
@@ -7,25 +10,26 @@ use std::collections::BTreeMap;
 use xtask::costs::cargo_test;
 use xtask::project;
 
-/// Lists the browser tests of each feature.
+/// The file that lists the browser tests of each feature.
 const FEATURE_TESTS: &str = "tests/browser/features.json";
 /// The modules of `tests/tests/it/` that hold every system to its contract.
 const CONTRACT: [&str; 3] = ["goldens", "removable", "systems"];
 
-/// The variable that lists the systems whose long loops run whole; see `core/testkit/src/sample.rs`.
+/// The environment variable that lists the systems whose long test loops run without sampling; see
+/// `core/testkit/src/sample.rs`.
 pub(crate) const UNSAMPLED: &str = "UNSAMPLED";
 
-/// The names of the systems.
+/// Returns the names of the systems.
 pub(crate) fn systems() -> Vec<String> {
     folders_with("core/systems", "src/spec.rs")
 }
 
-/// The names of the page's features.
+/// Returns the names of the page's features.
 pub(crate) fn features() -> Vec<String> {
     folders_with("web/src/features", "mod.rs")
 }
 
-/// The sorted names of the folders in `parent` that contain `file`.
+/// Returns the sorted names of the folders in `parent` that contain `file`.
 fn folders_with(parent: &str, file: &str) -> Vec<String> {
     let entries = project::root()
         .join(parent)
@@ -62,7 +66,7 @@ pub(crate) fn test_system(name: &str) -> Result<()> {
     Ok(())
 }
 
-/// The files in `tests/browser/` that test a feature.
+/// Returns the files in `tests/browser/` that test a feature.
 pub(crate) fn browser_files(feature: &str) -> Result<Vec<String>> {
     let text = project::shell()?.read_file(FEATURE_TESTS)?;
     let all: BTreeMap<String, Vec<String>> = serde_json::from_str(&text).context(FEATURE_TESTS)?;
@@ -83,13 +87,13 @@ mod tests {
         assert!(!systems().is_empty() && !features().is_empty());
         let own = systems()
             .into_iter()
-            .map(|it| format!("core/systems/{it}/tests/{it}/main.rs"));
-        let contract = CONTRACT.map(|it| format!("tests/tests/it/{it}.rs"));
+            .map(|system| format!("core/systems/{system}/tests/{system}/main.rs"));
+        let contract = CONTRACT.map(|module| format!("tests/tests/it/{module}.rs"));
         let browser = features()
             .into_iter()
             .flat_map(|feature| browser_files(&feature).unwrap());
         for file in browser
-            .map(|it| format!("tests/browser/{it}"))
+            .map(|name| format!("tests/browser/{name}"))
             .chain(own)
             .chain(contract)
         {

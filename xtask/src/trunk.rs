@@ -1,4 +1,7 @@
-//! Installs Trunk into the project's folder, and completes and tests the page that `trunk build` makes.
+//! Supports building the page with Trunk.
+//!
+//! This module installs Trunk into the project's folder, completes the page that `trunk build`
+//! makes, and tests the result.
 
 use crate::browser_tests;
 use anyhow::{Context, Result};
@@ -12,7 +15,7 @@ use xtask::module::{self, Glue, Profile, Variant};
 use xtask::{lab, primer, project, site, tools, words};
 
 const TRUNK: &str = "0.22.1";
-/// Where programs are installed; they land in its `bin/`.
+/// The root under which programs are installed. The executables go into its `bin/`.
 const TOOLS: &str = ".tools/programs";
 
 /// Builds the page with Trunk, beside `dist/`, and runs its smoke test.
@@ -86,7 +89,8 @@ pub(crate) fn install() -> Result<()> {
     Ok(())
 }
 
-/// Installs an unoptimized build: it compiles several times as fast, and runs only briefly.
+/// Installs an unoptimised build of a package. Such a build compiles several times as fast, and the
+/// program runs only briefly.
 fn cargo_install(shell: &Shell, package: &str, version: &str, flags: &[&str]) -> Result<()> {
     cmd!(
         shell,
@@ -97,7 +101,7 @@ fn cargo_install(shell: &Shell, package: &str, version: &str, flags: &[&str]) ->
     .with_context(|| format!("install {package} {version}, and put it on the PATH"))
 }
 
-/// A shell that finds the project's own programs first.
+/// Returns a shell that finds the project's own programs first.
 fn shell() -> Result<Shell> {
     let shell = project::shell()?;
     shell.set_var("PATH", path()?);

@@ -5,7 +5,7 @@ use anyhow::{Result, ensure};
 
 /// The file of the typeface: its Latin letters, upright, in all weights.
 pub const FILE: &str = "source-sans-3.woff2";
-/// The file with its licence, which every copy of the site must keep.
+/// The file with the typeface's licence, which every copy of the site must keep.
 pub const LICENCE: &str = "source-sans-3-licence.txt";
 /// The size limit of the typeface, in bytes. The file is compressed already.
 const MAX_BYTES: usize = 35_000;
@@ -14,7 +14,7 @@ const PACKAGE: &str = "node_modules/@fontsource-variable/source-sans-3";
 /// The copyright notice in the font file, which the package's licence omits.
 const COPYRIGHT: &str = "Copyright 2023 Adobe, with Reserved Font Name 'Source'.";
 
-/// The file of the typeface, and its licence notice.
+/// Returns the file of the typeface, and its licence notice.
 pub fn read() -> Result<(site::File, String)> {
     tools::npm_packages()?;
     let shell = project::shell()?;

@@ -1,8 +1,8 @@
-//! The unit tests that plain `cargo test` leaves out.
+//! Runs the unit tests that plain `cargo test` leaves out.
 //!
-//! Those of the engine and the systems compile their optimized crate a second time, and those of
-//! `web` compile Yew natively: minutes, for seconds of tests. So these libraries set `test = false`,
-//! and the gate runs their tests.
+//! The unit tests of the engine and the systems compile their optimised crate a second time, and
+//! those of `web` compile Yew natively. That takes minutes, for tests that run in seconds. These
+//! libraries therefore set `test = false`, and the gate runs their tests.
 
 use anyhow::{Context, Result};
 use serde_json::Value;
@@ -12,23 +12,25 @@ use xshell::cmd;
 use xtask::costs::cargo_test;
 use xtask::project;
 
-/// With these selected, Cargo enables the features of the default members, and reuses their build.
+/// Selecting these packages makes Cargo enable the features of the default members, and so reuse
+/// their build.
 const FOR_FEATURES: &str = "-p quorumscope-core -p quorumscope-tests -p quorumscope-web";
 
-/// Runs all of them.
+/// Runs the unit tests of all libraries that set `test = false`.
 pub(crate) fn run() -> Result<()> {
     let arguments = format!("{} -- --include-ignored", selection(&packages()?));
     Ok(cargo_test(&project::shell()?, &arguments).run()?)
 }
 
-/// Cargo's arguments for the unit tests of these packages. `--lib` alone would compile those of all.
+/// Returns Cargo's arguments for the unit tests of these packages. `--lib` alone would compile the
+/// unit tests of all packages.
 pub(crate) fn selection<'a>(packages: impl IntoIterator<Item = &'a String>) -> String {
     let packages = packages.into_iter().flat_map(|name| [" --package ", name]);
     format!("--lib {FOR_FEATURES}{}", String::from_iter(packages))
 }
 
-/// The packages whose library has tests and sets `test = false`. They are found in the source, so
-/// that a crate's first unit test cannot be skipped silently.
+/// Returns the packages whose library has tests and sets `test = false`. The tests are found by
+/// searching the source, so that a crate's first unit test cannot be skipped silently.
 pub(crate) fn packages() -> Result<Vec<String>> {
     let shell = project::shell()?;
     let metadata = cmd!(shell, "cargo metadata --no-deps --format-version=1").read()?;

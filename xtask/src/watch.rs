@@ -1,4 +1,8 @@
-//! `cargo xtask serve --watch`: rebuilds the draft page when a source changes, and reloads the browser.
+//! `cargo xtask serve --watch`: rebuilds the draft page when a source changes, and reloads the
+//! browser.
+//!
+//! A loop polls the modification times of the sources. The server adds a script to `index.html`
+//! that polls the version of the served build, and reloads the page when that version changes.
 
 use crate::draft::Builder;
 use anyhow::Result;
@@ -45,7 +49,8 @@ impl Watch {
         }
     }
 
-    /// The response for `path`: a file of the reload mechanism, or else the `stored` one.
+    /// Returns the response body for `path`: a file of the reload mechanism, or else the `stored`
+    /// file. `index.html` gets the reload script.
     pub(crate) fn body(
         &self,
         path: &Path,

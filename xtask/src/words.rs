@@ -31,8 +31,8 @@ use std::path::{Path, PathBuf};
 /// A pseudo-locale that brackets every translatable text, so that hard-coded ones stand out.
 const PSEUDO: &str = "en-xa";
 
-/// Updates every PO file from the sources; new texts get an empty translation. They are sorted by
-/// their English, so that moving a source file does not reorder them.
+/// Updates every PO file from the sources. New texts get an empty translation. The texts are sorted
+/// by their English, so that moving a source file does not reorder them.
 pub fn update() -> Result<()> {
     let mut texts = source::texts()?;
     texts.sort_by(|a, b| a.english.cmp(&b.english));
@@ -75,15 +75,17 @@ pub fn update() -> Result<()> {
     Ok(())
 }
 
-/// The English texts that the catalogues translate, sorted.
+/// Returns the English texts that the catalogues translate, sorted.
 pub fn identifiers() -> Result<Vec<String>> {
     let mut all = Vec::from_iter(source::texts()?.into_iter().map(|text| text.english));
     all.sort();
     Ok(all)
 }
 
-/// The catalogues of all languages by file name: `CODE.words.bin`, and `CODE-PART.words.bin` for each system
-/// and the course. `CODE.titles.json` is the loader's, and exists for English too.
+/// Compiles the catalogues of all languages, and returns them by file name.
+///
+/// Each language has `CODE.words.bin`, and a `CODE-PART.words.bin` for each system and for the
+/// course. `CODE.titles.json` is read by the loader, and exists for English too.
 pub fn catalogues() -> Result<Vec<(String, Vec<u8>)>> {
     let texts = source::texts()?;
     let pseudo = texts
@@ -117,13 +119,13 @@ pub fn catalogues() -> Result<Vec<(String, Vec<u8>)>> {
     Ok(all)
 }
 
-/// A text's message context, if it has one, and the text itself.
+/// Splits a text into its message context, if it has one, and the text itself.
 fn split(english: &str) -> (Option<&str>, &str) {
     let parts = english.split_once(CONTEXT_END);
     parts.map_or((None, english), |(context, text)| (Some(context), text))
 }
 
-/// A PO file's translations, keyed by the English text.
+/// Reads a PO file's translations, keyed by the English text.
 fn translated(file: &Path) -> Result<BTreeMap<String, String>> {
     // Editors write empty comments, on which the parser panics.
     let text = std::fs::read_to_string(file)?;
@@ -132,20 +134,22 @@ fn translated(file: &Path) -> Result<BTreeMap<String, String>> {
         .map_err(|error| anyhow!("{}: {error}", file.display()))?;
     let messages = catalog.messages().filter(|message| message.is_translated());
     let pair = |message: &dyn MessageView| {
-        let context = message.msgctxt().map(|it| format!("{it}{CONTEXT_END}"));
+        let context = message
+            .msgctxt()
+            .map(|context| format!("{context}{CONTEXT_END}"));
         let key = context.unwrap_or_default() + message.msgid();
         Some((key, message.msgstr().ok()?.into()))
     };
     Ok(messages.filter_map(pair).collect())
 }
 
-/// The translations of a language, keyed by the English text. English has none.
+/// Returns the translations of a language, keyed by the English text. English has none.
 pub(crate) fn of_language(code: &str) -> Result<BTreeMap<String, String>> {
     let file = files()?.into_iter().find(|(other, _)| other == code);
     file.map_or_else(|| Ok(BTreeMap::new()), |(_, file)| translated(&file))
 }
 
-/// The PO files, with their language codes.
+/// Lists the PO files, with their language codes.
 pub(crate) fn files() -> Result<Vec<(String, PathBuf)>> {
     let folder = project::root().join("languages");
     let entries = fs::read_dir(&folder).with_context(|| folder.display().to_string())?;
@@ -153,7 +157,7 @@ pub(crate) fn files() -> Result<Vec<(String, PathBuf)>> {
     for entry in entries {
         let file = entry?.path();
         let code = file.file_stem().unwrap_or_default().to_string_lossy();
-        if file.extension().is_some_and(|it| it == "po") && !code.starts_with('.') {
+        if file.extension().is_some_and(|extension| extension == "po") && !code.starts_with('.') {
             files.push((code.into_owned(), file));
         }
     }
@@ -177,7 +181,7 @@ pub fn check_complete() -> Result<()> {
     Ok(())
 }
 
-/// One line for each text that has no translation.
+/// Returns an error line for each text that has no translation.
 fn missing(code: &str, texts: &[Text], translated: &BTreeMap<String, String>) -> Vec<String> {
     let untranslated = texts
         .iter()
@@ -219,7 +223,7 @@ fn mismatch(code: &str, english: &str, translation: &str) -> Option<String> {
     Some(format!("{code}: {translation:?} {problem}"))
 }
 
-/// The placeholders and link targets in a lesson's text, which a translation must keep.
+/// Returns the placeholders and link targets in a lesson's text, which a translation must keep.
 fn fixed_parts(text: &str) -> BTreeSet<&str> {
     let between = |(open, close)| {
         let parts = text.split::<&str>(open).skip(1);
@@ -231,8 +235,8 @@ fn fixed_parts(text: &str) -> BTreeSet<&str> {
         .collect()
 }
 
-/// The field names in a template, except fields that only select a word form, which a translation
-/// may omit.
+/// Returns the field names in a template, except fields that only select a word form, which a
+/// translation may omit.
 fn fields(template: &str) -> Vec<String> {
     let parts = template.split('{').skip(1);
     let named = parts

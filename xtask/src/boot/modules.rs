@@ -6,7 +6,8 @@
 use anyhow::{Context, Result, ensure};
 use std::fmt::Write;
 
-/// The script that runs the module `entry`; `read` gives the source of a module by its file name.
+/// Returns a script that runs the module `entry`. `read` returns the source of a module by its file
+/// name.
 pub(crate) fn join(entry: &str, read: &dyn Fn(&str) -> Result<String>) -> Result<String> {
     let mut joiner = Joiner {
         read,
@@ -18,7 +19,8 @@ pub(crate) fn join(entry: &str, read: &dyn Fn(&str) -> Result<String>) -> Result
     Ok(format!("'use strict';\n{{\n{}}}", joiner.script))
 }
 
-/// The trimmed lines without comments, which would only delay the first paint.
+/// Returns the trimmed lines of `source` without its comments, which would only delay the first
+/// paint.
 pub(crate) fn code_lines(source: &str) -> impl Iterator<Item = &str> {
     let mut in_comment = false;
     source.lines().filter_map(move |line| {
@@ -73,7 +75,7 @@ impl Joiner<'_> {
     }
 }
 
-/// The names of an import in their braces, and its file.
+/// Splits an import clause into its names, with their braces, and its file.
 fn import(clause: &str) -> Option<(&str, &str)> {
     let parts = clause.strip_suffix("';")?.split_once(" from './");
     parts.filter(|(names, _)| names.starts_with('{') && !names.contains(" as "))

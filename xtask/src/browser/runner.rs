@@ -1,15 +1,18 @@
-//! Runs files of `tests/browser/`, whole or in part, each in a measured process.
+//! Runs test files in `tests/browser/`, whole or in part.
+//!
+//! Each file runs in its own Node process, whose cost is measured. A file's report is printed in
+//! one piece, so that the reports of files that run together do not mix.
 
 use crate::{browser, costs, project};
 use anyhow::{Result, ensure};
 use rayon::prelude::*;
 use std::path::Path;
 
-/// Tests of one file.
+/// A selection of the tests in one file.
 pub struct Selection {
-    /// Its name in `tests/browser/`.
+    /// The file's name in `tests/browser/`.
     pub file: String,
-    /// Their whole titles; empty for all tests of the file.
+    /// The complete titles of the tests. Empty to select all tests of the file.
     pub titles: Vec<String>,
 }
 
@@ -30,7 +33,7 @@ pub fn run_selected(files: &[Selection], page: &Path, downloads: Option<&Path>) 
 }
 
 impl Selection {
-    /// All tests of a file.
+    /// Selects all tests of a file.
     pub const fn whole(file: String) -> Self {
         let titles = Vec::new();
         Self { file, titles }
@@ -65,7 +68,7 @@ impl Selection {
     }
 }
 
-/// Node's argument that selects the test with exactly this title.
+/// Returns Node's argument that selects the test with exactly this title.
 fn selector(title: &str) -> String {
     let escape = |sign| r"\^$.*+?()[]{}|/".contains(sign).then_some('\\');
     let signs = title.chars().flat_map(|sign| [escape(sign), Some(sign)]);
@@ -81,7 +84,7 @@ fn has_passed(report: &str, title: &str) -> bool {
             .strip_suffix("ms)")?
             .rsplit_once(" (")
     });
-    passed.any(|(it, _)| it == title)
+    passed.any(|(reported, _)| reported == title)
 }
 
 #[cfg(test)]

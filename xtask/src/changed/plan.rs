@@ -1,7 +1,9 @@
-//! Maps changed paths to their checks.
+//! Maps changed paths to the checks that they need.
 //!
-//! A system, a feature and a test file are found by their names. `tests/changed.json` has the rest:
-//! under each list of path prefixes, the checks that they select. All matching entries count.
+//! The tests of a system or a feature, and a changed test file itself, are found by name.
+//! `tests/changed.json` covers all other paths: it lists path prefixes together with the checks
+//! that they select, and all matching entries count. A path that nothing matches selects the whole
+//! quick tier.
 
 use crate::{browser_tests, steps, subjects, unit_tests};
 use anyhow::{Context, Result, bail};
@@ -11,11 +13,12 @@ use xtask::project;
 
 const FILE: &str = "tests/changed.json";
 
-/// By prefixes, the names of checks by their kind. Spaces separate both prefixes and names.
+/// The contents of `tests/changed.json`: for each list of prefixes, the names of its checks by
+/// kind. Spaces separate both prefixes and names.
 type Table = BTreeMap<String, BTreeMap<String, String>>;
 type Names = BTreeSet<String>;
 
-/// The checks of a change.
+/// The checks that a change needs.
 #[derive(Debug, Default)]
 pub(super) struct Plan {
     /// Whole steps of `cargo xtask test`.
@@ -28,9 +31,9 @@ pub(super) struct Plan {
     pub(super) modules: Names,
     /// The packages whose unit tests run.
     pub(super) libraries: Names,
-    /// The same for the build tools, which have another profile.
+    /// The build tools whose unit tests run. These packages use another Cargo profile.
     pub(super) tools: Names,
-    /// Files of `tests/browser/`, without their endings.
+    /// Test files in `tests/browser/`, without their extensions.
     pub(super) browser: Names,
     /// The paths that nothing maps, which select the quick tier.
     unknown: Names,
@@ -40,7 +43,8 @@ fn table() -> Result<Table> {
     serde_json::from_str(&project::shell()?.read_file(FILE)?).context(FILE)
 }
 
-/// The name of the file or folder in `parent` that a path leads through, without its endings.
+/// Returns the name of the file or folder in `parent` that `path` leads through, without any
+/// extensions.
 fn name_in<'a>(parent: &str, path: &'a str) -> Option<&'a str> {
     path.strip_prefix(parent)?.split(['/', '.']).next()
 }
@@ -59,7 +63,8 @@ impl Plan {
             if !is_test {
                 plan.add_subject(path)?;
             }
-            // The checks of a folder of sources are not those of the tests in it.
+            // A changed test file matches only prefixes that name tests, and not those of the
+            // sources around it.
             let matches =
                 |prefix: &str| path.starts_with(prefix) && (!is_test || prefix.contains("tests/"));
             let rules = Vec::from_iter(table.iter().filter_map(|(prefixes, checks)| {
@@ -92,7 +97,8 @@ impl Plan {
         })
     }
 
-    /// The linters read everything, but Cargo repeats only the crates that a change reaches.
+    /// Adds the linters for a path's file type. The linters read everything, but Cargo rechecks
+    /// only the crates that a change reaches.
     fn add_lints(&mut self, path: &str) {
         let lints: &[&str] = match path.rsplit('.').next() {
             Some("rs" | "toml") => &["tidy", "fmt", "clippy"],
@@ -102,7 +108,7 @@ impl Plan {
         self.steps.extend(lints.iter().map(|name| (*name).into()));
     }
 
-    /// A test selects itself. Returns whether the path is one.
+    /// Selects the test at `path`, if the path is a test file. Returns whether it is.
     fn add_test_file(&mut self, path: &str) -> bool {
         if let Some(stem) = name_in("tests/browser/", path)
             && path.ends_with(".test.mjs")
@@ -126,7 +132,7 @@ impl Plan {
         true
     }
 
-    /// Adds the own tests of the system or the feature that has this path.
+    /// Adds the tests of the system or the feature to which `path` belongs.
     fn add_subject(&mut self, path: &str) -> Result<()> {
         let among = |all: Vec<String>, parent| {
             all.into_iter()

@@ -1,6 +1,7 @@
-//! The CPU time of this process and its descendants, where the platform reports it.
+//! Measures the CPU time of this process and its descendants, where the platform reports it.
 
-/// The user and system seconds of this process, and of the descendants that have been waited for.
+/// Returns the user and system seconds of this process, and of the descendants that have been
+/// waited for.
 #[cfg(unix)]
 pub(super) fn seconds() -> Option<f64> {
     use nix::sys::resource::{UsageWho, getrusage};
@@ -25,7 +26,7 @@ pub(super) fn with_descendants<T>(run: impl FnOnce() -> T) -> T {
     use nix::sys::wait::{WaitPidFlag, WaitStatus, waitpid};
     use std::time::{Duration, Instant};
 
-    // If this is refused, the figure is too low, and the test still runs.
+    // If this call is refused, the measured time is too low, but the test still runs.
     let _ = nix::sys::prctl::set_child_subreaper(true);
     let result = run();
     let end = Instant::now() + Duration::from_secs(1);

@@ -5,9 +5,11 @@ use anyhow::{Context, Result};
 use std::io::{BufRead, BufReader};
 use std::process::{Command, ExitStatus, Stdio};
 
-/// Runs a Rust test program so that it times each test. Prints its report, and returns it too.
+/// Runs a Rust test program so that it times each test. Prints the program's report, and also
+/// returns it.
 pub(super) fn run_timed(program: &mut Command) -> Result<(ExitStatus, String)> {
-    // The option is unstable. The variable unlocks it in this finished program, not in a compiler.
+    // The option is unstable. `RUSTC_BOOTSTRAP` unlocks it in the compiled test program only, and
+    // affects no compiler.
     let mut child = program
         .args(["-Zunstable-options", "--report-time"])
         .env("RUSTC_BOOTSTRAP", "1")
@@ -23,7 +25,7 @@ pub(super) fn run_timed(program: &mut Command) -> Result<(ExitStatus, String)> {
     Ok((child.wait()?, report))
 }
 
-/// The name and the wall seconds of each long test.
+/// Returns the name and the wall seconds of each long test in a report.
 pub(super) fn durations(report: &str) -> impl Iterator<Item = (&str, f64)> {
     report
         .lines()

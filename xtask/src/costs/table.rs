@@ -1,10 +1,11 @@
-//! Lays out the recorded costs: the long parts, and then each step's time to compile and to run.
+//! Formats the recorded costs as two tables: the long parts, and each step's time to compile and to
+//! run.
 
 use super::{COMPILE, LONG, WHOLE};
 
 struct Row<'a> {
     wall: f64,
-    /// Unknown for a single test, and on Windows.
+    /// The CPU seconds, which are unknown for a single test and on Windows.
     cpu: Option<f64>,
     step: &'a str,
     part: &'a str,
@@ -22,7 +23,7 @@ impl<'a> Row<'a> {
     }
 }
 
-/// Both tables, each with the longest first.
+/// Formats both tables from the rows in `records`, each with the longest row first.
 pub(super) fn cost_tables(records: &str) -> String {
     let mut rows: Vec<_> = records.lines().filter_map(Row::parse).collect();
     rows.sort_by(|one, other| other.wall.total_cmp(&one.wall));

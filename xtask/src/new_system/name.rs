@@ -1,5 +1,7 @@
-//! The name of a new system. It is also that of a folder, a module, a test program and a part of the
-//! page, so it must be free in all these places.
+//! Validates the name of a new system.
+//!
+//! The name is also used for a folder, a module, a test program and a part of the page, so it must
+//! be free in all these places.
 
 use crate::{steps, subjects};
 use anyhow::{Result, bail, ensure};
@@ -8,12 +10,12 @@ use xshell::Shell;
 
 const MAX_LENGTH: usize = 20;
 
-/// Names of Rust's own, of test programs, and of the page's parts and catalogues.
+/// Names that are taken by Rust itself, by test programs, and by the page's parts and catalogues.
 const RESERVED: &str = "alloc gen std test \
     budget cli hosts it \
     auditor chapters fetch player reading repairing";
 
-/// A word in lower case.
+/// The name of a system, which is a single word in lower case.
 pub(super) struct Name(pub(super) String);
 
 impl Name {
@@ -34,7 +36,7 @@ impl Name {
         Ok(name)
     }
 
-    /// What has this name already.
+    /// Describes what already uses this name, or returns `None` if the name is free.
     fn owner(&self, shell: &Shell) -> Result<Option<String>> {
         let name = self.0.as_str();
         if shell.path_exists(self.folder()) {
@@ -72,7 +74,7 @@ impl Name {
         format!("quorumscope-{self}")
     }
 
-    /// The name with a capital.
+    /// Returns the name with its first letter capitalised.
     pub(super) fn title(&self) -> String {
         let (first, rest) = self.0.split_at(1);
         first.to_uppercase() + rest
@@ -85,14 +87,14 @@ impl fmt::Display for Name {
     }
 }
 
-/// The words in the `aliases` of a system's `SYSTEM`, which links accept for that system.
+/// Returns the words in the `aliases` of a system's `SYSTEM`, which links accept for that system.
 fn aliases(source: &str) -> impl Iterator<Item = &str> {
     let list = source.split("aliases: ").skip(1);
     list.filter_map(|rest| rest.split(']').next())
         .flat_map(|list| list.split(['"', ' ']))
 }
 
-/// The identifiers outside of comments.
+/// Returns the identifiers in `source`, outside of comments.
 fn identifiers(source: &str) -> impl Iterator<Item = &str> {
     let code = source.lines().filter_map(|line| line.split("//").next());
     code.flat_map(|line| line.split(|sign: char| !sign.is_alphanumeric() && sign != '_'))

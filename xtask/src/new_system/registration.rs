@@ -1,4 +1,7 @@
-//! The lines that existing files need for a new system.
+//! Registers a new system in the existing files that list all systems.
+//!
+//! [`EDITS`] pairs each such file with a function that adds the new system's lines to the file's
+//! text.
 
 use super::{Name, NewFile, replace_once};
 use anyhow::{Context, Result};
@@ -7,7 +10,7 @@ use xshell::Shell;
 /// The file with the list of systems.
 pub(super) const REGISTRY: &str = "core/systems/all/src/lib.rs";
 
-/// Adds a system to the text of a file.
+/// A function that adds a system to the text of a file.
 type Edit = fn(&str, &Name) -> Result<String>;
 
 const EDITS: [(&str, Edit); 7] = [
@@ -20,7 +23,7 @@ const EDITS: [(&str, Edit); 7] = [
     ("web/model/src/view/slider/directions.txt", in_directions),
 ];
 
-/// The new contents of those files.
+/// Returns the new contents of the files in [`EDITS`].
 pub(super) fn files(shell: &Shell, name: &Name) -> Result<Vec<NewFile>> {
     let mut files = Vec::new();
     for (path, edit) in EDITS {

@@ -1,4 +1,8 @@
-//! The new files of a system: Echo's modules, and the templates.
+//! Generates the files of a new system.
+//!
+//! Most files are copied from the test system Echo, with their imports adapted to a crate of the
+//! core. The templates in `xtask/templates/` supply the remaining files, and replace those that
+//! must differ.
 
 use super::{Name, NewFile, replace_once};
 use anyhow::{Context, Result};
@@ -7,11 +11,11 @@ use xshell::Shell;
 use xtask::project;
 
 const ECHO: &str = "tests/echo";
-/// Mirrors a system's folder, and replaces Echo's file of the same path.
-/// Each file ends in `.in`, and may use `{{name}}` and `{{title}}`.
+/// The folder of templates, which mirrors a system's folder. A template replaces Echo's file of the
+/// same path. Each template's name ends in `.in`, and its text may use `{{name}}` and `{{title}}`.
 const CRATE_TEMPLATES: &str = "xtask/templates/crate";
 const PAGE_TEMPLATE: &str = "xtask/templates/page.md.in";
-/// The stage of a new system, for its page in the manual.
+/// A picture of a new system's stage, for the system's page in the manual.
 pub(super) const PICTURE: &str = "xtask/templates/picture.webp";
 
 /// Text that goes into a copy of one of Echo's files.
@@ -21,7 +25,7 @@ struct Insertion {
     text: &'static str,
 }
 
-/// The removable rule, which only a system of the core can have.
+/// The insertions that add a removable rule, which only a system of the core can have.
 const INSERTIONS: &[Insertion] = &[
     Insertion {
         file: "src/node.rs",
@@ -44,7 +48,7 @@ const INSERTIONS: &[Insertion] = &[
     },
 ];
 
-/// The crate, and the system's page in the manual.
+/// Returns the files of the new crate, and the system's page in the manual.
 pub(super) fn files(shell: &Shell, name: &Name) -> Result<Vec<NewFile>> {
     let mut files = Vec::new();
     let mut add = |path: &str, text| {
@@ -73,7 +77,7 @@ pub(super) fn files(shell: &Shell, name: &Name) -> Result<Vec<NewFile>> {
     Ok(files)
 }
 
-/// One of Echo's files, for a crate of the core.
+/// Adapts one of Echo's files for a crate of the core.
 fn adapted(path: &str, original: &str, name: &Name) -> Result<String> {
     let mut text = original
         .replace("quorumscope_core::engine::", "quorumscope_engine::")
@@ -97,7 +101,7 @@ fn filled(template: &str, name: &Name) -> String {
         .replace("{{title}}", &name.title())
 }
 
-/// The files below a folder, by their paths from it, with `/` on every platform.
+/// Lists the files below a folder by their relative paths, with `/` on every platform.
 fn paths_in(shell: &Shell, folder: &str) -> Result<Vec<String>> {
     let top = project::root().join(folder);
     let mut pending: Vec<PathBuf> = vec![top.clone()];
@@ -116,7 +120,8 @@ fn paths_in(shell: &Shell, folder: &str) -> Result<Vec<String>> {
     Ok(paths)
 }
 
-/// File managers and editors leave such files.
+/// Returns whether a file's name starts with a dot. File managers and editors leave such files
+/// behind.
 fn is_hidden(path: &Path) -> bool {
     let name = path.file_name().unwrap_or_default();
     name.to_string_lossy().starts_with('.')

@@ -1,4 +1,5 @@
-//! The step `new-system`: runs the command in a copy of the checkout, and then the checks.
+//! The test step `new-system`: runs `cargo xtask new-system` in a copy of the checkout, and then
+//! runs the checks there.
 
 use anyhow::Result;
 use std::path::Path;
@@ -28,8 +29,8 @@ pub(crate) fn test() -> Result<()> {
     Ok(())
 }
 
-/// Gives the copy the present files of the checkout. Equal files keep their times and ignored ones
-/// stay, so that a second run compiles little.
+/// Updates the copy to the present files of the checkout. Unchanged files keep their modification
+/// times and ignored files stay, so that a second run compiles little.
 fn mirror(shell: &Shell, copy: &Path) -> Result<()> {
     let root = project::root();
     let repository = copy.join(".git");

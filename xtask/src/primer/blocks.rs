@@ -1,4 +1,4 @@
-//! Checks the primer's blocks, each of which is one text to translate.
+//! Parses and checks the primer's blocks, each of which is one text to translate.
 
 #[path = "../../../core/course/src/search/primer/block.rs"]
 #[expect(unreachable_pub, reason = "the core exports these items")]
@@ -12,12 +12,12 @@ use anyhow::{Result, anyhow, ensure};
 const TABLE_RULE: &str = "|-";
 
 impl<'a> PrimerLine<'a> {
-    /// Whether it is a line of a table. Each row is one text.
+    /// Returns whether the block is a row of a table. Each row is one text.
     pub(super) fn is_in_table(self) -> bool {
         matches!(self, Self::Paragraph(text) if text.starts_with('|'))
     }
 
-    /// What a translator gets of it.
+    /// Returns the text of the block that needs a translation, if any.
     pub(super) fn text(self) -> Option<&'a str> {
         match self {
             Self::Paragraph(text) if text.starts_with(TABLE_RULE) => None,
@@ -33,7 +33,8 @@ impl<'a> PrimerLine<'a> {
     }
 }
 
-/// The blocks of the primer, whose contents must list its ideas in their order.
+/// Parses the primer into blocks. Fails if a paragraph spans several lines, or if the table of
+/// contents does not list the ideas in their order.
 pub(super) fn parse(source: &str) -> Result<Vec<PrimerLine<'_>>> {
     let mut blocks = Vec::new();
     let mut last_paragraph = None;

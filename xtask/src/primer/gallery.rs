@@ -1,7 +1,7 @@
-//! `figures/`: static pages with the still of every preset, by topic, in the primer's style.
+//! Builds `figures/`: static pages with the still of every preset, by topic, in the primer's style.
 //!
-//! Drawing them takes a while, so only a build for publishing has them. The service worker does not
-//! list them, and a host may leave them out.
+//! Drawing the stills takes a while, so only a build for publishing has these pages. The service
+//! worker does not list them, and a host may leave them out.
 
 use super::html::{document, escape, forms, header, offer};
 use super::{Edition, field, in_language, languages, path, style, write_picture};
@@ -12,11 +12,11 @@ use std::fmt::Write;
 use std::fs;
 use std::path::Path;
 
-/// Its folder in the site.
+/// The gallery's folder in the site.
 pub const FOLDER: &str = "figures";
-/// The element of `index.html` by which the page knows that the build has written the folder.
+/// The element of `index.html` that tells the page that the build has written the gallery.
 pub(crate) const LINK: &str = r#"<link rel="figures" href="figures/">"#;
-/// What stands for the site's address if that is unknown.
+/// The placeholder for the site's address, if the address is unknown.
 const PAGE: &str = "PAGE/";
 pub(super) const LEAD: &str = "Every scenario is a figure, and one line of Markdown. Anywhere, that line is a picture that opens the live figure. On a site that loads this script once, it comes alive in place:";
 
@@ -43,14 +43,15 @@ pub fn add(site: &Path, parts: &Path, url: Option<&str>) -> Result<()> {
         gallery.write(site)?;
         gallery.link_from_primer(site)?;
     }
-    // An instructor's own pictures keep their addresses.
+    // Copy an instructor's own `figures/` folder too, so that its pictures keep their addresses.
     if own.is_dir() {
         crate::lessons::copy(&own, &site.join(FOLDER))?;
     }
     insert_once(&site.join("index.html"), LINK, "</head>")
 }
 
-/// Inserts some HTML into a file before the first `mark`, unless it is there.
+/// Inserts some HTML into a file before the first `mark`, unless the file already contains that
+/// HTML.
 fn insert_once(file: &Path, html: &str, mark: &str) -> Result<()> {
     let page = fs::read_to_string(file)?;
     if !page.contains(html) {
@@ -62,7 +63,7 @@ fn insert_once(file: &Path, html: &str, mark: &str) -> Result<()> {
 /// The pages of one language.
 struct Gallery<'a> {
     edition: &'a Edition,
-    /// What `xtask/course/src/gallery.rs` has written.
+    /// The topics with their figures, as `xtask/course/src/gallery.rs` has written them.
     topics: &'a [Value],
     languages: &'a [String],
     style: &'a str,
@@ -73,7 +74,8 @@ fn figures(topic: &Value) -> &[Value] {
     topic["figures"].as_array().map_or(&[], Vec::as_slice)
 }
 
-/// The upper part of a still. Its sentence stands below as text, which keeps its size on a phone.
+/// Returns an image of the upper part of a still. The still's sentence is shown below as text,
+/// which keeps its size on a phone.
 fn picture(figure: &Value, text: &str) -> String {
     let file = escape(field(figure, "file"));
     let height = &figure["height"];
@@ -121,7 +123,8 @@ impl Gallery<'_> {
         document(self.edition, title, description, &head, &body)
     }
 
-    /// What a reader without a script must do to a line.
+    /// Returns the hint that a reader without scripts must replace the placeholder for the site's
+    /// address. Empty if the address is known.
     fn hint(&self) -> String {
         let hint = self
             .edition
@@ -132,6 +135,7 @@ impl Gallery<'_> {
         }
     }
 
+    /// Renders the gallery's front page, with one picture for each topic.
     fn index(&self) -> String {
         let title = self.edition.say("Figures for your notes");
         let lead = self.edition.say(LEAD);
@@ -156,6 +160,7 @@ impl Gallery<'_> {
         self.page("", &title, description, &(main + "</ul>\n"))
     }
 
+    /// Renders a topic's page: its figures by chapter, and links to the other topics.
     fn topic(&self, topic: &Value) -> String {
         let [name, title, asks] = ["name", "title", "asks"].map(|key| escape(field(topic, key)));
         let mut main = format!("<h1>{title}</h1>\n<p>{asks}</p>\n{}", self.hint());
@@ -173,6 +178,7 @@ impl Gallery<'_> {
         self.page(&format!("{name}.html"), &title, &asks, &(main + "</nav>\n"))
     }
 
+    /// Renders a figure with its caption, and its line of Markdown for readers without scripts.
     fn card(&self, figure: &Value) -> String {
         let fields = ["name", "title", "sentence", "link"];
         let [name, title, sentence, link] = fields.map(|key| escape(field(figure, key)));

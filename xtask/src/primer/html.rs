@@ -1,4 +1,7 @@
-//! Writes the primer's page in one language.
+//! Renders the primer's page as HTML, in one language.
+//!
+//! Each block of the Markdown is translated and then rendered on its own. The gallery of figures
+//! shares the document frame, the header and the box from which a reader copies a figure.
 
 use super::blocks::PrimerLine;
 use super::{Edition, FOLDER, field, in_language, path};
@@ -9,7 +12,7 @@ use std::fmt::Write;
 /// How the Markdown refers to the site's root.
 const SOURCE_ROOT: &str = "../";
 
-/// The whole page. `languages` are the codes of all editions.
+/// Renders the whole page. `languages` are the codes of all editions.
 pub(super) fn page(
     blocks: &[PrimerLine<'_>],
     edition: &Edition,
@@ -36,7 +39,7 @@ pub(super) fn page(
     document(edition, &title, &description, &head, &body)
 }
 
-/// A page around its body. The title and the description are HTML.
+/// Wraps a body in a complete HTML document. The title and the description must already be escaped.
 pub(super) fn document(
     edition: &Edition,
     title: &str,
@@ -58,7 +61,8 @@ pub(super) fn document(
     )
 }
 
-/// The header of a file in a folder of the site.
+/// Renders the header for a file in a folder of the site, with links to the site's sections and to
+/// the file's translations.
 pub(super) fn header(edition: &Edition, languages: &[String], folder: &str, file: &str) -> String {
     let root = edition.root();
     let own = edition.say("Primer");
@@ -90,7 +94,7 @@ pub(super) fn header(edition: &Edition, languages: &[String], folder: &str, file
             "<a href=\"{root}{folder}{file}\" hreflang=\"{code}\"{current}>{code}</a>"
         );
     }
-    // `primer.js` shows it, since it needs scripts.
+    // The link is hidden until `primer.js` shows it, since presenting needs scripts.
     let present = match folder {
         FOLDER => format!(
             "<a class=\"present\" href=\"?quorumscope-present\" hidden>{}</a>\n",
@@ -107,6 +111,8 @@ pub(super) fn header(edition: &Edition, languages: &[String], folder: &str, file
     )
 }
 
+/// Renders the primer's text, with a `section` for each idea and the table of contents after the
+/// opening.
 fn main(blocks: &[PrimerLine<'_>], edition: &Edition) -> String {
     let is_idea = |block: &PrimerLine<'_>| matches!(block, PrimerLine::Idea { .. });
     let is_heading =
@@ -140,7 +146,8 @@ fn main(blocks: &[PrimerLine<'_>], edition: &Edition) -> String {
     html
 }
 
-/// A table, whose first row is its head. The first cell of any other names that row.
+/// Renders a table. The first row is its head, and the first cell of every other row names that
+/// row.
 fn table(lines: &[PrimerLine<'_>], edition: &Edition) -> String {
     let mut html = String::new();
     for (row, line) in lines.iter().filter_map(|line| line.text()).enumerate() {
@@ -159,7 +166,7 @@ fn table(lines: &[PrimerLine<'_>], edition: &Edition) -> String {
     format!("<table>\n{html}</table>\n")
 }
 
-/// A block in the column of text, in the section with this anchor.
+/// Renders a block of the text. `section` is the anchor of the section that contains the block.
 fn element(block: PrimerLine<'_>, section: &str, edition: &Edition) -> String {
     match block {
         PrimerLine::Title(title) => format!("<h1>{}</h1>\n", edition.say(title)),
@@ -174,7 +181,7 @@ fn element(block: PrimerLine<'_>, section: &str, edition: &Edition) -> String {
             format!("<p>{}</p>\n", edition.markup(edition.translate(text)))
         }
         PrimerLine::Step { label, link } => {
-            // The step then leads back here.
+            // This parameter lets the lesson's step link back to this section.
             let link = format!("{link}&primer={section}");
             format!("<p class=\"step\">{}</p>\n", edition.link(label, &link))
         }
@@ -205,7 +212,8 @@ fn contents(blocks: &[PrimerLine<'_>], edition: &Edition) -> String {
     format!("<nav class=\"contents\" aria-label=\"{label}\"><ul>\n{parts}</ul></nav>\n")
 }
 
-/// A figure with its still, or else an element that holds only a link until it has loaded.
+/// Renders a figure with its still. Without a still, the element holds only a link until the figure
+/// has loaded.
 fn figure(link: &str, edition: &Edition) -> String {
     if let Some(still) = edition.stills.get(link) {
         let tag = format!("<figure{}", forms(still));
@@ -230,13 +238,14 @@ fn figure(link: &str, edition: &Edition) -> String {
     )
 }
 
-/// The attributes from which `primer.js` takes the forms of a figure.
+/// Returns the attributes from which `primer.js` reads the forms in which a figure can be copied.
 pub(super) fn forms(figure: &Value) -> String {
     let [line, iframe] = ["line", "iframe"].map(|name| escape(field(figure, name)));
     format!(" data-markdown=\"{line}\" data-obsidian=\"{iframe}\"")
 }
 
-/// What `primer.js` adds below each figure.
+/// Renders the template that `primer.js` adds below each figure, from which a reader copies the
+/// figure.
 pub(super) fn offer(edition: &Edition, summary: &str) -> String {
     let summary = edition.say(summary);
     let mut forms = String::new();
@@ -260,17 +269,18 @@ pub(super) fn offer(edition: &Edition, summary: &str) -> String {
 }
 
 impl Edition {
-    /// The way from this page to the site's root.
+    /// Returns the relative path from this page to the site's root.
     pub(super) fn root(&self) -> String {
         "../".repeat(path(&self.code).matches('/').count())
     }
 
-    /// A plain text, translated.
+    /// Translates a plain text, and escapes it for HTML.
     pub(super) fn say(&self, english: &str) -> String {
         escape(self.translate(english))
     }
 
-    /// A link's target as an attribute. One into the simulator opens it in this language.
+    /// Returns a link's target as an attribute value. A link into the simulator opens it in this
+    /// edition's language.
     fn address(&self, link: &str) -> String {
         let Some(query) = link.strip_prefix(SOURCE_ROOT) else {
             return escape(link);
@@ -287,7 +297,8 @@ impl Edition {
         format!("<a href=\"{}\">{}</a>", self.address(link), self.say(label))
     }
 
-    /// A text with terms in bold, emphasis, links, and marks of the figures as code. HTML stays text.
+    /// Renders inline Markdown: terms in bold, emphasis, links, and the figures' marks, which are
+    /// written as code. Any HTML is escaped.
     fn markup(&self, text: &str) -> String {
         let mut html = String::new();
         for event in Parser::new(text) {
@@ -300,7 +311,8 @@ impl Edition {
                     let _ = write!(html, "<a href=\"{}\">", self.address(&dest_url));
                 }
                 Event::End(TagEnd::Link) => html += "</a>",
-                // The word before a mark says what it is.
+                // The word before a mark already names it, so the mark is hidden from screen
+                // readers.
                 Event::Code(mark) => {
                     html.truncate(html.trim_end().len());
                     let mark = escape(&mark);

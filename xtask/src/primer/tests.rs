@@ -1,4 +1,4 @@
-//! The primer's page, from a sample and from its own Markdown.
+//! Tests of the primer's page, rendered from a sample and from the primer's own Markdown.
 
 use super::*;
 

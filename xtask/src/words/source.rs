@@ -1,8 +1,10 @@
 //! Extracts the translatable texts from the core, the page and the course.
 //!
-//! The page marks its texts with `t!("…")`, or with `text!("…")` if they are translated later. In
-//! the core, where systems are described as data, sentences, titles and display names are extracted
-//! without a marker; machine-readable strings are not.
+//! The page marks its texts with `t!("…")`, or with `text!("…")` if they are translated later. The
+//! core describes systems as data, so its sentences, titles and display names are extracted without
+//! a marker. Heuristics and lists of exceptions keep machine-readable strings out.
+//!
+//! Each text is also assigned to a catalogue, such as that of its system or of the course.
 
 use super::segments;
 use crate::{primer, project};
@@ -85,7 +87,8 @@ const DISPLAY_TYPES: [&str; 5] = ["Role", "Stage", "Words", "Choice", "Verb"];
 pub(super) struct Text {
     pub(super) english: String,
     pub(super) file: String,
-    /// Its catalogue: a system, the course, its chapters or the glossary; empty for the main one.
+    /// The text's catalogue: a system, the course, its chapters or the glossary. Empty for the main
+    /// catalogue.
     pub(super) part: String,
 }
 
@@ -95,7 +98,7 @@ struct Found {
     texts: Vec<(String, String)>,
 }
 
-/// The texts of the sources, the presets and the glossary.
+/// Extracts the texts of the sources, the presets and the glossary, by file.
 fn found(default_system: &str) -> Result<Vec<Found>> {
     let root = project::root();
     let mut files = Vec::new();
@@ -137,7 +140,7 @@ fn relative(path: &Path) -> Result<String> {
     Ok(path.to_string_lossy().replace('\\', "/"))
 }
 
-/// All texts, each once.
+/// Returns all translatable texts, without duplicates.
 pub(super) fn texts() -> Result<Vec<Text>> {
     let mut texts = Vec::<Text>::new();
     let mut known = BTreeMap::new();
@@ -177,8 +180,10 @@ pub(super) fn texts() -> Result<Vec<Text>> {
     Ok(texts)
 }
 
-/// The catalogue for a text of a file. Each system's title and question go into the main one,
-/// for the list of systems, and so does all of the default system, which is always loaded.
+/// Returns the catalogue for a text of a file.
+///
+/// Each system's title and question go into the main catalogue, because the list of systems shows
+/// them. So do all texts of the default system, which is always loaded.
 fn part(file: &str, source: &str, english: &str, default_system: &str) -> String {
     let system = file
         .strip_prefix("core/systems/")
@@ -201,7 +206,8 @@ fn part(file: &str, source: &str, english: &str, default_system: &str) -> String
     .into()
 }
 
-/// Whether a text is the first title or question of a `spec.rs`, which are those of its system.
+/// Returns whether a text is the first title or question in a `spec.rs`, which are those of the
+/// system itself.
 fn is_listed(spec: &str, english: &str) -> bool {
     let tokens = Vec::from_iter(spec.parse::<TokenStream>().unwrap_or_default());
     ["title", "question"].into_iter().any(|method| {
@@ -240,7 +246,7 @@ fn list(folder: &Path, files: &mut Vec<String>) -> Result<()> {
     Ok(())
 }
 
-/// The texts of a lesson or course file.
+/// Extracts the texts of a lesson or course file.
 fn lesson_texts(source: &str) -> Vec<String> {
     let texts = RefCell::new(Vec::new());
     segments::replaced(source, &|english| {
@@ -250,7 +256,7 @@ fn lesson_texts(source: &str) -> Vec<String> {
     texts.into_inner()
 }
 
-/// The texts of a Rust file; with `implicit`, also its unmarked prose.
+/// Extracts the marked texts of a Rust file, and with `implicit` also its unmarked prose.
 fn source_texts(source: &str, implicit: bool) -> Result<Vec<String>, String> {
     let stream: TokenStream = source.parse().map_err(|error| format!("{error}"))?;
     let mut texts = Vec::new();
@@ -264,7 +270,7 @@ fn extract(stream: TokenStream, parent: &str, implicit: bool, texts: &mut Vec<St
     let implicit = implicit && !IGNORED_CALLS.contains(&parent.trim_end_matches('!'));
     let mut before = String::new();
     let mut first = true;
-    // The last name that was read: for a literal in a struct, that of its field.
+    // The last identifier that was read. For a literal in a struct, this is the name of its field.
     let mut field = String::new();
     let mut tokens = stream.into_iter().peekable();
     while let Some(token) = tokens.next() {
@@ -307,13 +313,14 @@ fn extract(stream: TokenStream, parent: &str, implicit: bool, texts: &mut Vec<St
     }
 }
 
-/// The value of a string literal; empty for any other token.
+/// Returns the value of a string literal, or an empty string for any other token.
 fn string(token: TokenTree) -> String {
     let text = syn::parse2::<LitStr>(token.into());
     text.map(|text| text.value()).unwrap_or_default()
 }
 
-/// Whether an unmarked string is user-facing: several words, or a capitalized one.
+/// Returns whether an unmarked string is user-facing, which is assumed of several words or a
+/// capitalised word.
 fn is_prose(text: &str) -> bool {
     let mut letters = text.chars();
     let text = text.trim_start();

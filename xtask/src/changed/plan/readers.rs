@@ -1,4 +1,6 @@
-//! Each file that a Rust test includes or reads selects that test.
+//! Tests that changing a file selects every Rust test that includes or reads that file.
+//!
+//! The paths are found by scanning the string literals in each test's source.
 
 use super::*;
 use proc_macro2::{TokenStream, TokenTree};
@@ -6,10 +8,10 @@ use std::fs;
 use std::path::Path;
 use xshell::cmd;
 
-/// What makes a string a path relative to its source file.
+/// The names of the macros and attributes whose strings are paths relative to their source file.
 const INCLUDES: [&str; 4] = ["include_str", "include_bytes", "include", "path"];
 
-/// The string literals of some code, each with the last identifier before it.
+/// Collects the string literals of some code, each with the last identifier before it.
 fn strings(code: TokenStream, last_name: &mut String, found: &mut Vec<(String, String)>) {
     for token in code {
         match token {
@@ -25,7 +27,7 @@ fn strings(code: TokenStream, last_name: &mut String, found: &mut Vec<(String, S
     }
 }
 
-/// The folder of the package that has a file, and its name.
+/// Returns the folder and the name of the package that contains a file.
 fn package(file: &Path) -> (&Path, String) {
     let with_name = |folder| {
         let manifest = fs::read_to_string(Path::join(folder, "Cargo.toml")).ok()?;
@@ -35,7 +37,8 @@ fn package(file: &Path) -> (&Path, String) {
     file.ancestors().find_map(with_name).unwrap()
 }
 
-/// The files and folders that a test's source names, from the root. A folder ends with a slash.
+/// Returns the files and folders that a test's source names, relative to the root. A folder ends
+/// with a slash.
 fn paths_read(root: &Path, source: &str, code: &str) -> Vec<String> {
     let file = root.join(source);
     let mut all = Vec::new();
@@ -60,7 +63,7 @@ fn paths_read(root: &Path, source: &str, code: &str) -> Vec<String> {
     all.into_iter().filter_map(resolved).collect()
 }
 
-/// Whether a plan runs the tests of a source file.
+/// Returns whether a plan runs the tests of a source file.
 fn runs(plan: &Plan, root: &Path, source: &str) -> bool {
     let package = package(&root.join(source)).1;
     let in_program = source
@@ -104,7 +107,8 @@ fn a_file_selects_every_test_that_reads_it() {
             }
         }
     }
-    // One of each form: an included file, a path from the root, and a folder beside the package.
+    // Check that the scan finds each form: an included file, a path from the root, and a folder
+    // beside the package.
     for path in [
         "static/page.css",
         "web/model/src/failure_table/verdict.rs",

@@ -1,4 +1,5 @@
-//! Each kind of path selects its checks, and the table names only what exists.
+//! Tests that each kind of path selects its checks, and that `tests/changed.json` names only what
+//! exists.
 
 use super::*;
 use xshell::cmd;
