@@ -23,7 +23,7 @@ fn name(context: &PageContext) -> Html {
     html! {
         <p class="run" hidden={name.is_none()} title={t!("The run's fingerprint: the same name means the same run, event for event")}>
             { name.unwrap_or_default() }
-            <span hidden={!context.view.matches_link}>{ icon("good") }{ t!("the same run as in the link") }</span>
+            <span hidden={!context.view.matches_link}>{ icon("check") }{ t!("the same run as in the link") }</span>
         </p>
     }
 }
@@ -55,14 +55,14 @@ fn title(view: &View) -> String {
 
 /// Renders the choice of language. Each language is listed by its own name.
 fn languages(context: &PageContext) -> Html {
-    let now = current();
+    let current_code = current();
     let onchange = context.act.reform(|event: Event| {
         let chosen = event.target_unchecked_into::<HtmlSelectElement>().value();
         let known = LANGUAGES.into_iter().find(|language| language.0 == chosen);
         UiAction::SetLanguage(known.unwrap_or(LANGUAGES[0]).0).into()
     });
     let option = |(code, name): &(&'static str, &'static str)| {
-        html! { <option key={*code} value={*code} lang={*code} selected={now == *code}>{ *name }</option> }
+        html! { <option key={*code} value={*code} lang={*code} selected={current_code == *code}>{ *name }</option> }
     };
     html! {
         <p class="option">
