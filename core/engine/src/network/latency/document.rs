@@ -32,44 +32,44 @@ const MAX_REGIONS: usize = 64;
 
 /// Reads a model for a cluster of `nodes` nodes, clients included.
 pub(crate) fn read(field: Field<'_>, nodes: u16) -> Result<Latency, Problem> {
-    let from = field.object()?;
+    let object = field.object()?;
     let what = "one of constant, uniform, normal, exponential, pareto, regions";
-    let model = from.need("model", what)?;
+    let model = object.need("model", what)?;
     match model.name("latency model", MODELS.into_iter())? {
         "constant" => {
-            from.only(&["model", "ms"])?;
-            Ok(Latency::Constant(span(&from, "ms")?))
+            object.only(&["model", "ms"])?;
+            Ok(Latency::Constant(span(&object, "ms")?))
         }
         "uniform" => {
-            from.only(&["model", "min_ms", "max_ms"])?;
-            let min = span(&from, "min_ms")?;
-            let max = at_least(&from, "max_ms", span(&from, "max_ms")?, min)?;
+            object.only(&["model", "min_ms", "max_ms"])?;
+            let min = span(&object, "min_ms")?;
+            let max = at_least(&object, "max_ms", span(&object, "max_ms")?, min)?;
             Ok(Latency::Uniform { min, max })
         }
         "normal" => {
-            from.only(&["model", "mean_ms", "sd_ms"])?;
-            let mean = span(&from, "mean_ms")?;
-            let sd = span(&from, "sd_ms")?;
+            object.only(&["model", "mean_ms", "sd_ms"])?;
+            let mean = span(&object, "mean_ms")?;
+            let sd = span(&object, "sd_ms")?;
             Ok(Latency::Normal { mean, sd })
         }
         "exponential" => {
-            from.only(&["model", "mean_ms", "min_ms"])?;
-            let mean = span(&from, "mean_ms")?;
-            let min = from.or("min_ms", Span::ZERO, |field| field.span())?;
+            object.only(&["model", "mean_ms", "min_ms"])?;
+            let mean = span(&object, "mean_ms")?;
+            let min = object.or("min_ms", Span::ZERO, |field| field.span())?;
             Ok(Latency::Exponential { min, mean })
         }
-        "pareto" => read_pareto(&from),
-        _ => read_regions(&from, nodes),
+        "pareto" => read_pareto(&object),
+        _ => read_regions(&object, nodes),
     }
 }
 
 /// Reads the required field `name` as milliseconds.
-fn span(from: &Object<'_>, name: &str) -> Result<Span, Problem> {
-    from.need(name, "a number of milliseconds")?.span()
+fn span(object: &Object<'_>, name: &str) -> Result<Span, Problem> {
+    object.need(name, "a number of milliseconds")?.span()
 }
 
 /// Returns `span`, or an error for the field `name` if `span` is less than `min`.
-fn at_least(from: &Object<'_>, name: &str, span: Span, min: Span) -> Result<Span, Problem> {
+fn at_least(object: &Object<'_>, name: &str, span: Span, min: Span) -> Result<Span, Problem> {
     if span >= min {
         return Ok(span);
     }
@@ -78,26 +78,26 @@ fn at_least(from: &Object<'_>, name: &str, span: Span, min: Span) -> Result<Span
         least = min,
         span
     );
-    Err(Problem::new(from.path_to(name), message))
+    Err(Problem::new(object.path_to(name), message))
 }
 
 /// Reads a Pareto model. The shape is stored in thousandths, so it may have at most three decimals.
-fn read_pareto(from: &Object<'_>) -> Result<Latency, Problem> {
-    from.only(&["model", "min_ms", "shape", "max_ms"])?;
-    let min = span(from, "min_ms")?;
-    let shape = from.need("shape", "a number above 0, such as 1.5")?;
+fn read_pareto(object: &Object<'_>) -> Result<Latency, Problem> {
+    object.only(&["model", "min_ms", "shape", "max_ms"])?;
+    let min = span(object, "min_ms")?;
+    let shape = object.need("shape", "a number above 0, such as 1.5")?;
     let given = shape.value.as_f64().unwrap_or(0.0);
     let thousandths = libm::round(given * 1000.0);
-    let exact = thousandths / 1000.0 == given && (1.0..=100_000.0).contains(&thousandths);
-    if !exact {
+    let is_valid = thousandths / 1000.0 == given && (1.0..=100_000.0).contains(&thousandths);
+    if !is_valid {
         let message = t!("must be a number from 0.001 to 100 with up to three decimals");
         return Err(shape.refuse(message));
     }
-    let max = from.or("max_ms", default_pareto_max(min), |field| field.span())?;
+    let max = object.or("max_ms", default_pareto_max(min), |field| field.span())?;
     Ok(Latency::Pareto {
         min,
         shape: thousandths as u32,
-        max: at_least(from, "max_ms", max, min)?,
+        max: at_least(object, "max_ms", max, min)?,
     })
 }
 
@@ -108,21 +108,21 @@ fn default_pareto_max(min: Span) -> Span {
 
 /// Reads a model of regions. The table of round-trip times may be omitted if all regions are built
 /// in.
-fn read_regions(from: &Object<'_>, nodes: u16) -> Result<Latency, Problem> {
-    from.only(&["model", "places", "of", "round_trip_ms", "jitter_ms"])?;
-    let names = read_region_names(from)?;
-    let of = from.or("of", Vec::new(), |field| {
+fn read_regions(object: &Object<'_>, nodes: u16) -> Result<Latency, Problem> {
+    object.only(&["model", "places", "of", "round_trip_ms", "jitter_ms"])?;
+    let names = read_region_names(object)?;
+    let of = object.or("of", Vec::new(), |field| {
         read_assignment(field, &names, nodes)
     })?;
-    let round_trip = match from.get("round_trip_ms") {
+    let round_trip = match object.get("round_trip_ms") {
         Some(table) => read_table(table, names.len())?,
         None => known_round_trips(&names).ok_or_else(|| {
             let known = KNOWN_REGIONS.join(", ");
             let message = t!("is missing: needed for regions other than {known}", known);
-            Problem::new(from.path_to("round_trip_ms"), message)
+            Problem::new(object.path_to("round_trip_ms"), message)
         })?,
     };
-    let jitter = from.or("jitter_ms", Span::ZERO, |field| field.span())?;
+    let jitter = object.or("jitter_ms", Span::ZERO, |field| field.span())?;
     Ok(Latency::Regions(Rc::new(Regions {
         names,
         of,
@@ -132,13 +132,13 @@ fn read_regions(from: &Object<'_>, nodes: u16) -> Result<Latency, Problem> {
 }
 
 /// Reads the field `places`, a non-empty list of distinct names.
-fn read_region_names(from: &Object<'_>) -> Result<Vec<String>, Problem> {
-    let field = from.need("places", "a list of names")?;
+fn read_region_names(object: &Object<'_>) -> Result<Vec<String>, Problem> {
+    let field = object.need("places", "a list of names")?;
     let path = field.path.clone();
     let mut places: Vec<String> = Vec::new();
     for entry in field.list(MAX_REGIONS)? {
         let name = entry.text()?;
-        if name.is_empty() || name.len() > 64 {
+        if name.is_empty() || name.chars().count() > 64 {
             return Err(entry.refuse(t!("must be a name of 1 to 64 characters")));
         }
         if places.iter().any(|place| place == name) {
@@ -155,15 +155,15 @@ fn read_region_names(from: &Object<'_>) -> Result<Vec<String>, Problem> {
 /// Reads the region of each node, which may be given by name or by index.
 fn read_assignment(field: Field<'_>, places: &[String], nodes: u16) -> Result<Vec<u16>, Problem> {
     let place = |entry: Field<'_>| {
-        let named = entry.value.as_str();
-        let at = match named {
+        let given_name = entry.value.as_str();
+        let index = match given_name {
             Some(name) => places.iter().position(|place| place == name),
             None => entry
                 .whole(0, places.len() as i64 - 1)
                 .ok()
-                .map(|at| at as usize),
+                .map(|index| index as usize),
         };
-        at.map(|at| at as u16).ok_or_else(|| {
+        index.map(|index| index as u16).ok_or_else(|| {
             let names = places.join(", ");
             entry.refuse(t!(
                 "must be a region or its index; regions are {names}",
@@ -230,7 +230,7 @@ pub(crate) fn write(latency: &Latency, brief: bool) -> Value {
 }
 
 fn write_regions(regions: &Regions, brief: bool) -> Value {
-    let known = known_round_trips(&regions.names).as_ref() == Some(&regions.round_trip);
+    let is_built_in = known_round_trips(&regions.names).as_ref() == Some(&regions.round_trip);
     let row = |row: &Vec<Span>| row.iter().map(|span| ms(*span)).collect::<Value>();
     let table: Value = regions.round_trip.iter().map(row).collect();
     let no_jitter = regions.jitter == Span::ZERO;
@@ -241,7 +241,7 @@ fn write_regions(regions: &Regions, brief: bool) -> Value {
         json!(regions.of),
         brief && regions.of.is_empty(),
     );
-    put(&mut document, "round_trip_ms", table, brief && known);
+    put(&mut document, "round_trip_ms", table, brief && is_built_in);
     put(
         &mut document,
         "jitter_ms",
