@@ -12,10 +12,10 @@ const HEAD: &str = "//! Generated from `course/*.md`: do not edit.
 //!
 //! `UPDATE_GOLDENS=1 cargo test --test it course::generate` rewrites this file.
 
-use super::Listed;
+use super::ChapterInfo;
 
 /// All chapters, by number.
-pub const LISTED: &[Listed] = &[
+pub const LISTED: &[ChapterInfo] = &[
 ";
 
 #[test]
@@ -24,7 +24,7 @@ fn the_list_of_chapters_is_up_to_date() {
     for entry in &library::course().lessons {
         let lesson = &entry.lesson;
         list += &format!(
-            "    Listed {{ name: {:?}, title: {:?}, summary: {:?} }},\n",
+            "    ChapterInfo {{ name: {:?}, title: {:?}, summary: {:?} }},\n",
             lesson.id, lesson.title, lesson.summary
         );
     }
