@@ -160,10 +160,12 @@ pub fn run(allocated: fn() -> usize) -> ExitCode {
     quorumscope_sandbox::on_shortage(limits::exit_without_memory);
     let outcome = match definition().try_get_matches() {
         Ok(matches) => {
+            // The shared options belong to the innermost subcommand, such as `check` in
+            // `lesson check`.
             let mut name = "";
             let mut arguments = &matches;
-            while let Some(inner) = arguments.subcommand() {
-                (name, arguments) = inner;
+            while let Some(subcommand) = arguments.subcommand() {
+                (name, arguments) = subcommand;
             }
             // The author edits a starter file afterwards, so `new` never overwrites an existing
             // file.
@@ -187,11 +189,14 @@ pub fn run(allocated: fn() -> usize) -> ExitCode {
 }
 
 /// Condenses the argument parser's error message to one line, without the usage text.
-fn in_one_line(said: &str) -> String {
-    let lines = said.lines().map(str::trim);
-    let told = lines.take_while(|line| {
+fn in_one_line(message: &str) -> String {
+    let lines = message.lines().map(str::trim);
+    let before_usage = lines.take_while(|line| {
         !line.starts_with("Usage:") && !line.starts_with("For more information")
     });
-    let words: Vec<&str> = told.filter(|line| !line.is_empty()).collect();
-    words.join(" ").trim_start_matches("error: ").to_owned()
+    let message_lines: Vec<&str> = before_usage.filter(|line| !line.is_empty()).collect();
+    message_lines
+        .join(" ")
+        .trim_start_matches("error: ")
+        .to_owned()
 }

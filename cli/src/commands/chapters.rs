@@ -24,9 +24,9 @@ impl Args {
                         json!({ "name": chapter.id, "title": chapter.title, "story": chapter.summary,
                             "minutes": chapter.minutes, "covers": chapter.topics,
                             "steps": chapter.steps.len(), "teacher": chapter.instructor_notes.plain(&Figures::default()) })
-                    )?
+                    )?;
                 } else {
-                    writeln!(out, "{:24}{}", chapter.id, chapter.title)?
+                    writeln!(out, "{:24}{}", chapter.id, chapter.title)?;
                 }
             }
             Ok(())

@@ -67,16 +67,21 @@ impl Args {
         let (marking, bundles) = self.marking()?;
         let mut found = inputs::read(&wildcards::all(&self.files));
         let is_code = |entry: &Submission| matches!(entry.content, Content::Code(..));
+        // Reading has already reported why there is nothing to mark.
         if found.submissions.is_empty() || self.gradebook && !found.submissions.iter().any(is_code)
         {
             return Ok(ExitCode::from(2));
         }
         found.identify(self.id_column.as_deref())?;
         interrupt::watch();
-        let folder = self.programs.as_deref();
-        folder.map_or(Ok(()), programs::prepare)?;
+        // The folder is prepared first, so that a bad folder is reported before the slow replays.
+        let programs_folder = self.programs.as_deref();
+        programs_folder.map_or(Ok(()), programs::prepare)?;
         let mut marker = Marker::default();
-        marking.curricula().iter().for_each(|own| marker.add(own));
+        marking
+            .curricula()
+            .iter()
+            .for_each(|curriculum| marker.add(curriculum));
         let mut book = replays::mark(marking, bundles, found.submissions, self.threads.count());
         if self.import_other_versions {
             book.import_other_versions();
@@ -84,14 +89,16 @@ impl Args {
         if self.replace_grades {
             book.replace_grades();
         }
-        let is_written = folder.is_none_or(|folder| programs::write(&book, folder));
+        let are_programs_written =
+            programs_folder.is_none_or(|programs_folder| programs::write(&book, programs_folder));
         self.report(&book, &mut marker)?;
+        // An interruption takes precedence over every other exit status.
         let students = book.students.iter();
         let unmarked = students.filter(|student| student.flags.contains(&Flag::NotMarked));
         if let unmarked @ 1.. = unmarked.count() {
-            let all = book.students.len();
+            let student_count = book.students.len();
             style::warn(&format!(
-                "interrupted; students not marked: {unmarked} of {all}"
+                "interrupted; students not marked: {unmarked} of {student_count}"
             ));
             if interrupt::lacks_memory() {
                 eprintln!("{}", limits::NO_MEMORY);
@@ -99,11 +106,14 @@ impl Args {
             }
             return Ok(ExitCode::from(interrupt::EXIT));
         }
-        Ok(ExitCode::from(if found.has_errors || !is_written {
-            2
-        } else {
-            u8::from(marks(&book).any(Mark::is_refuted))
-        }))
+        // Status 2 reports a file that could not be read or written, and status 1 a refuted claim.
+        Ok(ExitCode::from(
+            if found.has_errors || !are_programs_written {
+                2
+            } else {
+                u8::from(marks(&book).any(Mark::is_refuted))
+            },
+        ))
     }
 
     /// Returns an empty marking with the options applied, together with the files of the
@@ -125,13 +135,13 @@ impl Args {
         }
         let mut bundles = Vec::new();
         let mut lessons = Vec::new();
-        let names = wildcards::all(&self.lesson);
-        for file in &names {
+        let lesson_paths = wildcards::all(&self.lesson);
+        for file in &lesson_paths {
             let bundle = lesson::files::bundle(file)?;
             lessons.push(lesson::files::parse(file, &bundle)?);
             bundles.push(bundle);
         }
-        let files = names.iter().zip(&bundles).zip(&lessons);
+        let files = lesson_paths.iter().zip(&bundles).zip(&lessons);
         let files = files.map(|((name, bundle), curriculum)| LessonFile {
             // A lesson that is given as a link is named by its main file, because the link would
             // fill the screen.
@@ -163,6 +173,7 @@ impl Args {
         if book.is_mixed() {
             warnings.push("Use --only NAMES.".into());
         }
+        // A gradebook will be imported, so the warnings are errors for this format.
         if self.gradebook {
             warnings.extend(book.format_error(lms));
             if !warnings.is_empty() {

@@ -72,16 +72,18 @@ impl Args {
                 }
             }
         }
-        let columns = if self.costs.counts_bytes() {
+        // Any cost option adds the throughput column, and a bandwidth also adds the columns of
+        // bytes.
+        let column_count = if self.costs.counts_bytes() {
             HEAD.len()
         } else {
             BASIC + usize::from(self.costs.is_given())
         };
         print(|out| {
             if self.csv {
-                (rows.iter()).try_for_each(|row| writeln!(out, "{}", row[..columns].join(",")))
+                (rows.iter()).try_for_each(|row| writeln!(out, "{}", row[..column_count].join(",")))
             } else {
-                write_table(out, &rows, columns, self.costs)
+                write_table(out, &rows, column_count, self.costs)
             }
         })?;
         Ok(ExitCode::SUCCESS)
@@ -90,17 +92,19 @@ impl Args {
     /// Returns the systems of `--systems` in the given order. The default is every system that
     /// defines a decision and accepts the cost options.
     fn chosen_systems(&self) -> Result<Vec<&'static Spec>, String> {
-        let mut all = systems::known();
-        all.retain(|spec| spec.decision.is_some());
+        let mut candidates = systems::known();
+        candidates.retain(|spec| spec.decision.is_some());
         if self.systems.is_empty() {
+            // An option that is out of range must be an error, instead of ruling out every system
+            // below.
             self.costs.check(systems::first())?;
-            all.retain(|spec| self.costs.check(spec).is_ok());
-            return Ok(all);
+            candidates.retain(|spec| self.costs.check(spec).is_ok());
+            return Ok(candidates);
         }
         let find = |name: &String| {
-            let found = all.iter().find(|spec| spec.name == name.trim());
+            let found = candidates.iter().find(|spec| spec.name == name.trim());
             let spec = found.copied().ok_or_else(|| {
-                let names = Vec::from_iter(all.iter().map(|spec| spec.name)).join(", ");
+                let names = Vec::from_iter(candidates.iter().map(|spec| spec.name)).join(", ");
                 format!("--systems: {name:?} is not one of {names}")
             })?;
             self.costs.check(spec).map(|()| spec)
@@ -115,10 +119,11 @@ fn row(spec: &Spec, nodes: u16, costs: Costs, runner: Runner) -> Result<Option<R
     let runs = spec
         .decision
         .and_then(|decision| Some((decision, decision.runs(nodes)?)));
-    let Some((decision, [with, without])) = runs else {
+    let Some((decision, [with_decision, without_decision])) = runs else {
         return Ok(None);
     };
-    // The flags were checked against this system.
+    // The cost options have already been checked against this system, so applying them should not
+    // fail.
     let run = |scenario: &Scenario| {
         runner.run(
             costs
@@ -128,13 +133,19 @@ fn row(spec: &Spec, nodes: u16, costs: Costs, runner: Runner) -> Result<Option<R
         )
     };
     // Delays are counted by the clock, so nothing but the network may take time.
-    let cost = DecisionCost::between(&*runner.run(&with)?, &*runner.run(&without)?);
+    let cost = DecisionCost::between(
+        &*runner.run(&with_decision)?,
+        &*runner.run(&without_decision)?,
+    );
     let bytes = if costs.counts_bytes() {
-        run(&with)?.bytes_sent().zip(run(&without)?.bytes_sent())
+        run(&with_decision)?
+            .bytes_sent()
+            .zip(run(&without_decision)?.bytes_sent())
     } else {
         None
     };
-    let bytes = bytes.map(|(with, without)| with.saturating_sub(without));
+    let bytes = bytes
+        .map(|(with_decision, without_decision)| with_decision.saturating_sub(without_decision));
     let throughput = if costs.is_given() {
         costs.throughput(spec, nodes, runner)?
     } else {
@@ -157,7 +168,9 @@ fn row(spec: &Spec, nodes: u16, costs: Costs, runner: Runner) -> Result<Option<R
         throughput
             .map(|rate| format!("{rate:.1}"))
             .unwrap_or_default(),
-        bytes.map(|byte| byte.to_string()).unwrap_or_default(),
+        bytes
+            .map(|byte_count| byte_count.to_string())
+            .unwrap_or_default(),
         failover
             .and_then(|failover| Some(failover.bytes?.to_string()))
             .unwrap_or_default(),
@@ -176,9 +189,19 @@ fn failover_fields(cost: &FailoverCost) -> [String; 3] {
 
 /// Writes the rows as a table, and below it each system's timeouts.
 fn write_table(out: &mut dyn Write, rows: &[Row], columns: usize, costs: Costs) -> io::Result<()> {
-    let mut notes = Vec::new();
-    for row @ [system, n, messages, formula, delays, time, more, ..] in rows {
-        let priced = String::from_iter(
+    let mut timeout_notes = Vec::new();
+    for row @ [
+        system,
+        n,
+        messages,
+        formula,
+        delays,
+        failover_time,
+        failover_messages,
+        ..,
+    ] in rows
+    {
+        let cost_columns = String::from_iter(
             (BASIC..columns)
                 .map(|column| format!("{:>1$}", row[column], HEAD[column].len().max(10) + 2)),
         );
@@ -186,24 +209,26 @@ fn write_table(out: &mut dyn Write, rows: &[Row], columns: usize, costs: Costs) 
         writeln!(
             out,
             "{}",
-            format!("{decision}{time:>13}{more:>19}{priced}").trim_end()
+            format!("{decision}{failover_time:>13}{failover_messages:>19}{cost_columns}")
+                .trim_end()
         )?;
     }
+    // The timeouts are listed below the table without repetition. Row 0 is the heading.
     for [system, .., timeouts, _, _, _] in &rows[1..] {
         let note = format!("{system:12}{timeouts}");
-        if !timeouts.is_empty() && !notes.contains(&note) {
-            notes.push(note);
+        if !timeouts.is_empty() && !timeout_notes.contains(&note) {
+            timeout_notes.push(note);
         }
     }
     if costs.is_given() {
         writeln!(out, "\n{}", costs.method())?;
     }
-    if !notes.is_empty() {
+    if !timeout_notes.is_empty() {
         writeln!(
             out,
             "\nFailover: what a dead first leader adds to a request. A message takes {DELAY}.\n\
              It depends on these timeouts:\n{}",
-            notes.join("\n")
+            timeout_notes.join("\n")
         )?;
     }
     Ok(())

@@ -77,7 +77,7 @@ fn whole(spec: &'static Spec, mut page: Outline) -> String {
 }
 
 fn topics(sections: &[Section]) -> String {
-    let topics: Vec<&str> = sections.iter().map(|one| one.topics[0]).collect();
+    let topics: Vec<&str> = sections.iter().map(|section| section.topics[0]).collect();
     topics.join(", ")
 }
 

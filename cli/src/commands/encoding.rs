@@ -32,22 +32,25 @@ pub(super) fn with_flag(command: Command) -> Command {
     if WITHOUT_INPUT.contains(&command.get_name()) {
         return command;
     }
-    let named = |label: &str| {
+    let parse_label = |label: &str| {
         Encoding::for_label_no_replacement(label.as_bytes())
             .ok_or("must be a name such as windows-1250, iso-8859-2 or shift_jis")
     };
-    let flag = Arg::new(ID).long(ID).value_name("NAME").value_parser(named);
+    let flag = Arg::new(ID)
+        .long(ID)
+        .value_name("NAME")
+        .value_parser(parse_label);
     command
         .arg(flag.help("The encoding of the input files that are not UTF-8, such as windows-1250"))
 }
 
 /// Performs a command with the encoding that its arguments name.
 pub(super) fn apply<T>(arguments: &ArgMatches, perform: impl FnOnce() -> T) -> T {
-    let named = arguments
+    let encoding = arguments
         .try_get_one::<&'static Encoding>(ID)
         .ok()
         .flatten();
-    source::with_encoding(Rc::new(Flag(named.copied())), perform)
+    source::with_encoding(Rc::new(Flag(encoding.copied())), perform)
 }
 
 /// The value of `--encoding`, or `None` if the option was not given.
@@ -63,7 +66,7 @@ impl NamedEncoding for Flag {
 
     fn ask(&self, message: String, _: &[u8]) -> String {
         match self.0 {
-            Some(named) => format!("{message}; it is not {} either", named.name()),
+            Some(encoding) => format!("{message}; it is not {} either", encoding.name()),
             None => format!("{message}, or name its encoding, as in --encoding windows-1250"),
         }
     }

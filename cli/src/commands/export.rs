@@ -86,10 +86,11 @@ impl Target {
         let is_snippet = matches!(self, Self::Snippet);
         let tabs = view.tabs;
         let is_reason = matches!(self, Self::Still(Still::Reason));
-        let is_other = |panel| {
+        let is_unshown_panel = |panel| {
             panel != BottomPanel::Hidden && !(is_diagram && panel == BottomPanel::SpaceTime)
         };
         let has_reason = view.rest.is_some() || tabs.reason == ReasonMode::Asked;
+        // Each pair names a part of the link, and says whether this format omits that part.
         let parts = [
             ("moment", view.moment.is_some() && !is_stage && !is_snippet),
             ("selection", view.selected.is_some() && !is_stage),
@@ -101,7 +102,7 @@ impl Target {
             ("comparison", view.comparison.is_some()),
             (
                 "open panels",
-                tabs.side.is_some() || tabs.bottom.is_some_and(is_other),
+                tabs.side.is_some() || tabs.bottom.is_some_and(is_unshown_panel),
             ),
             ("audit", tabs.witnesses.is_some()),
             ("zoom", tabs.zoom.is_some()),
@@ -128,6 +129,7 @@ impl Target {
         let (name, variant) = match self {
             _ if !link.is_some_and(exercise::is_requested) => return Ok(self),
             Self::Still(Still::Stage) => return Ok(Self::Still(Still::Exercise)),
+            // The flag makes the story hide the faults.
             Self::Still(Still::Story(_)) => return Ok(Self::Still(Still::Story(true))),
             Self::Still(still) => (still.name(), None),
             Self::Snippet => (snippet::NAME, None),
@@ -269,13 +271,13 @@ impl Args {
             Ok(world) => world,
             Err(exceeded) => return Ok(exceeded.exit()),
         };
-        let file = export::export_at(format, world.as_ref(), stretch, self.size)
+        let exported = export::export_at(format, world.as_ref(), stretch, self.size)
             .map_err(|refusal| advice(&refusal))?;
         warn(world.as_ref(), format, stretch);
-        for warning in &file.warnings {
+        for warning in &exported.warnings {
             style::warn(warning);
         }
-        print(|out| out.write_all(file.text.as_bytes()))?;
+        print(|out| out.write_all(exported.text.as_bytes()))?;
         Ok(ExitCode::SUCCESS)
     }
 }
@@ -295,7 +297,7 @@ fn stream(
     const STEPS: u64 = 1 << 10;
     let mut writing =
         Writing::new(scenario, format, stretch).map_err(|problem| problem.to_string())?;
-    let (header, events) = match runner.run(scenario) {
+    let (header, total_events) = match runner.run(scenario) {
         Ok(world) => {
             warn(world.as_ref(), format, stretch);
             (head(world.as_ref()), world.events())
@@ -304,23 +306,23 @@ fn stream(
     };
     let mut progress = runner.printing().progress();
     let end = stretch.to.min(scenario.until);
-    let mut within = Ok(());
+    let mut limit_check = Ok(());
     print(|out| {
         out.write_all(header.as_bytes())?;
-        while within.is_ok() {
+        while limit_check.is_ok() {
             let piece = writing.go_on(STEPS);
             match piece.map_err(|problem| io::Error::other(problem.to_string()))? {
                 Piece::More(lines) => out.write_all(lines.as_bytes())?,
                 Piece::Last(lines, _) => return out.write_all(lines.as_bytes()),
             }
-            let done = writing.events() as f64 / events as f64;
-            progress.show(|| (done, "writing".into()));
+            let fraction_done = writing.events() as f64 / total_events as f64;
+            progress.show(|| (fraction_done, "writing".into()));
             // The first run has passed the limit on events, but recording takes more memory.
             let now = Time((writing.part() * end.0 as f64) as u64);
-            within = runner.check(scenario, now, 0, || done);
+            limit_check = runner.check(scenario, now, 0, || fraction_done);
         }
         Ok(())
     })?;
     drop(progress);
-    Ok(within.map_or_else(|exceeded| exceeded.exit(), |()| ExitCode::SUCCESS))
+    Ok(limit_check.map_or_else(|exceeded| exceeded.exit(), |()| ExitCode::SUCCESS))
 }

@@ -51,15 +51,16 @@ pub(crate) struct Args {
 
 impl Args {
     pub(super) fn perform(mut self) -> Outcome {
-        let (scenario, shown) = self.input.read_with_view()?;
-        match shown.tabs.failing.filter(|_| self.node.is_none()) {
+        let (scenario, view) = self.input.read_with_view()?;
+        // The link supplies the values of `--node` and `--beside` where those options are absent.
+        match view.tabs.failing.filter(|_| self.node.is_none()) {
             Some(NodeId(node)) if node < scenario.servers() => self.node = Some(node),
             Some(NodeId(node)) => style::warn(&format!(
                 "the link's failing node {node} has no effect: it is no server"
             )),
             None => {}
         }
-        match shown.comparison.filter(|_| self.beside.is_none()) {
+        match view.comparison.filter(|_| self.beside.is_none()) {
             Some(Variation::Without(_) | Variation::WithoutCauses(_)) => {
                 style::warn(
                     "the link's comparison has no effect: the first row already is the run without faults",
@@ -72,8 +73,8 @@ impl Args {
         let question = Question::new(&scenario, self.node.map(NodeId), beside.as_ref());
         let table = match finish(question.answer()) {
             Ok(table) => table,
-            Err(why) => {
-                eprintln!("{}", style::refusal(&why));
+            Err(reason) => {
+                eprintln!("{}", style::refusal(&reason));
                 return Ok(ExitCode::from(limits::STATUS));
             }
         };
@@ -109,7 +110,7 @@ impl Args {
         };
         match text
             .parse()
-            .map_err(|wanted| format!("--beside: {text:?} is not {wanted}"))?
+            .map_err(|expected| format!("--beside: {text:?} is not {expected}"))?
         {
             Variation::Without(_) | Variation::WithoutCauses(_) => {
                 Err("--beside: the first row already is the run without faults".into())
@@ -153,20 +154,20 @@ impl Args {
                 .as_ref()
                 .map(|scenario| self.link(scenario))
                 .transpose()?;
-            let heard = Value::from_iter(row.heard.iter().map(|message| message.at.ms()));
+            let heard_ms = Value::from_iter(row.heard.iter().map(|message| message.at.ms()));
             rows.push(
                 json!({ "failure": row.class.name(), "title": row.class.title(),
-                "fault": row.fault, "heard_ms": heard, "like_crash": row.is_like_crash,
+                "fault": row.fault, "heard_ms": heard_ms, "like_crash": row.is_like_crash,
                 "results": Value::from_iter(row.cells.iter().map(result)), "link": link }),
             );
         }
-        let same = table
+        let crash_like_ms = table
             .same
             .as_ref()
             .map(|period| [period.start.ms(), period.end.ms()]);
         Ok(
             json!({ "node": table.node, "at_ms": table.at.ms(), "witness": table.witness,
-            "same_ms": same, "seed": table.base.seed, "left_out": left_out,
+            "same_ms": crash_like_ms, "seed": table.base.seed, "left_out": left_out,
             "columns": table.columns, "rows": rows }),
         )
     }
@@ -180,10 +181,11 @@ fn strip(table: &FailureTable, row: &Row) -> String {
     }
     let place = |at| ((table.place(at) * STRIP as f32) as usize).min(STRIP - 1);
     let mut signs = ['.'; STRIP];
-    if let Some(same) = table.same.as_ref().filter(|_| row.is_like_crash) {
-        signs[place(same.start)..=place(same.end)].fill('~');
+    if let Some(crash_like) = table.same.as_ref().filter(|_| row.is_like_crash) {
+        signs[place(crash_like.start)..=place(crash_like.end)].fill('~');
     }
     for heard in &row.heard {
+        // Several messages can share a character, and then a traitor's message takes precedence.
         let sign = &mut signs[place(heard.at)];
         *sign = if heard.is_from_traitor || *sign == '!' {
             '!'
@@ -206,14 +208,15 @@ fn text(table: &FailureTable) -> String {
                 continue;
             }
         };
-        let first = [
+        let leading_cells = [
             format!("  {}", row.class.title()),
             row.fault.clone(),
             strip(table, row),
         ];
         let results = row.cells.iter().map(Cell::text);
-        lines.push(first.into_iter().chain(results).collect());
+        lines.push(leading_cells.into_iter().chain(results).collect());
     }
+    // Pad each cell to the width of its column.
     let widest = |column: usize| {
         lines
             .iter()
@@ -229,6 +232,7 @@ fn text(table: &FailureTable) -> String {
         out += Vec::from_iter(cells).join("  ").trim_end();
         out.push('\n');
     }
+    // Append the legend and the notes.
     let [from, to] = table.axis();
     out +=
         &format!("\nThe pictures go from {from} to {to}: | is a message, ! one from a traitor.\n");

@@ -85,8 +85,8 @@ impl Args {
                 report.fail(&error);
             }
         }
-        let count = report.compared;
-        if count + report.published + report.unknown == 0 && !report.has_errors {
+        let compared = report.compared;
+        if compared + report.published + report.unknown == 0 && !report.has_errors {
             style::warn("the notes have no figure; write one as ![](PAGE?preset=scaling&figure)");
         }
         let verb = if self.check { "outdated" } else { "written" };
@@ -107,40 +107,42 @@ impl Args {
             if !report.changed.is_empty() || report.has_errors {
                 return Ok(());
             }
-            match count {
+            match compared {
                 0 => Ok(()),
                 1 => writeln!(out, "1 figure is up to date"),
-                _ => writeln!(out, "{count} figures are up to date"),
+                _ => writeln!(out, "{compared} figures are up to date"),
             }
         })?;
         let fails_check = self.check && (!report.changed.is_empty() || report.unknown > 0);
-        let code = if report.has_errors {
+        let status = if report.has_errors {
             2
         } else {
             u8::from(fails_check)
         };
-        Ok(ExitCode::from(code))
+        Ok(ExitCode::from(status))
     }
 }
 
 /// Refreshes all figures of one note. The pictures are written before the note, so that the note
 /// never refers to a missing file.
 fn refresh(note: &Note, pictures: &mut Pictures, report: &mut Report) -> Result<(), String> {
-    let mut text = String::new();
-    let mut copied = 0;
+    let mut new_text = String::new();
+    // The note has been copied up to the byte offset `copied_to`, and its lines have been counted
+    // up to `counted_to`.
+    let mut copied_to = 0;
     let mut line = 1;
-    let mut counted = 0;
+    let mut counted_to = 0;
     let is_mdx = note
         .path
         .extension()
         .is_some_and(|extension| extension.eq_ignore_ascii_case("mdx"));
     for figure in &markdown::figures(&note.text, is_mdx) {
-        line += with_line_feeds(&note.text[counted..figure.image.start])
+        line += with_line_feeds(&note.text[counted_to..figure.image.start])
             .matches('\n')
             .count();
-        counted = figure.image.start;
-        let place = format!("{}:{line}", note.path.display());
-        let edits = pictures.refresh(note, figure, &place, &mut |file, svg| {
+        counted_to = figure.image.start;
+        let location = format!("{}:{line}", note.path.display());
+        let edits = pictures.refresh(note, figure, &location, &mut |file, svg| {
             report.write(file, svg)
         });
         match edits {
@@ -151,18 +153,18 @@ fn refresh(note: &Note, pictures: &mut Pictures, report: &mut Report) -> Result<
                     Assurance::Unknown => report.unknown += 1,
                 }
                 for (range, replacement) in edits {
-                    text += &note.text[copied..range.start];
-                    text += &replacement;
-                    copied = range.end;
+                    new_text += &note.text[copied_to..range.start];
+                    new_text += &replacement;
+                    copied_to = range.end;
                 }
             }
-            Err(cause) => report.fail(&format!("{place}: {cause}")),
+            Err(cause) => report.fail(&format!("{location}: {cause}")),
         }
     }
-    text += &note.text[copied..];
-    if text != note.text {
+    new_text += &note.text[copied_to..];
+    if new_text != note.text {
         note.check_replaceable()?;
-        report.write(&note.path, &text)?;
+        report.write(&note.path, &new_text)?;
     }
     Ok(())
 }

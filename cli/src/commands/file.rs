@@ -14,6 +14,7 @@ pub(super) fn identity(path: &Path) -> PathBuf {
     {
         return identity(&path.with_file_name(target));
     }
+    // For a file that does not exist, make its folder canonical instead.
     fs::canonicalize(path).unwrap_or_else(|_| match (path.parent(), path.file_name()) {
         (Some(folder), Some(name)) if folder.as_os_str().is_empty() => {
             identity(Path::new(".")).join(name)

@@ -60,7 +60,8 @@ fn show(seeds: &Seeds, from: u64, count: u64) -> Outcome {
 
 /// Runs `count` heavy scenarios, and stops at the first that exceeds its budget.
 fn play(from: u64, count: u64, show: bool, budget: Budget) -> Outcome {
-    let mut slowest = (Duration::ZERO, 0);
+    // Both records hold a duration and the number of its scenario.
+    let mut slowest_scenario = (Duration::ZERO, 0);
     let mut longest = (Duration::ZERO, 0);
     let mut outcomes = Vec::new();
     for number in from..from.saturating_add(count) {
@@ -71,19 +72,24 @@ fn play(from: u64, count: u64, show: bool, budget: Budget) -> Outcome {
         }
         let begun = Instant::now();
         match heavy::play(&scenario, budget, STEPS) {
-            Ok((outcome, turn)) => {
+            Ok((outcome, longest_slice)) => {
                 outcomes.push(outcome);
-                longest = longest.max((turn, number));
+                longest = longest.max((longest_slice, number));
             }
-            Err(says) => {
-                eprintln!("scenario {number}: {says}");
+            Err(failure) => {
+                eprintln!("scenario {number}: {failure}");
                 print(|out| writeln!(out, "{}", scenario.canonical()))?;
                 return Ok(ExitCode::from(1));
             }
         }
-        slowest = slowest.max((begun.elapsed(), number));
+        slowest_scenario = slowest_scenario.max((begun.elapsed(), number));
     }
-    let came = |to| outcomes.iter().filter(|outcome| **outcome == to).count();
+    let came = |wanted| {
+        outcomes
+            .iter()
+            .filter(|outcome| **outcome == wanted)
+            .count()
+    };
     print(|out| {
         writeln!(
             out,
@@ -93,8 +99,8 @@ fn play(from: u64, count: u64, show: bool, budget: Budget) -> Outcome {
             came(heavy::HeavyOutcome::Ended),
             came(heavy::HeavyOutcome::Outgrew),
             came(heavy::HeavyOutcome::Interrupted),
-            slowest.1,
-            slowest.0.as_secs_f64(),
+            slowest_scenario.1,
+            slowest_scenario.0.as_secs_f64(),
             longest.1,
             longest.0.as_millis()
         )
@@ -105,6 +111,7 @@ fn play(from: u64, count: u64, show: bool, budget: Budget) -> Outcome {
 /// Feeds `count` hostile inputs to the parsers, and prints either the first that fails a check or a
 /// summary.
 fn search(seeds: &Seeds, from: u64, count: u64) -> Outcome {
+    // Make a panic name the input that caused it.
     let usual = std::panic::take_hook();
     std::panic::set_hook(Box::new(move |panic| {
         eprintln!("input {}: panic", read_now());
@@ -114,25 +121,25 @@ fn search(seeds: &Seeds, from: u64, count: u64) -> Outcome {
     let begun = Instant::now();
     match fuzz(seeds, from, count, threads) {
         Ok(tally) => {
-            let took = begun.elapsed().as_secs_f64();
-            let (slow, number) = tally.slowest;
+            let seconds = begun.elapsed().as_secs_f64();
+            let (slowest_time, number) = tally.slowest;
             print(|out| {
                 writeln!(
                     out,
                     "{count} inputs from seed {from}, {:.0} per second: {} accepted ({} of them run), {} rejected; \
                      the longest error message has {} bytes; input {number} took longest, {:.1} ms",
-                    count as f64 / took,
+                    count as f64 / seconds,
                     tally.accepted,
                     tally.run,
                     tally.refused,
                     tally.longest_refusal,
-                    slow.as_secs_f64() * 1000.0
+                    slowest_time.as_secs_f64() * 1000.0
                 )
             })?;
             Ok(ExitCode::SUCCESS)
         }
-        Err((number, says)) => {
-            eprintln!("input {number}: {says}");
+        Err((number, failure)) => {
+            eprintln!("input {number}: {failure}");
             let text: String = input(seeds, number).chars().take(2_000).collect();
             print(|out| writeln!(out, "{text}"))?;
             Ok(ExitCode::from(1))

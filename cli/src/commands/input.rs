@@ -82,7 +82,7 @@ impl Input {
     /// Reads the scenario together with the view settings of its link. As on the page, a link to
     /// the table of failure models need not name a run.
     pub(super) fn read_with_view(&self) -> Result<(Scenario, LinkView), String> {
-        let is_table = |link: &&str| {
+        let opens_table = |link: &&str| {
             is_link(link)
                 && link::query_of(link).iter().any(|(name, value)| {
                     name == "view" && value.split(',').any(|part| part == "failures")
@@ -104,11 +104,13 @@ impl Input {
                     .iter()
                     .any(|(name, _)| link::is_parameter(name))
         };
+        // A link to the table that names no run is read as the page would read it, with the default
+        // scenario.
         if let Some(link) = self
             .source
             .scenario
             .as_deref()
-            .filter(is_table)
+            .filter(opens_table)
             .filter(|link| !has_run(link) && self.code.is_empty())
         {
             let run = opened(link)?;
@@ -202,6 +204,7 @@ fn scenario(input: &str) -> Result<(Scenario, Option<String>), String> {
             (file, text_of(file, opened)?)
         }
     };
+    // A file or standard input may also contain a link.
     if let Some(text) = link_in(&text)? {
         let (scenario, _) = link::open(&text).map_err(|problem| problem.to_string())?;
         for warning in link::warnings(&text, scenario.spec) {
@@ -212,8 +215,8 @@ fn scenario(input: &str) -> Result<(Scenario, Option<String>), String> {
     let scenario = source::scenario(&text).map_err(|error| match error.position {
         None if text.len() > MAX_TEXT => format!("{name}: {error}"),
         _ => {
-            let all = source::errors(&text);
-            Vec::from_iter(all.iter().map(|error| diagnostic(name, &text, error))).join("\n")
+            let errors = source::errors(&text);
+            Vec::from_iter(errors.iter().map(|error| diagnostic(name, &text, error))).join("\n")
         }
     })?;
     for warning in source::warnings(&text) {
@@ -226,6 +229,7 @@ fn scenario(input: &str) -> Result<(Scenario, Option<String>), String> {
 fn text_of(name: &str, file: impl Read) -> Result<String, String> {
     let mut bytes = Vec::new();
     let read = file.take(MAX_BYTES as u64).read_to_end(&mut bytes);
+    // If the limit was reached, drop the incomplete last line.
     if read.map_err(|error| format!("{name}: {error}"))? == MAX_BYTES {
         let last_line = bytes.iter().rposition(|byte| *byte == b'\n');
         bytes.truncate(last_line.unwrap_or(MAX_BYTES));
@@ -244,22 +248,22 @@ pub(super) fn diagnostic(name: &str, text: &str, error: &SourceError) -> String 
     /// A longer line is cut to this many characters on either side of the column.
     const CONTEXT: usize = 60;
     let reason = style::plain(&error.problem.to_string());
-    let Some(at) = error.position else {
+    let Some(position) = error.position else {
         return reason;
     };
-    let heading = format!("{name}:{}:{}: {reason}", at.line, at.column);
-    let Some(line) = at.line_in(text) else {
+    let heading = format!("{name}:{}:{}: {reason}", position.line, position.column);
+    let Some(line) = position.line_in(text) else {
         return heading;
     };
-    let skipped = at.column.saturating_sub(1 + CONTEXT);
+    let skipped = position.column.saturating_sub(1 + CONTEXT);
     let mut rest = line.chars().skip(skipped);
-    let shown: String = rest.by_ref().take(2 * CONTEXT).collect();
-    let before = if skipped > 0 { "…" } else { "" };
-    let after = if rest.next().is_some() { "…" } else { "" };
-    let width = at.column - skipped + before.chars().count();
-    let shown = style::plain(&shown);
+    let excerpt: String = rest.by_ref().take(2 * CONTEXT).collect();
+    let left_ellipsis = if skipped > 0 { "…" } else { "" };
+    let right_ellipsis = if rest.next().is_some() { "…" } else { "" };
+    let width = position.column - skipped + left_ellipsis.chars().count();
+    let excerpt = style::plain(&excerpt);
     format!(
-        "{heading}{EXCERPT}{before}{shown}{after}{EXCERPT}{:>width$}",
+        "{heading}{EXCERPT}{left_ellipsis}{excerpt}{right_ellipsis}{EXCERPT}{:>width$}",
         "^"
     )
 }

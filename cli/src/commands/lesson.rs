@@ -111,8 +111,8 @@ fn advise_hosting(length: usize, withhold: bool) {
 
 fn warn_of_errors(course: &Curriculum) {
     let lessons = course.lessons.iter();
-    let mut found = lessons.flat_map(|entry| lesson::check::lesson(&entry.lesson, 0));
-    if found.any(|diagnostic| diagnostic.is_error) {
+    let mut diagnostics = lessons.flat_map(|entry| lesson::check::lesson(&entry.lesson, 0));
+    if diagnostics.any(|diagnostic| diagnostic.is_error) {
         style::warn("the lesson has errors: `quorumscope lesson check` lists them");
     }
 }
@@ -138,6 +138,7 @@ fn fragment(file: &str, mut bundle: Bundle, withhold: bool) -> Result<String, St
         }
     }
     let failures = files::add_images(file, &mut bundle);
+    // Fail with the first image that could not be read.
     failures.into_iter().try_for_each(Err)?;
     bundle.fragment().map_err(|problem| problem.to_string())
 }

@@ -82,8 +82,8 @@ impl Resource {
         let (suffix, example) = match self {
             Self::Events => (suffix, "a number such as 500K, 50M or 2G"),
             Self::Memory => {
-                let bare = suffix.strip_suffix("IB").or(suffix.strip_suffix('B'));
-                (bare.unwrap_or(suffix), "a size such as 512M or 4G")
+                let without_unit = suffix.strip_suffix("IB").or(suffix.strip_suffix('B'));
+                (without_unit.unwrap_or(suffix), "a size such as 512M or 4G")
             }
         };
         let power = SUFFIXES.iter().position(|known| *known == suffix);
@@ -108,8 +108,9 @@ impl Resource {
     /// Formats an amount in words, such as `1.5 million events` or `512 MiB of memory`.
     pub(super) fn words(self, amount: u64) -> String {
         let (value, power) = self.scaled(amount);
-        let tenths = if value < 10.0 { 10.0 } else { 1.0 };
-        let value = (value * tenths).round() / tenths;
+        // A value below 10 keeps one decimal place.
+        let precision = if value < 10.0 { 10.0 } else { 1.0 };
+        let value = (value * precision).round() / precision;
         match (self, power) {
             (Self::Events, _) if amount == 1 => "1 event".into(),
             (Self::Events, 0 | 1) => format!("{} events", HumanCount(amount)),
@@ -138,11 +139,11 @@ impl Resource {
             Self::Events => "--max-events",
             Self::Memory => "--max-memory",
         };
-        let (least, greatest) = self.sensible();
-        if amount > greatest {
+        let (minimum, maximum) = self.sensible();
+        if amount > maximum {
             return format!("{name} unlimited");
         }
-        let (value, power) = self.scaled(amount.max(least) as u64);
+        let (value, power) = self.scaled(amount.max(minimum) as u64);
         format!("{name} {}{} (or unlimited)", value.ceil(), SUFFIXES[power])
     }
 }
@@ -194,15 +195,16 @@ impl fmt::Display for Exceeded {
         let limit = self.resource.words(self.limit);
         match self.finding {
             Finding::Forecast => {
-                let coarse = 10_u64.pow(self.used.max(1).ilog10().saturating_sub(1));
-                let (needs, least) = match resource {
-                    Resource::Events => ("have", self.used / coarse * coarse),
+                // A count of events is rounded down to two significant digits.
+                let rounding_unit = 10_u64.pow(self.used.max(1).ilog10().saturating_sub(1));
+                let (verb, lower_bound) = match resource {
+                    Resource::Events => ("have", self.used / rounding_unit * rounding_unit),
                     Resource::Memory => ("take", self.used),
                 };
-                let least = resource.words(least);
+                let lower_bound = resource.words(lower_bound);
                 write!(
                     f,
-                    "the run would {needs} at least {least}, and the limit is {limit}"
+                    "the run would {verb} at least {lower_bound}, and the limit is {limit}"
                 )?;
             }
             Finding::Reached(at, until) => {

@@ -51,8 +51,8 @@ fn without_fragment(mut address: String) -> String {
 impl Page {
     /// Returns the link to a preset.
     pub(super) fn preset(&self, name: &str) -> String {
-        let joint = if self.address.contains('?') { '&' } else { '?' };
-        format!("{}{joint}preset={name}", self.address)
+        let separator = if self.address.contains('?') { '&' } else { '?' };
+        format!("{}{separator}preset={name}", self.address)
     }
 
     /// Returns the link to a scenario. If its run is given, the link includes the first digits of
@@ -74,8 +74,9 @@ impl Page {
 
 impl Args {
     pub(super) fn perform(mut self, allocated: fn() -> usize) -> Outcome {
-        let (scenario, given) = self.input.read_with_link()?;
-        let is_exercise = given.as_deref().is_some_and(exercise::is_requested);
+        let (scenario, given_link) = self.input.read_with_link()?;
+        let is_exercise = given_link.as_deref().is_some_and(exercise::is_requested);
+        // The new link must remain an exercise.
         if is_exercise && !exercise::is_requested(&self.page.address) {
             self.page.address = with_parameter(&self.page.address, "reveal", "0");
         }

@@ -50,11 +50,11 @@ pub(super) fn with_flag(command: Command) -> Command {
     if command.has_subcommands() {
         return command.mut_subcommands(with_flag);
     }
-    let has_own = command
+    let has_output_option = command
         .get_arguments()
         .any(|arg| arg.get_long() == Some("output"));
     // `figures` edits notes in place, and the option would suggest that it leaves them unchanged.
-    if has_own || command.get_name() == "figures" {
+    if has_output_option || command.get_name() == "figures" {
         return command;
     }
     let flag = Arg::new(ID).long("output").value_name("FILE");
@@ -108,9 +108,9 @@ pub(super) struct Destination {
 impl Destination {
     /// Checks that the file can be written, and makes [`open_input`] refuse it from now on.
     pub(super) fn reserve(path: &Path) -> Result<Self, String> {
-        let is_open = ["/dev/stdout", "/dev/stderr", "/dev/fd", "/proc/self/fd"];
-        let is_device = is_open.iter().any(|name| path.starts_with(name))
-            || fs::metadata(path).is_ok_and(|old| !old.is_file() && !old.is_dir());
+        let open_stream_paths = ["/dev/stdout", "/dev/stderr", "/dev/fd", "/proc/self/fd"];
+        let is_device = open_stream_paths.iter().any(|name| path.starts_with(name))
+            || fs::metadata(path).is_ok_and(|metadata| !metadata.is_file() && !metadata.is_dir());
         let sink = if is_device {
             File::options().append(true).open(path)
         } else {
@@ -118,6 +118,8 @@ impl Destination {
         };
         let sink = sink.map_err(|error| failure(path, &error))?;
         if !is_device {
+            // Standard input may be redirected from the same file, so it is checked like any other
+            // input.
             RESERVED.get_or_init(|| path.into());
             exit_if_reserved(Handle::stdin);
         }

@@ -15,11 +15,11 @@ pub(crate) struct Args {
 
 impl Args {
     pub(super) fn perform(self) -> Outcome {
-        let names = presets::known().into_iter().map(|preset| preset.name.len());
-        let width = names.max().unwrap_or(0);
+        let name_lengths = presets::known().into_iter().map(|preset| preset.name.len());
+        let width = name_lengths.max().unwrap_or(0);
         print(|out| {
-            let mut all = presets::known().into_iter();
-            all.try_for_each(|preset| {
+            let mut known = presets::known().into_iter();
+            known.try_for_each(|preset| {
                 if self.json {
                     writeln!(out, "{}", entry(preset))
                 } else {

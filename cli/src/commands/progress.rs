@@ -17,10 +17,10 @@ pub(super) struct Progress {
 }
 
 impl Progress {
-    pub(super) fn new(wanted: bool) -> Self {
-        let shown = wanted && io::stderr().is_terminal();
+    pub(super) fn new(is_wanted: bool) -> Self {
+        let is_shown = is_wanted && io::stderr().is_terminal();
         Self {
-            due: shown.then(|| Instant::now() + DELAY),
+            due: is_shown.then(|| Instant::now() + DELAY),
             bar: None,
         }
     }

@@ -28,7 +28,7 @@ pub(super) struct Submissions {
 pub(super) fn read(inputs: &[String]) -> Submissions {
     let mut found = Submissions::default();
     for input in inputs {
-        let before = found.entries;
+        let entries_before = found.entries;
         let name = match input.as_str() {
             "-" => "standard input",
             path => path,
@@ -40,7 +40,7 @@ pub(super) fn read(inputs: &[String]) -> Submissions {
         } else {
             found.add(name, open_input(input).and_then(limited));
         }
-        if found.entries == before {
+        if found.entries == entries_before {
             found.error(&format!("{name}: no result code was found"));
         }
     }
@@ -51,11 +51,11 @@ impl Submissions {
     /// Takes student ids from `column`, and reports each table whose ids remain ambiguous.
     pub(super) fn identify(&mut self, column: Option<&str>) -> Result<(), String> {
         if let Some(column) = column {
-            let mut exists = false;
+            let mut column_exists = false;
             for submission in &mut self.submissions {
-                exists |= submission.identify_by(column);
+                column_exists |= submission.identify_by(column);
             }
-            if !exists {
+            if !column_exists {
                 return Err(format!(
                     "--id-column: no table has a column \"{}\": give its heading, or its number from 1",
                     style::plain(column)
@@ -64,6 +64,7 @@ impl Submissions {
         }
         for ambiguity in Ambiguity::find(&self.submissions, column) {
             let text = format!("{ambiguity} Choose with --id-column.");
+            // An ambiguity is an error only if one of the columns was used for the ids.
             match ambiguity.used {
                 Some(_) => self.error(&text),
                 None => style::warn(&text),
@@ -80,9 +81,9 @@ impl Submissions {
                 Err(error) => self.error(&error.to_string()),
                 Ok(entry) if entry.file_type().is_file() => {
                     let name = entry.path().to_string_lossy();
-                    let before = (self.entries, self.submissions.len());
+                    let counts_before = (self.entries, self.submissions.len());
                     self.add(&name, open_input(entry.path()).and_then(limited));
-                    if before == (self.entries, self.submissions.len()) {
+                    if counts_before == (self.entries, self.submissions.len()) {
                         style::warn(&format!("{name}: no result code was found"));
                     }
                 }
@@ -98,15 +99,15 @@ impl Submissions {
             Err(error) => return self.error(&format!("{file}: {error}")),
         };
         for submission in intake::read(file, &bytes) {
-            let whose = submission.name.as_ref().or(submission.id.as_ref());
-            let whose = whose
+            let student_label = submission.name.as_ref().or(submission.id.as_ref());
+            let student_label = student_label
                 .map(|student| format!(" ({student})"))
                 .unwrap_or_default();
-            let at = place(&submission) + &whose;
+            let location = place(&submission) + &student_label;
             match &submission.content {
                 Content::Code(..) => self.entries += 1,
-                Content::Unreadable(cause) => self.error(&format!("{at}: {cause}")),
-                _ => style::warn(&format!("{at}: no code was handed in")),
+                Content::Unreadable(cause) => self.error(&format!("{location}: {cause}")),
+                _ => style::warn(&format!("{location}: no code was handed in")),
             }
             self.submissions.push(submission);
         }
@@ -129,9 +130,10 @@ fn is_visible(entry: &DirEntry) -> bool {
 /// Reads the whole input, or fails if it is larger than `MAX_MIB`.
 pub(in crate::commands) fn limited(input: impl Read) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
-    let most = MAX_MIB << 20;
-    input.take(most + 1).read_to_end(&mut bytes)?;
-    if bytes.len() as u64 > most {
+    let max_bytes = MAX_MIB << 20;
+    // Reading one extra byte shows whether the input exceeds the limit.
+    input.take(max_bytes + 1).read_to_end(&mut bytes)?;
+    if bytes.len() as u64 > max_bytes {
         Err(io::Error::other(format!(
             "it is larger than {MAX_MIB} MiB: unpack or split it"
         )))

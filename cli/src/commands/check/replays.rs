@@ -49,42 +49,47 @@ pub(super) fn mark(
     let results = start(&queue, threads);
     let mut progress = Progress::new(true);
     let mut is_done = vec![false; queue.replays.len()];
-    let mut begin = 0;
+    let mut first_pending = 0;
     let mut replayed = 0;
+    // Wait for the replays of each submission in turn, and then mark the submission.
     for (marked, (submission, end)) in submissions.into_iter().zip(&ends).enumerate() {
         // If memory has run out, the results that arrived earlier are still used.
         let mut is_ready = false;
         while !interrupt::requested() || interrupt::lacks_memory() {
             progress.show(|| {
-                let all = ends.len();
-                let runs = is_done.len();
+                let submission_count = ends.len();
+                let replay_count = is_done.len();
                 let text = format!(
-                    "{marked} of {all} submissions, {replayed} of {runs} runs and programs"
+                    "{marked} of {submission_count} submissions, {replayed} of {replay_count} runs and programs"
                 );
-                ((marked + replayed) as f64 / (all + runs) as f64, text)
+                ((marked + replayed) as f64 / (submission_count + replay_count) as f64, text)
             });
-            is_ready = !is_done[begin..*end].contains(&false);
+            is_ready = !is_done[first_pending..*end].contains(&false);
             if is_ready {
-                begin = *end;
+                first_pending = *end;
                 break;
             }
-            let is_last = interrupt::lacks_memory();
-            match results.recv_timeout(if is_last { Duration::ZERO } else { POLL }) {
+            let is_out_of_memory = interrupt::lacks_memory();
+            match results.recv_timeout(if is_out_of_memory {
+                Duration::ZERO
+            } else {
+                POLL
+            }) {
                 Ok((index, finding)) => {
                     (is_done[index], replayed) = (true, replayed + 1);
                     if let Some(finding) = finding {
                         marking.record(&queue.replays[index], finding);
                     }
                 }
-                Err(RecvTimeoutError::Timeout) if !is_last => {}
+                Err(RecvTimeoutError::Timeout) if !is_out_of_memory => {}
                 // No result will follow. Unless interrupted, `Marking::add` replays the rest.
                 Err(_) => break,
             }
         }
         if interrupt::requested() && !is_ready {
-            marking.skip(submission)
+            marking.skip(submission);
         } else {
-            marking.add(submission)
+            marking.add(submission);
         }
     }
     marking.finish()

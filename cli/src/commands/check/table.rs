@@ -32,7 +32,7 @@ pub(super) fn write(book: &Gradebook, marker: &mut Marker, out: &mut dyn Write) 
     aligned(&steps, out)?;
     writeln!(out)?;
     aligned(&totals, out)?;
-    let shared = book.shared_runs.iter().map(|run| {
+    let identical_runs = book.shared_runs.iter().map(|run| {
         let students = run
             .students
             .iter()
@@ -40,7 +40,7 @@ pub(super) fn write(book: &Gradebook, marker: &mut Marker, out: &mut dyn Write) 
         let students: Vec<String> = students.collect();
         format!("identical runs for {}: {}", run.step, students.join(", "))
     });
-    paragraph(shared, out)?;
+    paragraph(identical_runs, out)?;
     paragraph(book.students.iter().flat_map(flags), out)?;
     let students = book.students.iter();
     paragraph(students.flat_map(|student| answers(student, marker)), out)

@@ -71,6 +71,8 @@ impl Costs {
             document["workload"]["concurrency"] = count.into();
         }
         self.applied(document).map(drop).map_err(|problem| {
+            // Turn a field such as `workload.request_bytes` into the option's name,
+            // `request-bytes`.
             let flag = problem
                 .path
                 .trim_start_matches("workload.")
@@ -87,10 +89,10 @@ impl Costs {
         nodes: u16,
         runner: Runner,
     ) -> Result<Option<f64>, Exceeded> {
-        let wave = self.concurrency.unwrap_or(CONCURRENCY);
-        let Ok(loaded) = self.applied(json!({ "protocol": spec.name, "nodes": nodes, "clients": 1,
+        let concurrency = self.concurrency.unwrap_or(CONCURRENCY);
+        let Ok(under_load) = self.applied(json!({ "protocol": spec.name, "nodes": nodes, "clients": 1,
             "latency": { "model": "constant", "ms": DELAY.ms() },
-            "workload": { "requests": WAVES * wave, "concurrency": wave, "gap_ms": 0 } }))
+            "workload": { "requests": WAVES * concurrency, "concurrency": concurrency, "gap_ms": 0 } }))
         else {
             return Ok(None);
         };
@@ -99,11 +101,11 @@ impl Costs {
                 .iter()
                 .map(|parameter| timeouts::Timeout::new(parameter.name, 0)),
         );
-        let mut scenario = timeouts::scaled(&loaded, &timers, PATIENCE);
+        let mut scenario = timeouts::scaled(&under_load, &timers, PATIENCE);
         // Heartbeats never end, so the time limit is raised only as far as needed.
         while scenario.until < Time::ZERO + Span::from_ms(10_000_000) {
             let world = runner.run(&scenario)?;
-            if response_times(&*world).count() == (WAVES * wave) as usize {
+            if response_times(&*world).count() == (WAVES * concurrency) as usize {
                 return Ok((THROUGHPUT.measure)(&*world));
             }
             scenario = trials::longer(&scenario, 4);
@@ -113,14 +115,14 @@ impl Costs {
 
     /// Returns the note below the table that explains how throughput was measured.
     pub(super) fn method(self) -> String {
-        let count = self.concurrency.unwrap_or(CONCURRENCY);
-        let free = if self.processing_ms.unwrap_or(0.0) > 0.0 {
+        let concurrency = self.concurrency.unwrap_or(CONCURRENCY);
+        let processing_hint = if self.processing_ms.unwrap_or(0.0) > 0.0 {
             ""
         } else {
             "\nProcessing is free here: set --processing-ms."
         };
         format!(
-            "Responses/s: {count} requests in flight, batch size 1, and all timers times {PATIENCE}.{free}"
+            "Responses/s: {concurrency} requests in flight, batch size 1, and all timers times {PATIENCE}.{processing_hint}"
         )
     }
 }

@@ -20,9 +20,9 @@ pub(super) fn system_json(spec: &'static Spec) -> Value {
             "serves": role.serves, "corruptible": role.corruptible })
     });
     let behaviours = spec.behaviours.iter().map(|one| {
-        let by = spec.roles.iter().filter(|role| role.allows(one.by));
+        let capable_roles = spec.roles.iter().filter(|role| role.allows(one.by));
         json!({ "name": one.name, "title": t(one.title), "says": t(one.description),
-            "knobs": parameters(spec, one.parameters), "by": by.map(|role| role.name).collect::<Value>() })
+            "knobs": parameters(spec, one.parameters), "by": capable_roles.map(|role| role.name).collect::<Value>() })
     });
     let actions = accepted(spec).map(|one| {
         json!({ "name": one.name, "title": t(one.title), "says": t(one.description), "lasts": one.has_duration,
@@ -41,7 +41,7 @@ pub(super) fn system_json(spec: &'static Spec) -> Value {
         json!({ "name": one.name, "title": capital(t(spec.word(one.name))),
             "says": sentence(spec, one.description, ""), "firm": one.is_final })
     });
-    let promises = spec.properties.iter().map(|one| {
+    let properties = spec.properties.iter().map(|one| {
         json!({ "name": one.name, "title": spec.property_title(one.name), "says": t(one.description),
             "source": one.source })
     });
@@ -63,7 +63,7 @@ pub(super) fn system_json(spec: &'static Spec) -> Value {
         "kinds": kinds.collect::<Value>(),
         "rules": rules.collect::<Value>(),
         "stages": stages.collect::<Value>(),
-        "promises": promises.collect::<Value>(),
+        "promises": properties.collect::<Value>(),
         "behaviours": behaviours.collect::<Value>(),
         "disks": spec.disk_names().collect::<Value>(),
         "metrics": metrics.collect::<Value>(),
@@ -84,9 +84,9 @@ fn removable(rule: &RemovableRule) -> Value {
 /// Describes a list of parameters, leaving out the optional fields that do not apply.
 fn parameters(spec: &'static Spec, parameters: &[Parameter]) -> Value {
     let entry = |parameter: &Parameter| {
-        let takes = type_of(spec, parameter).replace('`', "");
+        let type_name = type_of(spec, parameter).replace('`', "");
         let mut entry =
-            json!({ "name": parameter.name, "says": t(parameter.description), "takes": takes });
+            json!({ "name": parameter.name, "says": t(parameter.description), "takes": type_name });
         if !parameter.title.is_empty() {
             entry["title"] = t(parameter.title).into();
         }
@@ -95,8 +95,8 @@ fn parameters(spec: &'static Spec, parameters: &[Parameter]) -> Value {
             let choice = |(name, title)| json!({ "name": name, "title": title });
             entry["choices"] = choices.into_iter().map(choice).collect();
         }
-        if let Some(usual) = default_value(parameter, parameters) {
-            entry["usual"] = usual;
+        if let Some(default) = default_value(parameter, parameters) {
+            entry["usual"] = default;
         }
         if parameter.is_required() {
             entry["required"] = true.into();
@@ -104,9 +104,9 @@ fn parameters(spec: &'static Spec, parameters: &[Parameter]) -> Value {
         if !parameter.voids_guarantees.is_empty() {
             entry["breaks"] = t(parameter.voids_guarantees).into();
         }
-        let from = derived_from(parameter, parameters);
-        if !from.is_empty() {
-            entry["follows"] = json!(from);
+        let derived_from_names = derived_from(parameter, parameters);
+        if !derived_from_names.is_empty() {
+            entry["follows"] = json!(derived_from_names);
         }
         entry
     };

@@ -64,11 +64,11 @@ impl Outline {
     }
 
     fn wrapped(&mut self, text: &str, first_indent: usize, indent: usize) {
-        let first = " ".repeat(first_indent);
-        let others = " ".repeat(indent);
+        let first_margin = " ".repeat(first_indent);
+        let other_margin = " ".repeat(indent);
         let options = Options::new(WIDTH)
-            .initial_indent(&first)
-            .subsequent_indent(&others)
+            .initial_indent(&first_margin)
+            .subsequent_indent(&other_margin)
             .break_words(false)
             .word_splitter(WordSplitter::NoHyphenation);
         // A no-break space keeps each key of a JSON example with its value.
@@ -100,9 +100,9 @@ impl Outline {
             for text in &section.introduction {
                 self.paragraph(text, 0);
             }
-            let spaced = section.entries.iter().any(|entry| !entry.fields.is_empty());
+            let separates_entries = section.entries.iter().any(|entry| !entry.fields.is_empty());
             for (index, entry) in section.entries.iter().enumerate() {
-                if spaced || index == 0 {
+                if separates_entries || index == 0 {
                     self.blank_line();
                 }
                 self.entry(entry);

@@ -59,7 +59,7 @@ fn section(
 }
 
 /// Builds an entry. The title is omitted if it only repeats the identifier.
-fn entry(name: &'static str, title: &str, says: &str) -> Entry {
+fn entry(name: &'static str, title: &str, description: &str) -> Entry {
     Entry {
         name,
         summary: if says_more(title, name) {
@@ -67,7 +67,7 @@ fn entry(name: &'static str, title: &str, says: &str) -> Entry {
         } else {
             String::new()
         },
-        paragraphs: vec![says.into()],
+        paragraphs: vec![description.into()],
         fields: Vec::new(),
         remarks: Vec::new(),
     }
@@ -83,9 +83,9 @@ fn cited(mut entry: Entry, source: &str) -> Entry {
 }
 
 /// Formats a type with its default, such as `ms; default: 400` or `node; required`.
-fn type_and_default(takes: &str, default: Option<&str>) -> String {
+fn type_and_default(type_name: &str, default: Option<&str>) -> String {
     let default = default.map_or("required".into(), |default| format!("default: {default}"));
-    format!("{takes}; {default}").replace('`', "")
+    format!("{type_name}; {default}").replace('`', "")
 }
 
 /// Returns two texts for a parameter: its type and default, and its meaning. `siblings` are the
@@ -93,9 +93,9 @@ fn type_and_default(takes: &str, default: Option<&str>) -> String {
 fn parameter_texts(spec: &Spec, parameter: &Parameter, siblings: &[Parameter]) -> (String, String) {
     let (default, meaning) = default_and_meaning(parameter, siblings);
     let mut facts = type_and_default(&type_of(spec, parameter), default.as_deref());
-    let from = derived_from(parameter, siblings);
-    if !from.is_empty() {
-        facts += &format!(", derived from {}", from.join(", "));
+    let sources = derived_from(parameter, siblings);
+    if !sources.is_empty() {
+        facts += &format!(", derived from {}", sources.join(", "));
     }
     (facts, meaning)
 }
@@ -125,13 +125,13 @@ fn file(spec: &'static Spec) -> Section {
     let defaults = Scenario::of(spec).to_value();
     let fields = MAIN_FIELDS.into_iter();
     let fields = fields.filter(|(name, _)| *name != "workload" || !spec.workload.is_empty());
-    let entries = fields.map(|(name, says)| Entry {
+    let entries = fields.map(|(name, description)| Entry {
         summary: match &defaults[name] {
             _ if name == "protocol" => format!(": {}", spec.name),
             Value::Number(default) => format!(": default {default}"),
             _ => String::new(),
         },
-        ..entry(name, "", says)
+        ..entry(name, "", description)
     });
     let introduction = "The top-level fields of a scenario in YAML or JSON. All but `protocol` \
         can be left out.";
@@ -148,15 +148,18 @@ fn membership(spec: &Spec) -> Section {
     let membership = Membership::with_default_counts(spec.roles);
     let entries = membership.role_ranges().map(|(role, nodes)| {
         let short = |node| membership.short(NodeId(node));
-        let first = nodes.start;
-        let last = nodes.end.saturating_sub(1);
+        let first_node = nodes.start;
+        let last_node = nodes.end.saturating_sub(1);
         let numbers = match nodes.len() {
             0 => "By default there are none.".into(),
-            1 => format!("By default node {first}, shown as {}.", short(first)),
+            1 => format!(
+                "By default node {first_node}, shown as {}.",
+                short(first_node)
+            ),
             _ => format!(
-                "By default nodes {first} to {last}, shown as {} to {}.",
-                short(first),
-                short(last)
+                "By default nodes {first_node} to {last_node}, shown as {} to {}.",
+                short(first_node),
+                short(last_node)
             ),
         };
         let mut entry = entry(role.plural, &capital(t(role.nouns())), &numbers);
@@ -246,8 +249,8 @@ fn actions(spec: &'static Spec) -> Section {
         let mut entry = entry(action.name, t(action.title), t(action.description));
         entry.fields = fields(spec, &accepted_fields(spec, action));
         if action.has_duration {
-            let says = "ms; default: never. When it ends.";
-            entry.fields.push(("until_ms", says.into()));
+            let description = "ms; default: never. When it ends.";
+            entry.fields.push(("until_ms", description.into()));
         }
         entry.remarks.extend(note(action).map(String::from));
         let example = example(action).filter(is_accepted);
@@ -282,10 +285,10 @@ fn behaviours(spec: &Spec) -> Section {
     let behaviour = |one: &&Behaviour| {
         let mut entry = entry(one.name, t(one.title), t(one.description));
         entry.fields = fields(spec, one.parameters);
-        let able = spec.roles.iter();
-        let able = able.filter(|role| role.corruptible && role.allows(one.by));
-        let able: Vec<&str> = able.map(|role| role.plural).collect();
-        entry.summary += &format!(": for {}", able.join(", "));
+        let capable_roles = spec.roles.iter();
+        let capable_roles = capable_roles.filter(|role| role.corruptible && role.allows(one.by));
+        let capable_roles: Vec<&str> = capable_roles.map(|role| role.plural).collect();
+        entry.summary += &format!(": for {}", capable_roles.join(", "));
         entry
     };
     let mut introduction = String::from(
@@ -318,9 +321,13 @@ fn kinds(spec: &Spec) -> Section {
 }
 
 fn properties(spec: &Spec) -> Section {
-    let entries = spec.properties.iter().map(|one| {
-        let entry = entry(one.name, &spec.property_title(one.name), t(one.description));
-        cited(entry, one.source)
+    let entries = spec.properties.iter().map(|property| {
+        let entry = entry(
+            property.name,
+            &spec.property_title(property.name),
+            t(property.description),
+        );
+        cited(entry, property.source)
     });
     let introduction = "Each run is checked against these, and its report gives the verdicts.";
     section(&["properties"], "Properties", introduction, entries)
@@ -328,7 +335,7 @@ fn properties(spec: &Spec) -> Section {
 
 fn metrics(spec: &Spec) -> Section {
     let entries = registry::system(spec.name).metrics().iter();
-    let entries = entries.map(|one| entry(one.name, t(one.title), t(one.description)));
+    let entries = entries.map(|metric| entry(metric.name, t(metric.title), t(metric.description)));
     let introduction = "The fields of `metrics` in a report.";
     section(&["metrics"], "Metrics", introduction, entries)
 }

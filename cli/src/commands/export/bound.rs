@@ -52,11 +52,11 @@ impl MapFormat {
         let mut query = query_of(link);
         query.retain(|(name, _)| name.eq_ignore_ascii_case("cost"));
         query.push(("view".into(), "bound".into()));
-        let mut asked = options(&query);
-        if let Some(error) = asked.errors.pop() {
+        let mut link_options = options(&query);
+        if let Some(error) = link_options.errors.pop() {
             return Err(error);
         }
-        let cost = asked.view.tabs.cost.or(view.tabs.cost);
+        let cost = link_options.view.tabs.cost.or(view.tabs.cost);
         if let Some(cost) = cost.filter(|cost| cost.metric(system).is_none()) {
             return Err(format!("{system} does not measure cost={}", cost.name()));
         }

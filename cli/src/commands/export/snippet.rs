@@ -17,15 +17,17 @@ const EXAMPLE: &str = "https://example.org/quorumscope/";
 /// Checks the address of a page: a URL, or a path from the page that will hold the figure.
 pub(super) fn page(address: &str) -> Result<String, String> {
     let schemes = ["https://", "http://"];
-    let rest = schemes
+    let after_scheme = schemes
         .iter()
         .find_map(|scheme| address.strip_prefix(scheme));
-    let has_host = rest.is_some_and(|rest| !rest.is_empty() && !rest.starts_with(['/', '?', '#']));
+    let has_host = after_scheme.is_some_and(|after_scheme| {
+        !after_scheme.is_empty() && !after_scheme.starts_with(['/', '?', '#'])
+    });
     let is_path = ["/", "./", "../"]
         .iter()
         .any(|start| address.starts_with(start));
-    let is_foreign = |letter: char| letter.is_whitespace() || "\"<>\\".contains(letter);
-    if (has_host || is_path) && !address.contains(is_foreign) {
+    let is_forbidden = |letter: char| letter.is_whitespace() || "\"<>\\".contains(letter);
+    if (has_host || is_path) && !address.contains(is_forbidden) {
         return Ok(address.into());
     }
     Err(format!(

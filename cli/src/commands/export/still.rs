@@ -49,7 +49,7 @@ impl Still {
     pub(super) fn write(
         self,
         scenario: &Scenario,
-        mut shown: LinkView,
+        mut view: LinkView,
         size: Option<Size>,
         runner: Runner,
     ) -> Outcome {
@@ -58,27 +58,34 @@ impl Still {
             Err(exceeded) => return Ok(exceeded.exit()),
         };
         let end = world.now();
-        let chosen = size;
+        let requested_size = size;
         let size = size.unwrap_or(Size::Slide);
         match self {
-            Self::Stage => warnings::warn(world.as_ref(), shown.moment.unwrap_or(Time::NEVER)),
+            Self::Stage => warnings::warn(world.as_ref(), view.moment.unwrap_or(Time::NEVER)),
             Self::Reason | Self::Story(false) => warnings::warn(world.as_ref(), Time::NEVER),
             // The warnings would reveal the faults that an exercise hides.
             Self::Exercise | Self::Story(true) => {}
         }
+        // Drawing may replay the run, so the runner applies its limits to this work too.
         let draw = async {
             Ok::<_, String>(match self {
                 Self::Stage | Self::Exercise => {
-                    let at = shown.moment;
-                    shown.moment = Some(at.unwrap_or(end).min(end));
-                    if let Some(at) = at.filter(|at| *at > end) {
-                        style::warn(&format!("the instant is {at}, but the run ends at {end}"));
+                    let requested_moment = view.moment;
+                    view.moment = Some(requested_moment.unwrap_or(end).min(end));
+                    if let Some(requested_moment) =
+                        requested_moment.filter(|requested_moment| *requested_moment > end)
+                    {
+                        style::warn(&format!(
+                            "the instant is {requested_moment}, but the run ends at {end}"
+                        ));
                     }
-                    stage(scenario, &shown, size, matches!(self, Self::Exercise)).await
+                    stage(scenario, &view, size, matches!(self, Self::Exercise)).await
                 }
                 Self::Story(is_exercise) => {
-                    let strip = Strip::of(scenario, &shown, is_exercise).await;
-                    strip.svg(&title(scenario, is_exercise), chosen).await
+                    let strip = Strip::of(scenario, &view, is_exercise).await;
+                    strip
+                        .svg(&title(scenario, is_exercise), requested_size)
+                        .await
                 }
                 Self::Reason => {
                     let outcome =
@@ -100,25 +107,27 @@ impl Still {
 /// Returns the picture's title: the scenario's own, or that of the matching preset, or else the
 /// system's. An exercise always gets the system's title.
 fn title(scenario: &Scenario, is_exercise: bool) -> String {
-    let own = Some(scenario.title()).filter(|title| !title.is_empty());
-    let of_preset = || {
+    let scenario_title = Some(scenario.title()).filter(|title| !title.is_empty());
+    let preset_title = || {
         let mut presets = registry::system(scenario.spec.name).presets().iter();
         let preset = presets.find(|preset| preset.scenario() == *scenario)?;
         Some(title_alone(preset)?.into())
     };
-    let title = own.or_else(of_preset).filter(|_| !is_exercise);
+    let title = scenario_title
+        .or_else(preset_title)
+        .filter(|_| !is_exercise);
     title.unwrap_or_else(|| scenario.spec.title.into())
 }
 
-/// Draws the stage as SVG, with the moment, selection and viewpoint of `shown`.
-async fn stage(scenario: &Scenario, shown: &LinkView, size: Size, is_exercise: bool) -> String {
+/// Draws the stage as SVG, with the moment, selection and viewpoint of `view`.
+async fn stage(scenario: &Scenario, view: &LinkView, size: Size, is_exercise: bool) -> String {
     let moment = Moment {
-        at: shown.moment.unwrap_or_default(),
-        events: shown.event,
-        speed: shown.speed,
+        at: view.moment.unwrap_or_default(),
+        events: view.event,
+        speed: view.speed,
     };
-    let visibility = Visibility::new(shown.tabs.viewpoint, Concealment::secret_if(is_exercise));
-    let instant = Instant::of(scenario, moment, shown.selected, visibility).await;
+    let visibility = Visibility::new(view.tabs.viewpoint, Concealment::secret_if(is_exercise));
+    let instant = Instant::of(scenario, moment, view.selected, visibility).await;
     pause().await;
     figure::stage_of_instant(&instant, title(scenario, is_exercise), size)
 }

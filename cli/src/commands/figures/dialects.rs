@@ -24,6 +24,8 @@ const CONTAINERS: [(&str, &str); 5] = [
 pub(super) fn as_commonmark(note: &str, is_mdx: bool) -> String {
     let mut text = String::with_capacity(note.len());
     let mut letters = note.chars().peekable();
+    // A lone carriage return becomes a line feed. A byte order mark takes three bytes, so three
+    // line feeds replace it.
     while let Some(letter) = letters.next() {
         match letter {
             '\r' if letters.peek() != Some(&'\n') => text.push('\n'),
@@ -38,6 +40,7 @@ pub(super) fn as_commonmark(note: &str, is_mdx: bool) -> String {
     if is_mdx {
         return without_mdx(text);
     }
+    // Expose the Markdown in HTML blocks that have a `markdown` attribute.
     let events = Parser::new(&text).into_offset_iter();
     let blocks = events.filter(|(event, _)| matches!(event, Event::Start(Tag::HtmlBlock)));
     for range in Vec::from_iter(blocks.map(|(_, range)| range)) {
@@ -60,15 +63,17 @@ pub(super) fn as_commonmark(note: &str, is_mdx: bool) -> String {
 /// Returns the range of the YAML or TOML front matter. Front matter must be at the very beginning,
 /// since `---` anywhere else separates two slides.
 fn front_matter(text: &str) -> Option<Range<usize>> {
+    // The three line feeds are what `as_commonmark` makes of a byte order mark.
     let start = if text.starts_with("\n\n\n") { 3 } else { 0 };
     let mut lines = text[start..].split_inclusive('\n');
-    let first = lines
+    let opening = lines
         .next()
         .filter(|line| ["---", "+++"].contains(&line.trim_end()))?;
-    let mut end = start + first.len();
+    let mut end = start + opening.len();
     for line in lines {
         end += line.len();
-        if [first.trim_end(), "..."].contains(&line.trim_end()) {
+        // The front matter ends with its opening delimiter, or with YAML's end marker.
+        if [opening.trim_end(), "..."].contains(&line.trim_end()) {
             return Some(start..end);
         }
     }
@@ -82,8 +87,10 @@ fn blank(text: &mut String, range: Range<usize>) {
 
 /// Turns a line that begins one of the `CONTAINERS` into a list item.
 fn as_list_item(line: &str) -> String {
-    let rest = line.trim_start_matches(' ');
-    let container = CONTAINERS.iter().find(|(mark, _)| rest.starts_with(mark));
+    let unindented = line.trim_start_matches(' ');
+    let container = CONTAINERS
+        .iter()
+        .find(|(mark, _)| unindented.starts_with(mark));
     container.map_or_else(|| line.into(), |(mark, item)| line.replacen(mark, item, 1))
 }
 
@@ -92,14 +99,18 @@ fn as_list_item(line: &str) -> String {
 fn without_tags(block: &str) -> String {
     let mut text = String::with_capacity(block.len());
     for (index, line) in block.split('\n').enumerate() {
-        let rest = line.trim_start_matches([' ', '\t']);
-        text += &line[..line.len() - rest.len()];
+        let unindented = line.trim_start_matches([' ', '\t']);
+        text += &line[..line.len() - unindented.len()];
         if index > 0 {
             text.push('\n');
         }
-        match rest.strip_prefix('<').filter(|_| !is_verbatim(rest)) {
+        // Replacing the `<` turns the tag into ordinary text of the same length.
+        match unindented
+            .strip_prefix('<')
+            .filter(|_| !is_verbatim(unindented))
+        {
             Some(tag) => text.extend(["(", tag]),
-            None => text += rest,
+            None => text += unindented,
         }
     }
     text

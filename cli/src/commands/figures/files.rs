@@ -24,7 +24,8 @@ pub(super) struct Note {
 /// Reads the named files, and the Markdown files in the named folders. Each file is read once, and
 /// each failure yields an error message.
 pub(super) fn notes(paths: &[PathBuf]) -> Vec<Result<Note, String>> {
-    let is_own = |entry: &DirEntry| {
+    // An entry at depth 0 was named by the user, so it is accepted whatever its name.
+    let is_searched = |entry: &DirEntry| {
         let name = entry.file_name().to_string_lossy();
         entry.depth() == 0 || !name.starts_with('.') && name != "node_modules"
     };
@@ -36,14 +37,14 @@ pub(super) fn notes(paths: &[PathBuf]) -> Vec<Result<Note, String>> {
         entry.path().is_file() && (is_markdown || entry.depth() == 0)
     };
     let mut notes = Vec::new();
-    let mut seen = BTreeSet::new();
+    let mut seen_files = BTreeSet::new();
     for path in paths {
         let walk = WalkDir::new(path).sort_by_file_name().into_iter();
-        for entry in walk.filter_entry(is_own) {
+        for entry in walk.filter_entry(is_searched) {
             match entry {
-                Ok(entry) if is_note(&entry) && seen.insert(identity(entry.path())) => {
-                    let named = |error| format!("{}: {error}", entry.path().display());
-                    notes.push(Note::read(entry.path()).map_err(named));
+                Ok(entry) if is_note(&entry) && seen_files.insert(identity(entry.path())) => {
+                    let with_path = |error| format!("{}: {error}", entry.path().display());
+                    notes.push(Note::read(entry.path()).map_err(with_path));
                 }
                 Ok(_) => {}
                 Err(error) => {
@@ -81,7 +82,7 @@ impl Note {
     pub(super) fn check_replaceable(&self) -> Result<(), String> {
         let cause = if self.text.as_bytes() != self.bytes {
             "its lines were not updated, because it is not in UTF-8: save it as UTF-8"
-        } else if read(&self.path).is_ok_and(|now| now != self.bytes) {
+        } else if read(&self.path).is_ok_and(|current_bytes| current_bytes != self.bytes) {
             "it has changed since it was read: run the command again"
         } else {
             return Ok(());

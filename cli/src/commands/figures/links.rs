@@ -30,6 +30,7 @@ pub(super) fn is_figure(link: &str) -> bool {
     };
     // Journals and plotting services number their figures.
     let is_numbered = figure.starts_with(|letter: char| letter.is_ascii_digit());
+    // A link without a run still counts if all of its parameters are valid for a figure.
     let is_bare =
         || options(&query).unknown.is_empty() && Snippet::of(&Scenario::default(), link).is_ok();
     names_run(link)

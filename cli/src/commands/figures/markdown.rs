@@ -49,46 +49,51 @@ pub(super) fn figures(note: &str, is_mdx: bool) -> Vec<RunPicture> {
     let options = Options::ENABLE_TABLES | Options::ENABLE_FOOTNOTES;
     let mut events = Parser::new_ext(&source, options).into_offset_iter();
     let mut found = Vec::new();
-    let mut around = None;
-    let mut settled = Vec::new();
+    // While the parser is inside a link, this holds the link's address and the offset of its end.
+    let mut enclosing_link = None;
+    // Images, code and comments are recorded, so that `unparsed` can skip them.
+    let mut recognised = Vec::new();
     while let Some((event, range)) = events.next() {
         match event {
-            Event::Start(Tag::Link { dest_url, .. }) => around = Some((dest_url, range.end)),
-            Event::End(TagEnd::Link) => around = None,
-            Event::Start(Tag::CodeBlock(_)) | Event::Code(_) => settled.push(range),
+            Event::Start(Tag::Link { dest_url, .. }) => {
+                enclosing_link = Some((dest_url, range.end));
+            }
+            Event::End(TagEnd::Link) => enclosing_link = None,
+            Event::Start(Tag::CodeBlock(_)) | Event::Code(_) => recognised.push(range),
             Event::Html(_) if !source[range.clone()].contains("<!--") => {}
-            Event::Html(_) => settled.push(range),
+            Event::Html(_) => recognised.push(range),
             Event::Start(Tag::HtmlBlock) | Event::InlineHtml(_)
                 if is_verbatim(&source[range.clone()]) =>
             {
-                settled.push(range);
+                recognised.push(range);
             }
             Event::Start(Tag::Image {
                 link_type,
                 dest_url,
                 ..
             }) => {
-                let (text, last) = image_text(&mut events);
-                settled.push(range.clone());
-                let outer = around.as_ref().map(|(link, _)| &**link);
-                let Some((link, form)) = form(&dest_url, link_type, outer) else {
+                let (text, text_end) = image_text(&mut events);
+                recognised.push(range.clone());
+                let enclosing_address = enclosing_link.as_ref().map(|(link, _)| &**link);
+                let Some((link, form)) = form(&dest_url, link_type, enclosing_address) else {
                     continue;
                 };
-                let whole = range.start..around.as_ref().map_or(range.end, |(_, end)| *end);
+                let figure_range =
+                    range.start..enclosing_link.as_ref().map_or(range.end, |(_, end)| *end);
                 let mut figure = RunPicture::new(link, form, range);
-                figure.read_text(&source, text, last);
+                figure.read_text(&source, text, text_end);
                 figure.attributes.end += attributes(&source[figure.image.end..])
                     .filter(|_| !is_mdx)
                     .unwrap_or(0);
                 figure
                     .spaces
-                    .extend(spaces.iter().filter(|at| whole.contains(at)));
+                    .extend(spaces.iter().filter(|at| figure_range.contains(at)));
                 found.push(figure);
             }
             _ => {}
         }
     }
-    found.extend(unparsed(&source, &settled));
+    found.extend(unparsed(&source, &recognised));
     found.sort_by_key(|figure| figure.image.start);
     found
 }
@@ -102,6 +107,7 @@ fn destination(text: &str) -> &str {
         depth < 0 || "\r\n".contains(letter)
     });
     let link = &text[..end.unwrap_or(text.len())];
+    // A title follows a space, and is enclosed in quotes or parentheses.
     let title = [" \"", " '", " ("]
         .iter()
         .filter_map(|start| link.find(start))
@@ -113,17 +119,17 @@ fn destination(text: &str) -> &str {
 /// link. Returns the offsets of the spaces.
 fn join_links(source: &mut String) -> Vec<usize> {
     let mut spaces = Vec::new();
-    for (at, mark) in source.match_indices("](") {
-        let link = destination(&source[at + mark.len()..]);
+    for (offset, mark) in source.match_indices("](") {
+        let link = destination(&source[offset + mark.len()..]);
         if link.contains(' ') && !link.starts_with([' ', '<']) && is_figure(link) {
             spaces.extend(
                 link.match_indices(' ')
-                    .map(|(space, _)| at + mark.len() + space),
+                    .map(|(space, _)| offset + mark.len() + space),
             );
         }
     }
-    for at in &spaces {
-        source.replace_range(*at..=*at, "+");
+    for offset in &spaces {
+        source.replace_range(*offset..=*offset, "+");
     }
     spaces
 }
@@ -133,15 +139,16 @@ fn join_links(source: &mut String) -> Vec<usize> {
 ///
 /// `settled` holds the ranges that the parser did recognise, sorted by their starts.
 fn unparsed(source: &str, settled: &[Range<usize>]) -> impl Iterator<Item = RunPicture> {
-    source.match_indices("![").filter_map(|(at, _)| {
-        let before = &settled[..settled.partition_point(|range| range.start <= at)];
-        if source[..at].ends_with('\\') || before.iter().rev().any(|range| range.contains(&at)) {
+    source.match_indices("![").filter_map(|(offset, _)| {
+        let earlier_ranges = &settled[..settled.partition_point(|range| range.start <= offset)];
+        if source[..offset].ends_with('\\') || earlier_ranges.iter().rev().any(|range| range.contains(&offset)) {
             return None;
         }
-        let mut links = source[at..].lines().next()?.split("](").skip(1).take(2).map(destination);
+        // The first destination is that of the image, and the second is that of a link around it.
+        let mut links = source[offset..].lines().next()?.split("](").skip(1).take(2).map(destination);
         let link = links.find(|link| is_figure(link))?;
         let cause = "this is no image in Markdown: close its brackets, and inside HTML put blank lines around it";
-        Some(RunPicture::new(link.into(), Form::Unusable(cause), at..at))
+        Some(RunPicture::new(link.into(), Form::Unusable(cause), offset..offset))
     })
 }
 
@@ -159,6 +166,7 @@ fn attributes(text: &str) -> Option<usize> {
 fn image_text<'a>(events: &mut impl Iterator<Item = (Event<'a>, Range<usize>)>) -> (String, usize) {
     let mut text = String::new();
     let mut end = 0;
+    // The alternative text can itself contain images.
     let mut depth = 0;
     for (event, range) in events {
         match event {
@@ -253,19 +261,21 @@ impl RunPicture {
             let image = format!("]({path}){}", &note[self.attributes.clone()]);
             edits.extend([insert(start, "["), insert(self.text_end, &image)]);
             edits.push((self.attributes.clone(), String::new()));
-        } else if let Form::Linked(old) = &self.form
+        } else if let Form::Linked(old_picture) = &self.form
             && picture.is_some()
         {
-            let rest = self.text_end + 1..self.image.end;
+            let destination = self.text_end + 1..self.image.end;
             // Replace only the old address if it is written inline. Otherwise replace the whole
             // destination, including any title or reference.
             edits.push(
-                match note[rest.clone()]
-                    .find(old)
-                    .filter(|_| !old.is_empty() && note[rest.clone()].starts_with('('))
-                {
-                    Some(at) => (rest.start + at..rest.start + at + old.len(), path.into()),
-                    None => (rest, format!("({path})")),
+                match note[destination.clone()].find(old_picture).filter(|_| {
+                    !old_picture.is_empty() && note[destination.clone()].starts_with('(')
+                }) {
+                    Some(at) => (
+                        destination.start + at..destination.start + at + old_picture.len(),
+                        path.into(),
+                    ),
+                    None => (destination, format!("({path})")),
                 },
             );
         }

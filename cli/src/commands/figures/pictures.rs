@@ -83,17 +83,20 @@ impl Pictures {
             return Err(cause.into());
         }
         let drawn = self.draw(&figure.link, &warn)?;
-        let held = match &figure.form {
+        let current = match &figure.form {
             Form::Linked(picture) => self.compare(note, figure, picture, &drawn)?,
             _ => Held::Wrong(false),
         };
-        let is_ours = figure.text.is_empty() || matches!(held, Held::Wrong(true));
-        let sentence = is_ours.then_some(&*drawn.sentence);
-        if let (Held::Unknown(cause), Form::Linked(picture)) = (&held, &figure.form) {
+        // A sentence is replaced only if it is empty or was generated, so the author's own sentence
+        // is kept.
+        let may_replace_sentence = figure.text.is_empty() || matches!(current, Held::Wrong(true));
+        let sentence = may_replace_sentence.then_some(&*drawn.sentence);
+        if let (Held::Unknown(cause), Form::Linked(picture)) = (&current, &figure.form) {
             warn(&format!("{picture} is not refreshed, because {cause}"));
         }
-        let Held::Wrong(_) = held else {
-            let assurance = match held {
+        // Only a picture that is known to be wrong is replaced.
+        let Held::Wrong(_) = current else {
+            let assurance = match current {
                 Held::Published => Assurance::Published,
                 Held::Unknown(_) => Assurance::Unknown,
                 Held::Right | Held::Wrong(_) => Assurance::Compared,
@@ -157,6 +160,7 @@ impl Pictures {
             .rsplit('/')
             .next()
             .and_then(|name| name.strip_suffix(".svg"));
+        // A URL or an absolute path does not name a file beside the note.
         if path.contains(':') || path.starts_with(['/', '\\']) {
             // The page's own site has the picture of each preset, under the preset's name.
             let page = figure.link.split(['?', '#']).next().unwrap_or_default();
@@ -210,15 +214,16 @@ fn language(link: &str) -> &'static str {
 
 /// Returns the part of a picture's file name that is a hash of its sentence.
 fn mark_of(sentence: &str) -> String {
+    // The top 24 bits of the hash give six hexadecimal digits.
     format!("-{:06x}", fnv::hash32(sentence.bytes()) >> 8)
 }
 
 /// Writes a picture unless an identical file exists, and returns its path relative to the note. A
 /// number is appended if the name is taken.
 fn save(note: &Note, drawn: &Drawn, write: Writer<'_>) -> Result<String, String> {
-    let sentence = mark_of(&drawn.sentence);
-    let contents = fnv::hash32(drawn.svg.bytes()) >> 16;
-    let stem = format!("{FOLDER}/{}{sentence}{contents:04x}", drawn.run);
+    let sentence_mark = mark_of(&drawn.sentence);
+    let picture_hash = fnv::hash32(drawn.svg.bytes()) >> 16;
+    let stem = format!("{FOLDER}/{}{sentence_mark}{picture_hash:04x}", drawn.run);
     let mut path = format!("{stem}.svg");
     let mut number = 1;
     loop {

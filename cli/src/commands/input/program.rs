@@ -43,14 +43,14 @@ struct ProgramFile {
 /// the main file, and files are named relative to the program's topmost folder.
 pub(in crate::commands) fn read(paths: &[PathBuf]) -> Result<Option<(Code, MainFile)>, String> {
     let mut given: Vec<ProgramFile> = Vec::new();
-    let mut bounds = Vec::from_iter(fs::canonicalize(".").ok());
+    let mut readable_folders = Vec::from_iter(fs::canonicalize(".").ok());
     for path in paths {
         let sources = if path.is_dir() {
             read_folder(path, given.is_empty())?
         } else {
             vec![read_file(path, true)?]
         };
-        bounds.extend(if path.is_dir() {
+        readable_folders.extend(if path.is_dir() {
             fs::canonicalize(path).ok()
         } else {
             absolute(path).parent().map(Path::to_owned)
@@ -68,15 +68,16 @@ pub(in crate::commands) fn read(paths: &[PathBuf]) -> Result<Option<(Code, MainF
         return Err(format!("{}: the program is empty", paths[0].display()));
     }
     main.is_loose = false;
-    let typed = match fs::canonicalize(&paths[0]) {
+    // If the first argument is a folder, the main file's name is appended to the path as typed.
+    let typed_main_path = match fs::canonicalize(&paths[0]) {
         Ok(root) if root.is_dir() => paths[0].join(name_in(&root, &main.path)),
         _ => paths[0].clone(),
     };
     // A loose file replaces any import with the same base name. The first pass finds the loose
     // files, and the second leaves out the imports that they replace.
-    let (mut loose, _) = with_imports(given.clone(), &bounds, &[])?;
+    let (mut loose, _) = with_imports(given.clone(), &readable_folders, &[])?;
     loose.retain(|file| file.is_loose);
-    let (files, outside) = with_imports(given, &bounds, &loose)?;
+    let (files, outside) = with_imports(given, &readable_folders, &loose)?;
     for path in outside {
         style::warn(&format!(
             "{} is imported, but not read: it is hidden, or outside the current folder. Add it with --code.",
@@ -84,7 +85,7 @@ pub(in crate::commands) fn read(paths: &[PathBuf]) -> Result<Option<(Code, MainF
         ));
     }
     let files = named(files);
-    let main = MainFile::new(&files[0].0, &typed);
+    let main = MainFile::new(&files[0].0, &typed_main_path);
     Ok(Some((Code::new(&main.name, files), main)))
 }
 
@@ -100,28 +101,31 @@ fn absolute(path: &Path) -> PathBuf {
 fn read_file(path: &Path, is_loose: bool) -> Result<ProgramFile, String> {
     /// The number of bytes that suffices to tell that a file is too large, even in UTF-16.
     const MAX_READ: usize = 2 * Code::MAX_BYTES + 4;
-    let shown = path.display().to_string();
+    let shown_path = path.display().to_string();
     let mut bytes = Vec::new();
     open_input(path)
         .and_then(|file| file.take(MAX_READ as u64).read_to_end(&mut bytes))
-        .map_err(|error| format!("{shown}: {error}"))?;
+        .map_err(|error| format!("{shown_path}: {error}"))?;
     let text = source::decode(&bytes);
     let is_too_large = text.as_ref().map_or(bytes.len(), String::len) > Code::MAX_BYTES;
-    let is_binary = bytes.windows(4).take(64).any(|pair| pair == [0; 4]);
+    // Four zero bytes in a row near the start mark a binary file. A single zero byte would also
+    // match UTF-16.
+    let is_binary = bytes.windows(4).take(64).any(|window| window == [0; 4]);
+    // Prefer an error that recognises a program in another language.
     if (is_binary || is_too_large || text.is_err())
-        && let Some(refusal) = foreign::refusal(&shown, if is_binary { &[0] } else { &[] })
+        && let Some(refusal) = foreign::refusal(&shown_path, if is_binary { &[0] } else { &[] })
     {
         return Err(refusal);
     }
     if is_too_large {
-        let most = Code::MAX_BYTES / 1000;
+        let max_kb = Code::MAX_BYTES / 1000;
         return Err(format!(
-            "{shown}: the program is larger than {most} kB; for a bundle, try esbuild's --minify"
+            "{shown_path}: the program is larger than {max_kb} kB; for a bundle, try esbuild's --minify"
         ));
     }
     Ok(ProgramFile {
         path: absolute(path),
-        text: text.map_err(|problem| format!("{shown}: {problem}"))?,
+        text: text.map_err(|problem| format!("{shown_path}: {problem}"))?,
         is_loose,
         has_imports: false,
     })
@@ -130,13 +134,13 @@ fn read_file(path: &Path, is_loose: bool) -> Result<ProgramFile, String> {
 /// Reads the JavaScript and JSON files in a folder, with the main file first. If `needs_main` is
 /// set, a folder without a main file is an error.
 fn read_folder(root: &Path, needs_main: bool) -> Result<Vec<ProgramFile>, String> {
-    let shown = root.display();
+    let shown_path = root.display();
     let is_kept = |entry: &DirEntry| {
         entry.depth() == 0 || !folder::is_left_out(&entry.file_name().to_string_lossy())
     };
-    let mut paths = Vec::new();
+    let mut all_names = Vec::new();
     let mut sources = Vec::new();
-    let mut files = Vec::new();
+    let mut names_and_texts = Vec::new();
     for entry in WalkDir::new(root)
         .sort_by_file_name()
         .into_iter()
@@ -146,9 +150,9 @@ fn read_folder(root: &Path, needs_main: bool) -> Result<Vec<ProgramFile>, String
         let name = name_in(root, entry.path());
         if entry.file_type().is_file() && folder::is_source(&name) {
             if sources.len() == Code::MAX_FILES {
-                let most = Code::MAX_FILES;
+                let max_files = Code::MAX_FILES;
                 return Err(format!(
-                    "{shown}: a program has at most {most} files; name its main file instead"
+                    "{shown_path}: a program has at most {max_files} files; name its main file instead"
                 ));
             }
             let source = read_file(entry.path(), false)?;
@@ -157,22 +161,26 @@ fn read_folder(root: &Path, needs_main: bool) -> Result<Vec<ProgramFile>, String
             {
                 return Err(format!("{}: {error}", entry.path().display()));
             }
-            files.push((name.clone(), source.text.clone()));
+            names_and_texts.push((name.clone(), source.text.clone()));
             sources.push(source);
         }
-        paths.push(name);
+        all_names.push(name);
     }
-    let main = folder::main_file(&files);
-    match files.iter().position(|file| Some(file.0.as_str()) == main) {
+    // Move the main file to the front, or explain why there is none.
+    let main = folder::main_file(&names_and_texts);
+    match names_and_texts
+        .iter()
+        .position(|file| Some(file.0.as_str()) == main)
+    {
         Some(index) => sources.swap(0, index),
         None if needs_main || sources.is_empty() => {
             let foreign =
-                folder::foreign_file(&paths).map(|name| root.join(name).display().to_string());
+                folder::foreign_file(&all_names).map(|name| root.join(name).display().to_string());
             let refusal = foreign.and_then(|path| foreign::refusal(&path.replace('\\', "/"), &[]));
             return Err(refusal.unwrap_or_else(|| if sources.is_empty() {
-                format!("{shown}: the folder has no JavaScript file")
+                format!("{shown_path}: the folder has no JavaScript file")
             } else {
-                format!("{shown}: no file is named main.js or index.js; write --code FILE --code {shown}")
+                format!("{shown_path}: no file is named main.js or index.js; write --code FILE --code {shown_path}")
             }));
         }
         None => {}
@@ -189,6 +197,8 @@ fn with_imports(
     loose: &[ProgramFile],
 ) -> Result<(Vec<ProgramFile>, Vec<PathBuf>), String> {
     let mut outside = Vec::new();
+    // The list is also the work queue. The search stops once there are more files than a program
+    // may have.
     let mut next = 0;
     while next < files.len().min(Code::MAX_FILES + 1) {
         let importer = &files[next];
@@ -218,6 +228,8 @@ fn relative_imports(text: &str) -> impl Iterator<Item = &str> {
         .filter_map(|(index, quote)| {
             let before = &text[..index];
             let after = &text[index + 1..];
+            // Every quote is a candidate. The path is the text up to the closing quote, if that
+            // text starts with a dot.
             let path = after.starts_with('.').then(|| after.split_once(quote))??.0;
             let line = before.rsplit('\n').next()?.trim_start();
             let keyword = before.trim_end().trim_end_matches('(').trim_end();
@@ -239,6 +251,7 @@ fn find(importer: &Path, relative: &str) -> Option<PathBuf> {
         Some("" | "." | "..") => format!("{relative}/index"),
         _ => relative,
     };
+    // TypeScript code imports its own files with the ending `.js`.
     let typescript = relative
         .strip_suffix(".js")
         .map(|stem| format!("{stem}.ts"));
@@ -287,23 +300,24 @@ fn is_within(path: &Path, bounds: &[PathBuf]) -> bool {
 /// Returns each file's name within the program, and its text. A loose file from another folder is
 /// placed beside the main file, unless it has imports or the name is taken.
 fn named(mut files: Vec<ProgramFile>) -> Vec<(String, String)> {
-    let home = files[0]
+    let main_folder = files[0]
         .path
         .parent()
         .map(Path::to_owned)
         .unwrap_or_default();
     for index in 1..files.len() {
         let file = &files[index];
-        let beside = home.join(file.path.file_name().unwrap_or_default());
-        let is_stray = file.is_loose && !file.has_imports && !file.path.starts_with(&home);
-        if is_stray && files.iter().all(|file| file.path != beside) {
-            files[index].path = beside;
+        let path_beside_main = main_folder.join(file.path.file_name().unwrap_or_default());
+        let is_stray = file.is_loose && !file.has_imports && !file.path.starts_with(&main_folder);
+        if is_stray && files.iter().all(|file| file.path != path_beside_main) {
+            files[index].path = path_beside_main;
         }
     }
-    let root = home
+    // The names are relative to the deepest folder that contains all files.
+    let root = main_folder
         .ancestors()
         .find(|root| files.iter().all(|file| file.path.starts_with(root)));
-    let root = root.unwrap_or(&home);
+    let root = root.unwrap_or(&main_folder);
     files
         .into_iter()
         .map(|file| (name_in(root, &file.path), file.text))

@@ -21,11 +21,11 @@ impl Args {
         let mut status = 0;
         for input in &wildcards::all(&self.files) {
             // A file that cannot be read does not keep the others from being checked.
-            let found = self.check(input).unwrap_or_else(|refusal| {
+            let file_status = self.check(input).unwrap_or_else(|refusal| {
                 eprintln!("{}", style::refusal(&refusal));
                 2
             });
-            status = status.max(found);
+            status = status.max(file_status);
         }
         Ok(ExitCode::from(status))
     }
@@ -45,18 +45,18 @@ impl Args {
         for entry in &course.lessons {
             let Some(file) = &entry.file else { continue };
             let name = files::name_of(input, file);
-            let found = check::lesson(&entry.lesson, self.seeds);
-            for diagnostic in &found {
+            let diagnostics = check::lesson(&entry.lesson, self.seeds);
+            for diagnostic in &diagnostics {
                 line(&described(&name, diagnostic))?;
             }
-            let errors = found
+            let errors = diagnostics
                 .iter()
                 .filter(|diagnostic| diagnostic.is_error)
                 .count();
             let counts = [
                 (entry.lesson.steps.len(), "step"),
                 (errors, "error"),
-                (found.len() - errors, "warning"),
+                (diagnostics.len() - errors, "warning"),
             ];
             let counts = counts.map(|(count, noun)| {
                 format!("{count} {noun}{}", if count == 1 { "" } else { "s" })

@@ -24,7 +24,7 @@ pub(in crate::commands) fn bundle(input: &str) -> Result<Bundle, String> {
     if is_lesson_link(input) && !Path::new(input).exists() {
         return Bundle::decode(input).map_err(|problem| problem.to_string());
     }
-    let (name, main) = match input {
+    let (main_name, main) = match input {
         "-" => ("lesson.md".into(), limited(io::stdin())),
         file => (
             Path::new(file)
@@ -35,7 +35,7 @@ pub(in crate::commands) fn bundle(input: &str) -> Result<Bundle, String> {
         ),
     };
     let main = text(input.as_ref(), main)?;
-    let mut bundle = Bundle::new(&name, &main);
+    let mut bundle = Bundle::new(&main_name, &main);
     // A lesson may link to another lesson, so a file is treated as a link only if it is not a
     // lesson itself.
     if is_lesson_link(&main) && !main.lines().any(is_structure) {
@@ -54,8 +54,8 @@ pub(super) fn add_images(input: &str, bundle: &mut Bundle) -> Vec<String> {
     for image in bundle.missing_images() {
         let path = path_of(input, &image);
         match (Bundle::image_type(&image), read(&path)) {
-            (Some(kind), Ok(bytes)) => {
-                let url = format!("data:{kind};base64,{}", STANDARD.encode(bytes));
+            (Some(media_type), Ok(bytes)) => {
+                let url = format!("data:{media_type};base64,{}", STANDARD.encode(bytes));
                 bundle.files.insert(image, url);
             }
             (None, _) => failures.push(format!(

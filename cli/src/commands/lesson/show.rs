@@ -57,25 +57,41 @@ impl Args {
     /// Evaluates one step, and returns its text, answer and explanation, or the values of the
     /// queries.
     fn lines(&self, number: usize, step: &Rc<Step>) -> Result<Vec<String>, SourceError> {
-        let mut given = Evaluation::new(step, &step.scenarios()?);
-        let before = given.finish()?;
+        let mut evaluation = Evaluation::new(step, &step.scenarios()?);
+        let given_outcome = evaluation.finish()?;
         if !self.query.is_empty() {
-            let value = |query: &String| given.query(query).map_err(|error| error.problem.into());
+            let value = |query: &String| {
+                evaluation
+                    .query(query)
+                    .map_err(|error| error.problem.into())
+            };
             let values: Result<Vec<_>, SourceError> = self.query.iter().map(value).collect();
             return Ok(values?.concat());
         }
-        let after = match step.solution()? {
+        // The question describes the runs as given, whereas the answer and the explanation describe
+        // the solution.
+        let solved_outcome = match step.solution()? {
             Some(solution) => Evaluation::of_attempt(step, &solution)?.finish()?,
-            None => before.clone(),
+            None => given_outcome.clone(),
         };
         let mut lines = vec![format!("{number}. {} ({})", step.title, step.task.name())];
-        lines.push(format!("   {}", step.question.plain(&before.figures)));
-        lines.extend(answer(step, &after).iter().map(|line| format!("   {line}")));
+        lines.push(format!(
+            "   {}",
+            step.question.plain(&given_outcome.figures)
+        ));
+        lines.extend(
+            answer(step, &solved_outcome)
+                .iter()
+                .map(|line| format!("   {line}")),
+        );
         if let Some(screen) = step.screen() {
             return Ok([lines, choices(step, screen)?, vec![String::new()]].concat());
         }
-        lines.push(format!("   {}", step.explanation.plain(&after.figures)));
-        for exhibit in &after.exhibits {
+        lines.push(format!(
+            "   {}",
+            step.explanation.plain(&solved_outcome.figures)
+        ));
+        for exhibit in &solved_outcome.exhibits {
             let run = exhibit
                 .run
                 .map(|run| &step.runs[run].label)
@@ -90,8 +106,8 @@ impl Args {
         if !step.runs.is_empty() {
             lines.push(format!(
                 "   Starts at {} ms, stops at {} ms.",
-                before.start.ms(),
-                after.stop.ms()
+                given_outcome.start.ms(),
+                solved_outcome.stop.ms()
             ));
         }
         lines.retain(|line| !line.trim().is_empty());
@@ -102,15 +118,15 @@ impl Args {
 
 /// Returns one line for each choice of a step in the plain layout, with the result of that choice.
 fn choices(step: &Rc<Step>, screen: &lesson::Screen) -> Result<Vec<String>, SourceError> {
-    let given = &step.scenarios()?[0];
+    let given_scenario = &step.scenarios()?[0];
     let line = |choice| {
         let outcome = Evaluation::new(step, &step.scenarios_of_choice(choice)?).finish()?;
         let text = step.result_text(outcome.result).plain(&outcome.figures);
-        let choice = screen.described(given, choice);
+        let choice = screen.described(given_scenario, choice);
         let stop = outcome.stop.ms();
         Ok(format!("   [{choice}] Stops at {stop} ms. {text}"))
     };
-    (0..screen.choice_count(given)).map(line).collect()
+    (0..screen.choice_count(given_scenario)).map(line).collect()
 }
 
 /// Returns the lines that list a step's options or give its computed answer.

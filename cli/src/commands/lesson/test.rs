@@ -62,6 +62,7 @@ impl Args {
             print(|out| writeln!(out, "The program passes. Runs: {runs}.{stars}"))?;
             return Ok(ExitCode::SUCCESS);
         }
+        // The program has failed. Print the reason and the clues, and save the failing scenario.
         let failure = outcome.failure.as_deref();
         let failure = failure.unwrap_or("The program misses the goal.");
         for line in main.with_path(failure).lines() {
@@ -102,23 +103,25 @@ impl Args {
 fn test(step: &Rc<Step>, attempt: &Scenario) -> Result<Report, String> {
     let document = lab_task::document(&[Program::new(step, attempt)]);
     let task = lab_task::read(FEEDBACK, &document).map_err(|problem| problem.to_string())?;
-    let planned = step.runs.len() + step.goal().map_or(0, Goal::search_runs) as usize;
+    let planned_runs = step.runs.len() + step.goal().map_or(0, Goal::search_runs) as usize;
     let mut report = Report::default();
     let mut progress = Progress::new(true);
-    let mut number = 0;
+    let mut job_number = 0;
     let mut job = task(0);
     while !report.is_final && !interrupt::requested() {
+        // Each call advances the job. A finished job yields the report so far, and the next job
+        // continues the tests.
         if let Some(result) = job() {
             report = Report::from_value(&result);
-            number += 1;
-            job = task(number);
+            job_number += 1;
+            job = task(job_number);
         }
-        let runs = report.finished_runs;
+        let finished_runs = report.finished_runs;
         progress.show(|| match report.result {
             Some(_) if !report.is_final => (1.0, "Shrinking the failing run".into()),
             _ => (
-                runs as f64 / planned as f64,
-                format!("{runs} of {planned} runs"),
+                finished_runs as f64 / planned_runs as f64,
+                format!("{finished_runs} of {planned_runs} runs"),
             ),
         });
     }

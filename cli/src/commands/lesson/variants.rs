@@ -58,16 +58,16 @@ impl Args {
             .iter()
             .for_each(|warning| style::warn(warning));
         self.advise(&link, &lessons);
-        let keyed = if self.links_only { &[] } else { &lessons[..] };
-        let mut variants = Variants::new(&link, &self.keyword, keyed);
+        let lessons_in_key = if self.links_only { &[] } else { &lessons[..] };
+        let mut variants = Variants::new(&link, &self.keyword, lessons_in_key);
         let mut progress = Progress::new(true);
         let mut failures = Vec::new();
-        let all = class.students.len();
+        let student_count = class.students.len();
         for (done, student) in class.students.into_iter().enumerate() {
             progress.show(|| {
                 (
-                    done as f64 / all as f64,
-                    format!("{done} of {all} students"),
+                    done as f64 / student_count as f64,
+                    format!("{done} of {student_count} students"),
                 )
             });
             let who = student.learner.who();
@@ -118,7 +118,7 @@ impl Args {
     /// course.
     fn built_in(&self, page: &str) -> Result<(String, Vec<Entry>), String> {
         let mut course = library::course_with(&self.lesson);
-        let found = match course.find(&self.lesson) {
+        let link_and_lessons = match course.find(&self.lesson) {
             Some(index) => {
                 let entry = course.lessons.swap_remove(index);
                 (
@@ -130,8 +130,8 @@ impl Args {
                 (with_parameter(page, "chapter", labs::ID), course.lessons)
             }
             None if self.lesson == "course" => {
-                let joint = if page.contains('?') { '&' } else { '?' };
-                (format!("{page}{joint}course"), course.lessons)
+                let separator = if page.contains('?') { '&' } else { '?' };
+                (format!("{page}{separator}course"), course.lessons)
             }
             None => {
                 let name = style::plain(&self.lesson);
@@ -147,7 +147,7 @@ impl Args {
             ),
             None => {
                 style::warn("built-in chapters are public, and so are their answers");
-                Ok(found)
+                Ok(link_and_lessons)
             }
         }
     }
@@ -185,7 +185,8 @@ impl Args {
 /// page's folder.
 fn is_hosted_file(path: &str) -> bool {
     let extension = Path::new(path).extension().unwrap_or_default();
-    let is_lesson = ["md", "markdown", "txt"].map(|known| extension.eq_ignore_ascii_case(known));
-    let is_below = path.split('/').all(|part| !["", ".."].contains(&part));
-    is_lesson.contains(&true) && is_below && !path.contains([':', '\\'])
+    let extension_matches =
+        ["md", "markdown", "txt"].map(|known| extension.eq_ignore_ascii_case(known));
+    let is_inside_folder = path.split('/').all(|part| !["", ".."].contains(&part));
+    extension_matches.contains(&true) && is_inside_folder && !path.contains([':', '\\'])
 }

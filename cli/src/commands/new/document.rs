@@ -57,6 +57,7 @@ impl Format {
     /// Writes a document: a reference to its `schema`, the `header` comment, and the top-level
     /// fields, with a blank line between `parts`.
     pub(super) fn write(self, schema: &str, header: &[String], parts: &[Vec<Item>]) -> String {
+        // In JSON, the top-level fields are indented inside the outer braces.
         let depth = usize::from(self == Self::Json);
         let parts: Vec<String> = parts.iter().map(|part| self.items(part, depth)).collect();
         let body = parts.join(&format!("{}\n", self.separator()));
@@ -112,14 +113,14 @@ impl Format {
     /// Formats one item and its comment, indented by `depth` levels.
     fn item(self, item: &Item, depth: usize) -> String {
         let indent = "  ".repeat(depth);
-        let mut text = String::new();
+        let mut comment = String::new();
         if !item.comment.is_empty() {
-            let start = format!("{indent}{}", self.comment_mark());
+            let comment_prefix = format!("{indent}{}", self.comment_mark());
             let options = Options::new(WIDTH)
-                .initial_indent(&start)
-                .subsequent_indent(&start)
+                .initial_indent(&comment_prefix)
+                .subsequent_indent(&comment_prefix)
                 .word_splitter(WordSplitter::NoHyphenation);
-            text = textwrap::fill(&item.comment, options) + "\n";
+            comment = textwrap::fill(&item.comment, options) + "\n";
         }
         let head = match (item.key, self) {
             (Some(key), _) => self.key(key),
@@ -143,7 +144,7 @@ impl Format {
             Content::Object(items) => block(items, '{', '}'),
             Content::List(items) => block(items, '[', ']'),
         };
-        format!("{text}{indent}{line}")
+        format!("{comment}{indent}{line}")
     }
 
     fn key(self, key: &str) -> String {
@@ -166,8 +167,10 @@ impl Format {
 /// Returns whether YAML 1.1 and 1.2 both read the unquoted text as a string.
 fn is_plain(text: &str) -> bool {
     const RESERVED: [&str; 9] = ["null", "true", "false", "yes", "no", "on", "off", "y", "n"];
-    let is_letter = |sign: char| sign.is_ascii_lowercase();
+    let is_letter = |character: char| character.is_ascii_lowercase();
     text.starts_with(is_letter)
-        && text.chars().all(|sign| is_letter(sign) || sign == '-')
+        && text
+            .chars()
+            .all(|character| is_letter(character) || character == '-')
         && !RESERVED.contains(&text)
 }

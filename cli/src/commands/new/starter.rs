@@ -110,7 +110,7 @@ fn membership(spec: &Spec) -> Item {
 }
 
 fn workload(spec: &Spec) -> Vec<Item> {
-    let shown = |parameter: &&Parameter| {
+    let is_shown = |parameter: &&Parameter| {
         registry::system(spec.name).means(parameter.name, Meaning::Problem)
             || [REQUESTS.name, GAP.name, READS.name].contains(&parameter.name)
     };
@@ -124,13 +124,13 @@ fn workload(spec: &Spec) -> Vec<Item> {
         }
         item
     };
-    spec.workload.iter().filter(shown).map(item).collect()
+    spec.workload.iter().filter(is_shown).map(item).collect()
 }
 
 /// Returns the first few settings at their defaults. Settings with a derived default are skipped:
 /// once written out, they would no longer follow the setting that they derive from.
 fn settings(spec: &'static Spec) -> Vec<Item> {
-    let shown = |parameter: &&Parameter| match parameter.default_value {
+    let is_shown = |parameter: &&Parameter| match parameter.default_value {
         _ if parameter.name == "quorum" || !parameter.voids_guarantees.is_empty() => false,
         _ if Scenario::of(spec).default_timeout(parameter.name).is_some() => false,
         DefaultValue::Of(_) => false,
@@ -140,7 +140,7 @@ fn settings(spec: &'static Spec) -> Vec<Item> {
         ),
         _ => true,
     };
-    let parameters = spec.parameters.iter().filter(shown).take(SETTINGS);
+    let parameters = spec.parameters.iter().filter(is_shown).take(SETTINGS);
     parameters
         .map(|parameter| setting(spec, parameter, spec.parameters))
         .collect()
@@ -149,18 +149,19 @@ fn settings(spec: &'static Spec) -> Vec<Item> {
 /// Returns the field for a parameter at its default. The comment lists the choices, or gives the
 /// first sentence of the description.
 fn setting(spec: &Spec, parameter: &Parameter, siblings: &[Parameter]) -> Item {
-    let says = t(parameter.description);
+    let description = t(parameter.description);
     let default = default_value(parameter, siblings);
-    let names = choices(spec, parameter).into_iter().map(|(name, _)| name);
-    let names = names.collect::<Vec<_>>().join(", ");
-    let mut comment = if !names.is_empty() {
-        format!("{}: one of {names}.", capital(t(parameter.title)))
+    let choice_names = choices(spec, parameter).into_iter().map(|(name, _)| name);
+    let choice_names = choice_names.collect::<Vec<_>>().join(", ");
+    let mut comment = if !choice_names.is_empty() {
+        format!("{}: one of {choice_names}.", capital(t(parameter.title)))
     } else if parameter.name.ends_with("per_mille") {
-        first_sentence(says).trim_end_matches('.').to_owned() + ", in thousandths."
+        first_sentence(description).trim_end_matches('.').to_owned() + ", in thousandths."
     } else {
-        first_sentence(says)
+        first_sentence(description)
     };
-    if let (None, Some((_, meaning))) = (&default, says.split_once(" Default: ")) {
+    // A parameter without a default value is written as `null`, so the comment explains that value.
+    if let (None, Some((_, meaning))) = (&default, description.split_once(" Default: ")) {
         comment += &format!(" null means {}", first_sentence(meaning));
     }
     field(parameter.name, &comment, scalar(default))
@@ -189,23 +190,25 @@ fn story(spec: &'static Spec) -> Story {
     let (noun, node) = largest.map_or(("node", 0), |(role, nodes)| {
         (t(role.noun()), nodes.end.saturating_sub(1))
     });
-    let liar = spec.behaviours.first();
-    let liar = liar.filter(|_| spec.why_no_false_messages.is_empty() && !spec.is_programmable());
+    let false_behaviour = spec.behaviours.first();
+    let false_behaviour = false_behaviour
+        .filter(|_| spec.why_no_false_messages.is_empty() && !spec.is_programmable());
     // Isolate the leader only if the system always has one: elected, or as a dedicated role.
-    let has_own_role = spec
+    let has_leader_role = spec
         .roles
         .first()
         .is_some_and(|role| role.default_count == 1);
     let Words { leads, follows, .. } = spec.words;
     let is_brief = is_brief(spec);
-    let fault = registry::system(spec.name).starter_fault();
-    let is_isolated = follows.is_some() || has_own_role || fault == Some("isolate");
-    match (leads.filter(|_| is_isolated), liar) {
+    let preferred_fault = registry::system(spec.name).starter_fault();
+    let can_isolate_leader =
+        follows.is_some() || has_leader_role || preferred_fault == Some("isolate");
+    match (leads.filter(|_| can_isolate_leader), false_behaviour) {
         (Some(leader), _) if !is_brief => isolated_leader(t(leader), follows.map(t)),
         _ if spec.uses.events => message(),
         (None, Some(behaviour)) => byzantine(noun, node, behaviour.name, t(behaviour.description)),
-        _ if fault == Some("slow") => slow(noun, node),
-        _ if fault == Some("crash") => crash(noun, node, 2000, None),
+        _ if preferred_fault == Some("slow") => slow(noun, node),
+        _ if preferred_fault == Some("crash") => crash(noun, node, 2000, None),
         // Without timers, a run is over after a few message delays.
         _ if spec.uses.untimed => crash(noun, node, 50, None),
         // Timeouts let this system recover from a crash, which comes just after the first message
@@ -230,12 +233,17 @@ fn action(comment: &str, at_ms: u32, name: &str, fields: &[(&'static str, Value)
 }
 
 fn isolated_leader(leader: &str, follower: Option<&str>) -> Story {
-    let says = format!("Cut off whichever node is the {leader} at 2 s, until 5 s.");
+    let comment = format!("Cut off whichever node is the {leader} at 2 s, until 5 s.");
     let fields = [("node", json!("leader")), ("until_ms", json!(5000))];
-    let mut script = vec![action(&says, 2000, "isolate", &fields)];
+    let mut script = vec![action(&comment, 2000, "isolate", &fields)];
     if let Some(follower) = follower {
-        let says = format!("Crash a {follower}, and restart it a second later.");
-        script.push(action(&says, 7000, "crash", &[("node", json!("follower"))]));
+        let comment = format!("Crash a {follower}, and restart it a second later.");
+        script.push(action(
+            &comment,
+            7000,
+            "crash",
+            &[("node", json!("follower"))],
+        ));
         script.push(action("", 8000, "restart", &[("node", json!("crashed"))]));
     }
     Story {
@@ -255,11 +263,11 @@ fn message() -> Story {
         ("arrives_ms", json!(150)),
     ];
     let local = [("node", json!(2)), ("name", json!("c"))];
-    let says = "Event a sends a message from node 0 to node 1, which receives it as event b.";
+    let comment = "Event a sends a message from node 0 to node 1, which receives it as event b.";
     Story {
         title: "A message orders two events".into(),
         script: vec![
-            action(says, 100, "event", &send),
+            action(comment, 100, "event", &send),
             action("Event c is local to node 2.", 120, "event", &local),
         ],
         at_ms: 150,
@@ -267,11 +275,11 @@ fn message() -> Story {
     }
 }
 
-fn byzantine(noun: &str, node: u16, behaviour: &str, says: &str) -> Story {
+fn byzantine(noun: &str, node: u16, behaviour: &str, description: &str) -> Story {
     let fields = [("node", json!(node)), ("behaviour", json!(behaviour))];
     Story {
         title: format!("One {noun} is Byzantine"),
-        script: vec![action(says, 0, "corrupt", &fields)],
+        script: vec![action(description, 0, "corrupt", &fields)],
         at_ms: 0,
         note: format!("{} {node} is Byzantine.", capital(noun)),
     }
@@ -279,22 +287,22 @@ fn byzantine(noun: &str, node: u16, behaviour: &str, says: &str) -> Story {
 
 fn slow(noun: &str, node: u16) -> Story {
     let fields = [("to", json!(node)), ("extra_ms", json!(100))];
-    let says = format!("Messages to {noun} {node} take 100 ms longer.");
+    let description = format!("Messages to {noun} {node} take 100 ms longer.");
     Story {
         title: format!("The links to one {noun} are slow"),
-        script: vec![action(&says, 0, "slow", &fields)],
+        script: vec![action(&description, 0, "slow", &fields)],
         at_ms: 0,
-        note: says,
+        note: description,
     }
 }
 
 fn crash(noun: &str, node: u16, at_ms: u32, restart_ms: Option<u32>) -> Story {
     let fields = [("node", json!(node))];
     let name = format!("{} {node}", capital(noun));
-    let stops = format!("{name} stops, and messages to it are lost.");
-    let mut script = vec![action(&stops, at_ms, "crash", &fields)];
-    let restarts = "It restarts with the state on its disk.";
-    script.extend(restart_ms.map(|at_ms| action(restarts, at_ms, "restart", &fields)));
+    let crash_comment = format!("{name} stops, and messages to it are lost.");
+    let mut script = vec![action(&crash_comment, at_ms, "crash", &fields)];
+    let restart_comment = "It restarts with the state on its disk.";
+    script.extend(restart_ms.map(|at_ms| action(restart_comment, at_ms, "restart", &fields)));
     Story {
         title: format!("One {noun} crashes"),
         script,

@@ -24,11 +24,15 @@ pub(super) fn read(step: &Step, paths: &[PathBuf]) -> Result<(Scenario, MainFile
         return Err("a lab needs runs with \"protocol: own\"".into());
     };
     let mut names = starter.files().iter().map(|file| file.0.as_str());
+    // If the lab provides files, the learner must supply the first starter file that is not
+    // provided.
     let expected = names.find(|name| !goal.given_files().is_empty() && !goal.is_given(name));
-    let in_folder = expected
+    // If the first path is a folder with that file, the file goes first and so becomes the main
+    // file.
+    let expected_in_folder = expected
         .map(|name| paths[0].join(name))
         .filter(|path| path.is_file());
-    let paths = [in_folder.as_slice(), paths].concat();
+    let paths = [expected_in_folder.as_slice(), paths].concat();
     let (mut code, mut main) = program::read(&paths)?.ok_or("--code names no file")?;
     if let Some(refusal) = foreign::refusal(&main.path, &[]) {
         return Err(refusal);
@@ -49,25 +53,28 @@ pub(super) fn read(step: &Step, paths: &[PathBuf]) -> Result<(Scenario, MainFile
 fn fitted(goal: &Goal, starter: &Code, code: &Code, expected: &str) -> Result<Vec<File>, String> {
     let is_asked =
         |name: &str| !goal.is_given(name) && starter.files().iter().any(|file| file.0 == name);
-    let has_asked = code.files().iter().any(|file| is_asked(&file.0));
-    let home = code.main().trim_end_matches(|letter| letter != '/');
+    let has_asked_file = code.files().iter().any(|file| is_asked(&file.0));
+    let main_folder = code.main().trim_end_matches(|letter| letter != '/');
     let mut files = code.files().to_vec();
     files.retain(|(name, text)| {
         let is_copy = |file: &File| {
             goal.is_given(&file.0) && file.1.split_whitespace().eq(text.split_whitespace())
         };
         // A learner may have saved the solution under the name of a given file, such as main.js.
-        let is_solution = name == code.main() && !has_asked && !starter.files().iter().any(is_copy);
-        let is_ignored = goal.is_given(name.strip_prefix(home).unwrap_or(name)) && !is_solution;
+        let is_solution =
+            name == code.main() && !has_asked_file && !starter.files().iter().any(is_copy);
+        let is_ignored =
+            goal.is_given(name.strip_prefix(main_folder).unwrap_or(name)) && !is_solution;
         if is_ignored {
             style::warn(&format!("{name} is ignored: the lab gives this file"));
         }
         !is_ignored
     });
     let has_main = files.first().is_some_and(|file| file.0 == code.main());
-    if is_asked(code.main()) || has_asked && !has_main {
+    if is_asked(code.main()) || has_asked_file && !has_main {
         return Ok(files);
     }
+    // The solution is the main file or, if that was ignored, the only script that remains.
     let mut scripts = (0..files.len()).filter(|index| !files[*index].0.ends_with(".json"));
     let Some(index) = scripts
         .next()
@@ -90,7 +97,7 @@ fn fitted(goal: &Goal, starter: &Code, code: &Code, expected: &str) -> Result<Ve
     if goal.is_given(name) || can_rename(&files, name, expected) {
         files[index].0 = expected.into();
     } else {
-        files.push((expected.into(), loader(&files, name, expected)))
+        files.push((expected.into(), loader(&files, name, expected)));
     }
     Ok(files)
 }
@@ -108,6 +115,8 @@ fn can_rename(files: &[File], old: &str, new: &str) -> bool {
 
 /// Returns the source of a file called `name` that only re-exports the file `target`.
 fn loader(files: &[File], target: &str, name: &str) -> String {
+    // The path climbs from the loader's folder to the program's root. JSON supplies the quotes and
+    // escapes.
     let path = json!(format!(
         "./{}{target}",
         "../".repeat(name.matches('/').count())
