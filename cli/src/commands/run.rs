@@ -60,8 +60,8 @@ impl Args {
         let (mut scenario, main) = self.input.read_with_main()?;
         scenario.seed = self.seed.unwrap_or(scenario.seed);
         let runner = Runner::new(self.limits, allocated);
-        let for_people = self.summary || !self.json && !self.trace && output::is_terminal();
-        let printed = match (for_people, self.trace) {
+        let is_summary = self.summary || !self.json && !self.trace && output::is_terminal();
+        let printed = match (is_summary, self.trace) {
             (true, _) => print_summary(&scenario, runner, &self.page, &main)?,
             (_, true) => print_trace(&scenario, runner)?,
             _ => print_report(&scenario, runner)?,
@@ -74,12 +74,12 @@ impl Args {
             console::print(world.as_ref(), &main);
         }
         warnings::warn(world.as_ref(), Time::NEVER);
-        if !for_people {
+        if !is_summary {
             console::note_bundling(world.as_ref(), &main);
             warnings::note_stall(world.as_ref());
         }
-        let kept = world.properties().iter().all(PropertyStatus::holds);
-        Ok(ExitCode::from(u8::from(!kept)))
+        let all_hold = world.properties().iter().all(PropertyStatus::holds);
+        Ok(ExitCode::from(u8::from(!all_hold)))
     }
 }
 
@@ -118,9 +118,9 @@ fn print_trace(scenario: &Scenario, runner: Runner) -> Result<Printed, String> {
             let mut out = output::stream();
             let mut lines = events
                 .iter()
-                .map(|one| trace_json::event(one, world.scenario().spec));
-            let all = lines.try_for_each(|line| writeln!(out, "{line}"));
-            written = all.and_then(|()| out.flush());
+                .map(|event| trace_json::event(event, world.scenario().spec));
+            let result = lines.try_for_each(|line| writeln!(out, "{line}"));
+            written = result.and_then(|()| out.flush());
         }
     });
     print(|_| written)?;
@@ -130,13 +130,14 @@ fn print_trace(scenario: &Scenario, runner: Runner) -> Result<Printed, String> {
 /// The largest seed that a JSON number represents exactly.
 const MAX_SEED: u64 = (1 << 53) - 1;
 
-/// Parses the value of `--seed`. The word `random` draws a seed from the operating system.
+/// Parses the value of `--seed`. The word `random` takes a random seed from the operating system.
 fn seed(text: &str) -> Result<u64, String> {
     match text {
         "random" => match getrandom::u64() {
-            Ok(drawn) => Ok(drawn & MAX_SEED),
+            Ok(random) => Ok(random & MAX_SEED),
             Err(error) => Err(error.to_string()),
         },
-        _ => quorumscope_engine::scenario::parse_seed(text).map_err(|why| why.message.clone()),
+        _ => quorumscope_engine::scenario::parse_seed(text)
+            .map_err(|problem| problem.message.clone()),
     }
 }

@@ -93,9 +93,9 @@ impl Runner {
     /// Runs a scenario, and records all events up to the time `to`.
     pub(super) fn record(self, scenario: &Scenario, to: Time) -> Result<Box<dyn World>, Exceeded> {
         if to < scenario.until {
-            self.admit(scenario, history_bytes)?
+            self.admit(scenario, history_bytes)?;
         } else {
-            self.admit(scenario, recorded_bytes)?
+            self.admit(scenario, recorded_bytes)?;
         }
         let mut world = open(scenario);
         world.record(true);
@@ -113,11 +113,11 @@ impl Runner {
         let mut world = open(scenario);
         world.record(true);
         read(world.as_ref(), &[]);
-        let mut next = 0;
+        let mut next_event = 0;
         self.finish(world, |world| {
             let events = &world.event_log().events;
-            read(world, &events[event_index(events, next)..]);
-            next = world.events();
+            read(world, &events[event_index(events, next_event)..]);
+            next_event = world.events();
             // Discard the events that were just read. A permanent limit could evict events before
             // they are read.
             world.set_event_limit(1);
@@ -131,12 +131,18 @@ impl Runner {
         let events: Measure = |world| world.stats().events();
         for (resource, measure) in [(Resource::Events, events), (Resource::Memory, bytes)] {
             let limit = self.limits.of(resource);
-            let limited = limit < u64::MAX;
-            if limited && let Some(estimate) = beyond(scenario, measure, limit) {
+            let is_limited = limit < u64::MAX;
+            if is_limited && let Some(estimate) = beyond(scenario, measure, limit) {
                 // The forecast ends at the first script action.
                 let actions = scenario.script.iter().map(|action| action.at);
-                let done = actions.fold(scenario.until, Time::min).ms() / scenario.until.ms();
-                return Err(self.exceeded(resource, Finding::Forecast, estimate, done));
+                let fraction_forecast =
+                    actions.fold(scenario.until, Time::min).ms() / scenario.until.ms();
+                return Err(self.exceeded(
+                    resource,
+                    Finding::Forecast,
+                    estimate,
+                    fraction_forecast,
+                ));
             }
         }
         Ok(())
@@ -149,7 +155,7 @@ impl Runner {
         mut between: impl FnMut(&mut dyn World),
     ) -> Result<Box<dyn World>, Exceeded> {
         let mut progress = self.progress();
-        let mut left = self.limits.of(Resource::Events);
+        let mut events_left = self.limits.of(Resource::Events);
         let max_steps = if world.scenario().spec.is_programmable() {
             PROGRAM_STEPS
         } else {
@@ -157,7 +163,7 @@ impl Runner {
         };
         loop {
             // A single step may send a message to every node, so take fewer steps near the limit.
-            let steps = (left / world.nodes().max(1) as u64).clamp(1, max_steps);
+            let steps = (events_left / world.nodes().max(1) as u64).clamp(1, max_steps);
             let ended = world.run_until(Time::NEVER, steps);
             between(world.as_mut());
             let events = world.stats().events();
@@ -176,7 +182,7 @@ impl Runner {
             if ended {
                 return Ok(world);
             }
-            left = self.limits.of(Resource::Events) - events;
+            events_left = self.limits.of(Resource::Events) - events;
             progress.show(|| {
                 let (fraction, done) = how_far(world.as_ref());
                 let events = Resource::Events.words(events);
@@ -229,14 +235,14 @@ fn how_far(world: &dyn World) -> (f64, String) {
     let scenario = world.scenario();
     let now = world.now();
     let nodes = (0..scenario.total_nodes()).map(NodeId);
-    let asked: u64 = nodes.map(|node| world.request_count(node) as u64).sum();
-    let all = requests(scenario);
+    let issued: u64 = nodes.map(|node| world.request_count(node) as u64).sum();
+    let planned = requests(scenario);
     let by_time = now.ms() / scenario.until.ms();
-    let by_requests = asked as f64 / all as f64;
-    if asked < all && by_requests > by_time {
-        let asked = HumanCount(asked);
-        let all = HumanCount(all);
-        return (by_requests, format!("request {asked} of {all}"));
+    let by_requests = issued as f64 / planned as f64;
+    if issued < planned && by_requests > by_time {
+        let issued = HumanCount(issued);
+        let planned = HumanCount(planned);
+        return (by_requests, format!("request {issued} of {planned}"));
     }
     let [now, until] = [now, scenario.until].map(|at| duration(at.since(Time::ZERO)));
     (by_time, format!("{now} of {until}"))

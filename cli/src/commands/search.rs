@@ -90,14 +90,17 @@ impl Args {
         let mut search =
             Search::new(&scenario).against(registry::system(scenario.spec.name).removable());
         search.guaranteed_only = self.guaranteed_only;
+        // The options go through the parser of searches, which validates them.
         let mut document = search.to_value();
         document["property"] = self.property.clone().into();
         for (class, limit) in &self.faults {
             document["faults"][class] = limit.clone();
         }
-        let flags = Search::from_value(&document).map_err(|problem| format!("--{problem}"))?;
-        (search.faults, search.property) = (flags.faults, flags.property);
+        let with_options =
+            Search::from_value(&document).map_err(|problem| format!("--{problem}"))?;
+        (search.faults, search.property) = (with_options.faults, with_options.property);
         interrupt::watch();
+        // Say what is searched for, and warn of inputs without effect.
         eprintln!("Fault model: {}.", search.faults.describe());
         if let Some(rule) = reference::removable::removed(&scenario) {
             eprintln!("Removed rule: {}. {}", rule.term, rule.rule);
@@ -130,9 +133,9 @@ impl Args {
         // The outputs of shards are concatenated, and an output file is later run as a scenario, so
         // both may hold only counterexamples.
         if self.workers.shard.is_some() || self.all || output::is_redirected() {
-            eprintln!("{}", lines.join("\n"))
+            eprintln!("{}", lines.join("\n"));
         } else {
-            print(|out| writeln!(out, "{}", lines.join("\n")))?
+            print(|out| writeln!(out, "{}", lines.join("\n")))?;
         }
         if runs > 0 {
             eprintln!("{}.", speed(runs, began.elapsed()));
@@ -147,29 +150,35 @@ impl Args {
         main: &MainFile,
         coverage: &mut Coverage,
     ) -> Result<bool, String> {
-        let runs = self.runs.unwrap_or(MAX_RUNS);
-        let time = self.seconds.or(self.runs.is_none().then_some(USUAL_TIME));
+        let run_count = self.runs.unwrap_or(MAX_RUNS);
+        // The default time limit applies only if neither `--seconds` nor `--runs` is given.
+        let time_limit = self.seconds.or(self.runs.is_none().then_some(USUAL_TIME));
         let began = Instant::now();
         let document = search.to_value();
         let is_decided = AtomicBool::new(false);
-        let is_late = || time.is_some_and(|time| began.elapsed() >= time);
+        let is_late = || time_limit.is_some_and(|time_limit| began.elapsed() >= time_limit);
         let must_stop = || interrupt::requested() || is_decided.load(Ordering::Relaxed);
         // The first run of a built-in system is short, so it is made however little time there is.
-        let spares_first = !search.scenario.spec.is_programmable();
+        let always_makes_first_run = !search.scenario.spec.is_programmable();
         let worker = || {
             let search = Search::from_value(&document).ok();
             move |number: u64| {
-                let goes_on =
-                    |done: u64| spares_first && number + done == 0 || !must_stop() && !is_late();
+                let goes_on = |done: u64| {
+                    always_makes_first_run && number + done == 0 || !must_stop() && !is_late()
+                };
                 let trial = Trial::new(search.as_ref().filter(|_| goes_on(0))?, number);
-                Some(make_runs(trial, runs - number * RUNS_PER_TRIAL, goes_on))
+                Some(make_runs(
+                    trial,
+                    run_count - number * RUNS_PER_TRIAL,
+                    goes_on,
+                ))
             }
         };
-        let trials = self.workers.part(runs.div_ceil(RUNS_PER_TRIAL));
-        let own_runs = (trials.end - trials.start) * RUNS_PER_TRIAL;
+        let trials = self.workers.part(run_count.div_ceil(RUNS_PER_TRIAL));
+        let shard_runs = (trials.end - trials.start) * RUNS_PER_TRIAL;
         let mut progress = Progress::new(!self.all);
         let mut outcome = Ok(false);
-        let mut is_read = true;
+        let mut is_output_open = true;
         in_order(trials, self.workers.threads(), worker, |result| {
             // A trial without a result began after the time was up, and so did all later ones.
             let Some((covered, finding)) = result else {
@@ -177,21 +186,25 @@ impl Args {
             };
             coverage.add(&covered);
             progress.show(|| {
-                let by_time = time.map_or(0.0, |time| began.elapsed().div_duration_f64(time));
-                let runs = coverage.runs;
+                let by_time = time_limit.map_or(0.0, |time_limit| {
+                    began.elapsed().div_duration_f64(time_limit)
+                });
+                let run_count = coverage.runs;
                 let speed = speed(coverage.runs, began.elapsed());
-                let part = by_time.max(runs as f64 / own_runs as f64);
-                (part, format!("{runs} runs, {speed}"))
+                let fraction_done = by_time.max(run_count as f64 / shard_runs as f64);
+                (fraction_done, format!("{run_count} runs, {speed}"))
             });
             if let Some(finding) = finding {
                 progress = Progress::new(false);
                 is_decided.store(!self.all, Ordering::Relaxed);
                 outcome = self
-                    .report(search, main, &finding, &mut is_read)
+                    .report(search, main, &finding, &mut is_output_open)
                     .map(|()| true);
             }
+            // Continue while nothing has been found. With `--all`, also continue after a finding,
+            // unless the output is closed, an error occurred or the search must stop.
             if outcome == Ok(false)
-                || self.all && is_read && outcome.is_ok() && !is_late() && !must_stop()
+                || self.all && is_output_open && outcome.is_ok() && !is_late() && !must_stop()
             {
                 return ControlFlow::Continue(());
             }
@@ -223,14 +236,14 @@ impl Args {
         (shrinking, false)
     }
 
-    /// Shrinks a finding, prints its scenario, and explains it on standard error. Clears `is_read`
-    /// if standard output has been closed.
+    /// Shrinks a finding, prints its scenario, and explains it on standard error. Clears
+    /// `is_output_open` if standard output has been closed.
     fn report(
         &self,
         search: &Search,
         main: &MainFile,
         finding: &Value,
-        is_read: &mut bool,
+        is_output_open: &mut bool,
     ) -> Result<(), String> {
         let finding = Finding::from_value(finding).map_err(|problem| problem.to_string())?;
         let (shrinking, is_minimal) = self.shrink(search, &finding);
@@ -245,7 +258,7 @@ impl Args {
             let written = writeln!(out, "{}", scenario.canonical());
             written
                 .and_then(|()| out.flush())
-                .inspect_err(|_| *is_read = false)
+                .inspect_err(|_| *is_output_open = false)
         })?;
         let name = shrinking.property().name;
         let run = shrinking.run() + 1;

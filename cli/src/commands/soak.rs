@@ -51,6 +51,7 @@ impl Args {
             seeds,
             from,
         } = self;
+        // Reject the combinations of options that no generator supports.
         if system.is_some_and(|spec| !plan.supports(spec)) {
             let supported = systems::known()
                 .into_iter()
@@ -76,18 +77,19 @@ impl Args {
         if let Some(spec) = system.filter(|spec| light_load && !has_sizes(spec.workload)) {
             return Err(format!("the system {} has no message sizes", spec.name));
         }
-        let mut of = system.map_or_else(systems::known, |spec| vec![spec]);
-        of.retain(|spec| !audit || is_offered(spec));
-        of.retain(|spec| !light_load || has_sizes(spec.workload));
+        // Without `--system`, test every system that suits the options.
+        let mut specs = system.map_or_else(systems::known, |spec| vec![spec]);
+        specs.retain(|spec| !audit || is_offered(spec));
+        specs.retain(|spec| !light_load || has_sizes(spec.workload));
         let threads = available_parallelism().map_or(1, |count| count.get() as u64);
         let failure = if no_faults {
-            fault_free::search(&of, from, seeds, threads)
+            fault_free::search(&specs, from, seeds, threads)
         } else if audit {
-            audited::search(&of, from, seeds, threads)
+            audited::search(&specs, from, seeds, threads)
         } else if light_load {
-            light_load::search(&of, from, seeds, threads)
+            light_load::search(&specs, from, seeds, threads)
         } else {
-            search(plan, &of, from, seeds, threads)
+            search(plan, &specs, from, seeds, threads)
         };
         if let Some(failure) = failure {
             eprintln!("scenario {}: {}", failure.seed, failure.description);

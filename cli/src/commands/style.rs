@@ -16,11 +16,12 @@ pub(super) const QUOTED: Style = AnsiColor::Cyan.on_default();
 
 /// Turns a text into one line that cannot control a terminal or reorder the text after it.
 pub(super) fn plain(text: &str) -> String {
-    let harmless = |sign: char| match sign {
+    let harmless = |character: char| match character {
         '\n' | '\r' | '\t' | '\u{2028}' | '\u{2029}' => ' ',
+        // The controls for bidirectional text could reorder what follows.
         '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}' => char::REPLACEMENT_CHARACTER,
-        _ if sign.is_control() => char::REPLACEMENT_CHARACTER,
-        _ => sign,
+        _ if character.is_control() => char::REPLACEMENT_CHARACTER,
+        _ => character,
     };
     text.chars().map(harmless).collect()
 }

@@ -76,9 +76,9 @@ impl Args {
         let sweep = Sweep::from_value(&self.document()?).map_err(|problem| refusal(&problem))?;
         interrupt::watch();
         if self.svg || self.link {
-            self.chart(&sweep)?
+            self.chart(&sweep)?;
         } else {
-            self.table(&sweep)?
+            self.table(&sweep)?;
         }
         Ok(if interrupt::requested() {
             ExitCode::from(interrupt::EXIT)
@@ -107,6 +107,8 @@ impl Args {
 
     fn table(&self, sweep: &Sweep) -> Result<(), String> {
         print(|out| {
+            // Only the first shard prints the header, so that the shards' outputs can be
+            // concatenated.
             if self.workers.shard.is_none_or(|shard| shard.number == 1) {
                 out.write_all(csv_header(sweep).as_bytes())?;
             }
@@ -128,8 +130,8 @@ impl Args {
 
     /// Prints the chart as SVG, or with `--link` only the link that opens it.
     fn chart(&self, sweep: &Sweep) -> Result<(), String> {
-        let forms = registry::system(sweep.scenario().spec.name).closed_forms();
-        let mut results = Results::new(sweep, forms).map_err(|problem| refusal(&problem))?;
+        let closed_forms = registry::system(sweep.scenario().spec.name).closed_forms();
+        let mut results = Results::new(sweep, closed_forms).map_err(|problem| refusal(&problem))?;
         let metric: &Metric = match sweep.metrics().first() {
             Some(first) if !self.metric.is_empty() => first,
             _ => usual_metric(sweep),
@@ -169,7 +171,7 @@ impl Args {
             move |run| row_of(sweep.as_ref()?, run)
         };
         let began = Instant::now();
-        let all = runs.end - runs.start;
+        let run_count = runs.end - runs.start;
         let mut progress = Progress::new(shows_progress);
         let mut remarks = Remarks::default();
         let mut done = 0u64;
@@ -182,8 +184,11 @@ impl Args {
             outcome = consume(row);
             done += 1;
             progress.show(|| {
-                let text = format!("{done} of {all} runs, {}", speed(done, began.elapsed()));
-                (done as f64 / all as f64, text)
+                let text = format!(
+                    "{done} of {run_count} runs, {}",
+                    speed(done, began.elapsed())
+                );
+                (done as f64 / run_count as f64, text)
             });
             match outcome {
                 Ok(()) if !interrupt::requested() => ControlFlow::Continue(()),
@@ -200,7 +205,7 @@ impl Args {
             style::warn(&format!("{caveat} Set processing_ms."));
         }
         if interrupt::requested() {
-            style::warn(&format!("interrupted after {done} of {all} runs"));
+            style::warn(&format!("interrupted after {done} of {run_count} runs"));
         }
         outcome
     }
@@ -259,10 +264,10 @@ impl Remarks {
             Err(problem) => problem.to_string(),
         };
         self.rejected += 1;
-        if self
-            .causes
-            .insert(cause.replace(|sign: char| sign.is_ascii_digit() || sign == '.', ""))
-        {
+        if self.causes.insert(cause.replace(
+            |character: char| character.is_ascii_digit() || character == '.',
+            "",
+        )) {
             let values = combination(sweep, cell);
             self.warnings.push(format!("{values} is rejected: {cause}"));
         }

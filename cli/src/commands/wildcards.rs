@@ -59,11 +59,11 @@ fn matches(path: &Path) -> Vec<String> {
     let escaped = Pattern::escape(text)
         .replace("[*]", "*")
         .replace("[?]", "?");
-    let found = glob::glob_with(&escaped, options).into_iter().flatten();
-    found
+    let matched = glob::glob_with(&escaped, options).into_iter().flatten();
+    matched
         .flatten()
-        .filter(|found| hidden_parts(found) <= hidden_parts(path))
-        .filter_map(|found| found.into_os_string().into_string().ok())
+        .filter(|entry| hidden_parts(entry) <= hidden_parts(path))
+        .filter_map(|entry| entry.into_os_string().into_string().ok())
         .collect()
 }
 

@@ -59,6 +59,7 @@ impl Workers {
         let Some(Shard { number, count }) = self.shard else {
             return 0..jobs;
         };
+        // The product could overflow 64 bits.
         let bound = |parts: u64| (u128::from(jobs) * u128::from(parts) / u128::from(count)) as u64;
         bound(number - 1)..bound(number)
     }

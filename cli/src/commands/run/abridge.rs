@@ -23,32 +23,38 @@ pub(super) fn abridge(
     by_user: bool,
     lines: impl Fn(&TimelineEntry) -> usize,
 ) {
-    let is_own =
+    let is_by_user =
         |entry: &&TimelineEntry| by_user && matches!(entry.rank, Rank::Note | Rank::Action);
-    let own = entries.iter().filter(is_own).count();
+    let user_entry_count = entries.iter().filter(is_by_user).count();
     // Order the entries by priority: the user's own first, then by the round in which their rank
     // takes them.
-    let mut turns = [0; Rank::COUNT];
+    let mut taken_by_rank = [0; Rank::COUNT];
     let mut order = Vec::new();
     for (index, entry) in entries.iter().enumerate() {
         let rank = entry.rank;
-        let turn = &mut turns[entry.rank as usize];
-        let optional = own == 0 || rank > Rank::Action;
-        order.push((optional, *turn / rank.share(), rank, index));
-        *turn += 1;
+        let taken = &mut taken_by_rank[entry.rank as usize];
+        let is_optional = user_entry_count == 0 || rank > Rank::Action;
+        order.push((is_optional, *taken / rank.share(), rank, index));
+        *taken += 1;
     }
     order.sort_unstable();
-    let all_own_fit = (1..=WITH_OWN).contains(&own);
+    // Keep entries in that order until the space is used up. If the user's entries fit, the space
+    // is counted in entries instead of lines.
+    let user_entries_fit = (1..=WITH_OWN).contains(&user_entry_count);
     let mut kept = vec![false; entries.len()];
-    let room = if own == 0 { LINES } else { WITH_OWN };
+    let limit = if user_entry_count == 0 {
+        LINES
+    } else {
+        WITH_OWN
+    };
     let mut used = 0;
-    for (optional, .., index) in order {
-        used += if all_own_fit {
+    for (is_optional, .., index) in order {
+        used += if user_entries_fit {
             1
         } else {
             lines(&entries[index])
         };
-        if used > room && (optional || !all_own_fit) {
+        if used > limit && (is_optional || !user_entries_fit) {
             break;
         }
         kept[index] = true;

@@ -26,12 +26,12 @@ pub(super) fn add(sheet: &mut Sheet, world: &dyn World) {
     let culprits = audit.culprits(audit.correct());
     sheet.blank();
     sheet.paragraph(STRONG, "Audit", 1);
-    let found = match (culprits.is_empty(), audit.is_signed()) {
+    let culprit_text = match (culprits.is_empty(), audit.is_signed()) {
         (false, _) => names(&audit, culprits),
         (true, true) => "none: the transcripts of the correct nodes show no offence".into(),
         (true, false) => "none: without signatures, nothing can be proved to others".into(),
     };
-    sheet.row((PLAIN, "  culprits     "), STRONG, &found, LINES);
+    sheet.row((PLAIN, "  culprits     "), STRONG, &culprit_text, LINES);
     for kind in audit.unexamined_lies() {
         let lie = format!(
             "a false {}: the audit does not check such messages",
@@ -50,6 +50,7 @@ pub(super) fn add(sheet: &mut Sheet, world: &dyn World) {
         );
         sheet.row((PLAIN, INDENT), FAINT, &more, 1);
     }
+    // Each node is listed only under the strongest finding against it: proved, known or suspected.
     let known = audit.known_to_any(audit.correct());
     let lines = opinions(&audit, culprits, "is known to be faulty by", Audit::knows);
     add_lines(sheet, "  known        ", &lines);
@@ -89,21 +90,25 @@ fn opinions<'a>(
     verb: &str,
     opinion: fn(&Audit<'a>, NodeId) -> Servers,
 ) -> Vec<String> {
-    let each: Vec<_> = (audit.correct().iter())
+    let accusations: Vec<_> = (audit.correct().iter())
         .map(|node| (node, opinion(audit, node)))
         .collect();
-    let all = each
+    let all_accused = accusations
         .iter()
-        .fold(Servers::NONE, |all, accused| all | accused.1);
+        .fold(Servers::NONE, |all_accused, accusation| {
+            all_accused | accusation.1
+        });
     let line = |target| {
-        let holders = each.iter().filter(|accused| accused.1.contains(target));
-        let holders = names(audit, holders.map(|holder| holder.0).collect());
+        let accusers = accusations
+            .iter()
+            .filter(|accusation| accusation.1.contains(target));
+        let accusers = names(audit, accusers.map(|holder| holder.0).collect());
         format!(
-            "{} {verb} {holders}",
+            "{} {verb} {accusers}",
             audit.scenario().membership.name(target)
         )
     };
-    all.without(settled).iter().map(line).collect()
+    all_accused.without(settled).iter().map(line).collect()
 }
 
 fn add_lines(sheet: &mut Sheet, label: &str, lines: &[String]) {

@@ -135,13 +135,14 @@ impl Moments {
             return;
         };
         let mut planned = self.planned_lies.iter();
-        if let Some(place) = planned.position(|index| is_lie_of(&script[*index], &arrow, world)) {
+        if let Some(position) = planned.position(|index| is_lie_of(&script[*index], &arrow, world))
+        {
             let sending = Sending {
                 from: arrow.transit.from,
                 kind: arrow.transit.kind,
                 label: arrow.transit.label,
             };
-            let index = self.planned_lies.remove(place);
+            let index = self.planned_lies.remove(position);
             self.add(arrow.transit.sent, Moment::Lied(index, sending));
         }
     }
@@ -179,6 +180,7 @@ impl Moments {
                 Some(Moment::Began(*index as usize, None))
             }
             EventKind::ActionEnded(index) => Some(Moment::Ended(*index as usize)),
+            // A request that the latest script action caused is attached to that action's moment.
             EventKind::Requested { number } => {
                 let (_, place) = self.action.filter(|(id, _)| *id == event.cause)?;
                 if let (_, Moment::Began(_, request)) = &mut self.stored[place] {
@@ -209,31 +211,35 @@ impl Moments {
     /// Converts a node's claim to a moment. Returns `None` if the claim is routine or is merged
     /// into an earlier moment.
     fn claimed(&mut self, world: &dyn World, event: &Event, claim: &Claim) -> Option<Moment> {
-        let by = event.node;
-        let notable = match *claim {
-            Claim::Entered { round, leader } if leader == Some(by) && leader != self.leader => {
+        let claimant = event.node;
+        let is_notable = match *claim {
+            Claim::Entered { round, leader }
+                if leader == Some(claimant) && leader != self.leader =>
+            {
                 (self.leader, self.new_leader) = (leader, true);
-                return Some(Moment::Leads(by, Some(round)));
+                return Some(Moment::Leads(claimant, Some(round)));
             }
             Claim::Answered { op, .. } if !self.answered || self.new_leader => {
-                let first = !self.answered;
+                let is_first_response = !self.answered;
                 (self.answered, self.new_leader) = (true, false);
                 let request = (op.client, op.number);
                 return (self.told_request != Some(request))
-                    .then_some(Moment::Response(request, first));
+                    .then_some(Moment::Response(request, is_first_response));
             }
-            Claim::Suspects { node, on: true } => self.suspicions.insert((by, node)),
-            Claim::Suspects { node, on: false } => self.suspicions.remove(&(by, node)),
+            // A suspicion is notable only when it begins or ends, which is when the set changes.
+            Claim::Suspects { node, on: true } => self.suspicions.insert((claimant, node)),
+            Claim::Suspects { node, on: false } => self.suspicions.remove(&(claimant, node)),
             // Without clients, the nodes' decisions are the outcome of a run.
             Claim::Reached { stage, .. } => {
                 let spec = world.scenario().spec;
+                // If a script action caused this stage, the claim replaces the action's moment.
                 if registry::system(spec.name)
                     .timeline()
                     .scripted_stages
                     .contains(&stage)
                 {
-                    let (_, place) = self.action.filter(|(id, _)| *id == event.cause)?;
-                    self.stored[place].1 = Moment::Scripted(by, claim.clone());
+                    let (_, position) = self.action.filter(|(id, _)| *id == event.cause)?;
+                    self.stored[position].1 = Moment::Scripted(claimant, claim.clone());
                     return None;
                 }
                 let is_final = spec.stages.get(usize::from(stage))?.is_final;
@@ -245,15 +251,17 @@ impl Moments {
             }
             _ => false,
         };
-        if notable
-            && let Some((_, Moment::Claimed(all, last, until))) = self.stored.last_mut()
-            && last == claim
-            && let Err(place) = all.binary_search(&by)
+        // Merge the claim into the previous moment if other nodes have just made the same claim.
+        if is_notable
+            && let Some((_, Moment::Claimed(claimants, last_claim, last_report_at))) =
+                self.stored.last_mut()
+            && last_claim == claim
+            && let Err(position) = claimants.binary_search(&claimant)
         {
-            all.insert(place, by);
-            *until = event.at;
+            claimants.insert(position, claimant);
+            *last_report_at = event.at;
             return None;
         }
-        notable.then(|| Moment::Claimed(vec![by], claim.clone(), event.at))
+        is_notable.then(|| Moment::Claimed(vec![claimant], claim.clone(), event.at))
     }
 }

@@ -23,7 +23,7 @@ pub(super) fn add(sheet: &mut Sheet, world: &dyn World) {
     add_violations(sheet, world);
     let spec = world.scenario().spec;
     let verdicts = verdicts(world);
-    let expected = if spec.is_programmable() {
+    let guaranteed_label = if spec.is_programmable() {
         "Required of the program"
     } else {
         "Guaranteed by theory"
@@ -31,12 +31,14 @@ pub(super) fn add(sheet: &mut Sheet, world: &dyn World) {
     let is_foreign = |status: &PropertyStatus| {
         spec.is_programmable() && !concerns_workload(world.scenario(), status.promise)
     };
+    // The properties that were not violated form up to four rows: checked or not, and guaranteed or
+    // not.
     for (checked, label) in [
         (true, (GOOD, "  holds        ")),
         (false, (CAUTION, "  not checked  ")),
     ] {
-        for (guaranteed, theory) in [(true, expected), (false, "Not guaranteed")] {
-            let alike = world
+        for (guaranteed, guarantee_label) in [(true, guaranteed_label), (false, "Not guaranteed")] {
+            let matching = world
                 .properties()
                 .iter()
                 .zip(&verdicts)
@@ -47,19 +49,19 @@ pub(super) fn add(sheet: &mut Sheet, world: &dyn World) {
                     );
                     status.holds() && outcome == (checked, guaranteed) && !is_foreign(status)
                 });
-            let titles = alike.map(|(status, _)| spec.property_title(status.promise.name));
+            let titles = matching.map(|(status, _)| spec.property_title(status.promise.name));
             let titles = listed(titles, ", ");
             if !titles.is_empty() {
-                sheet.row(label, PLAIN, &format!("{theory}: {titles}"), LINES);
+                sheet.row(label, PLAIN, &format!("{guarantee_label}: {titles}"), LINES);
             }
         }
     }
-    let foreign = world
+    let of_other_workloads = world
         .properties()
         .iter()
         .filter(|status| is_foreign(status));
     let titles = listed(
-        foreign.map(|status| spec.property_title(status.promise.name)),
+        of_other_workloads.map(|status| spec.property_title(status.promise.name)),
         ", ",
     );
     if !titles.is_empty() {
@@ -88,7 +90,10 @@ fn add_violations(sheet: &mut Sheet, world: &dyn World) {
         let title = world.scenario().spec.property_title(status.promise.name);
         let text = format!("{title}: {}.", Operations::of(world).witness(witness));
         let why_not = verdict.given.why_not();
-        match groups.iter_mut().find(|(known, _)| *known == why_not) {
+        match groups
+            .iter_mut()
+            .find(|(group_reason, _)| *group_reason == why_not)
+        {
             Some((_, texts)) => texts.push((index, text)),
             None => groups.push((why_not, vec![(index, text)])),
         }
@@ -103,13 +108,13 @@ fn add_violations(sheet: &mut Sheet, world: &dyn World) {
                 sheet.row((PLAIN, "             - "), PLAIN, line, LINES);
             }
         }
-        let theory = match why_not {
+        let explanation = match why_not {
             Some(why) => format!("Not guaranteed. {why}"),
             None if world.scenario().spec.is_programmable() => {
                 "This is a bug in the program.".into()
             }
             None => "Guaranteed by theory, so this should not have happened.".into(),
         };
-        sheet.row((PLAIN, "               "), FAINT, &theory, LINES);
+        sheet.row((PLAIN, "               "), FAINT, &explanation, LINES);
     }
 }

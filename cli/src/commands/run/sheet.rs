@@ -26,6 +26,7 @@ pub(super) struct Sheet {
 impl Sheet {
     /// Creates an empty sheet, as wide as the terminal allows.
     pub(super) fn new(main: &MainFile) -> Self {
+        // A file or a pipe gets the maximum width.
         let columns = Term::stdout().size_checked();
         let columns = columns.filter(|_| !crate::commands::output::is_redirected());
         let columns = columns.map_or(WIDTHS.1, |(_, columns)| columns.into());
@@ -40,16 +41,17 @@ impl Sheet {
         self.text.push('\n');
     }
 
-    /// Adds a paragraph of at most `most` lines.
-    pub(super) fn paragraph(&mut self, style: Style, text: &str, most: usize) {
-        self.row((PLAIN, ""), style, text, most);
+    /// Adds a paragraph of at most `max_lines` lines.
+    pub(super) fn paragraph(&mut self, style: Style, text: &str, max_lines: usize) {
+        self.row((PLAIN, ""), style, text, max_lines);
     }
 
-    /// Adds a label, and beside it a paragraph of at most `most` lines.
-    pub(super) fn row(&mut self, label: (Style, &str), style: Style, text: &str, most: usize) {
+    /// Adds a label, and beside it a paragraph of at most `max_lines` lines.
+    pub(super) fn row(&mut self, label: (Style, &str), style: Style, text: &str, max_lines: usize) {
         let indent = display_width(label.1);
+        // Only the first line has the label. `{0}` starts the style, and `{0:#}` resets it.
         let mut margin = format!("{0}{1}{0:#}", label.0, label.1);
-        for line in self.wrapped(indent, text, most) {
+        for line in self.wrapped(indent, text, max_lines) {
             self.text += &format!("{margin}{style}{line}{style:#}\n");
             margin = " ".repeat(indent);
         }
@@ -60,26 +62,26 @@ impl Sheet {
         self.text += &format!("{0}{1}{0:#}{2}\n", label.0, label.1, plain(text));
     }
 
-    /// Wraps a text to fit beside a margin of `margin` columns. Text beyond `most` lines is
+    /// Wraps a text to fit beside a margin of `margin` columns. Text beyond `max_lines` lines is
     /// replaced by an ellipsis.
-    pub(super) fn wrapped(&self, margin: usize, text: &str, most: usize) -> Vec<String> {
+    pub(super) fn wrapped(&self, margin: usize, text: &str, max_lines: usize) -> Vec<String> {
         let width = self.width.saturating_sub(margin).max(2);
         let options = Options::new(width).word_splitter(WordSplitter::NoHyphenation);
         let text = plain(&self.main.with_path(text));
         let words: Vec<&str> = text.split(' ').filter(|word| !word.is_empty()).collect();
         let text = words.join(" ");
         let lines = textwrap::wrap(&text, options);
-        let cut = lines.len() > most;
+        let is_cut = lines.len() > max_lines;
         let lines = lines
             .iter()
-            .take(most)
+            .take(max_lines)
             .map(|line| line.trim_end_matches(DOT.trim_end()).replace(GLUE, " "));
         let mut lines: Vec<String> = lines.collect();
-        if let Some(last) = lines.last_mut().filter(|_| cut) {
-            while display_width(last) >= width {
-                last.pop();
+        if let Some(last_line) = lines.last_mut().filter(|_| is_cut) {
+            while display_width(last_line) >= width {
+                last_line.pop();
             }
-            last.push('…');
+            last_line.push('…');
         }
         lines
     }

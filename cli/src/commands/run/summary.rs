@@ -55,11 +55,11 @@ pub(super) fn summary(
     add_removed_rule(&mut sheet, scenario);
     add_ignored(&mut sheet, scenario);
     sheet.blank();
-    let (entries, all) = entries(moments, world, &warnings::no_effect(world));
+    let (entries, total_entries) = entries(moments, world, &warnings::no_effect(world));
     add_timeline(
         &mut sheet,
         entries,
-        all,
+        total_entries,
         preset.is_none_or(|preset| is_worked_example(preset, scenario)),
     );
     sheet.blank();
@@ -87,14 +87,15 @@ fn is_worked_example(preset: &Preset, scenario: &Scenario) -> bool {
 /// of events.
 fn add_head(sheet: &mut Sheet, world: &dyn World, preset: Option<&Preset>) {
     let scenario = world.scenario();
-    let own = (scenario.title(), scenario.description());
+    let scenario_texts = (scenario.title(), scenario.description());
     let preset = preset.filter(|preset| title_alone(preset).is_some());
-    let (title, description) = preset.map_or((own.0.as_str(), own.1.as_str()), |preset| {
-        (preset.title, preset.story)
-    });
-    for (style, text, lines) in [(STRONG, title, 2), (PLAIN, description, 3)] {
+    let (title, description) = preset.map_or(
+        (scenario_texts.0.as_str(), scenario_texts.1.as_str()),
+        |preset| (preset.title, preset.story),
+    );
+    for (style, text, max_lines) in [(STRONG, title, 2), (PLAIN, description, 3)] {
         if !text.is_empty() {
-            sheet.paragraph(style, text, lines);
+            sheet.paragraph(style, text, max_lines);
         }
     }
     let roles = scenario
@@ -108,9 +109,13 @@ fn add_head(sheet: &mut Sheet, world: &dyn World, preset: Option<&Preset>) {
     let system = world.visuals().headline().title.full;
     let seed = scenario.seed;
     let events = Resource::Events.words(world.stats().events());
-    let size = listed([format!("seed {seed}"), events], DOT);
+    let seed_and_events = listed([format!("seed {seed}"), events], DOT);
     let style = if title.is_empty() { STRONG } else { FAINT };
-    sheet.paragraph(style, &format!("{system}{DOT}{nodes}{DOT}{size}"), 3);
+    sheet.paragraph(
+        style,
+        &format!("{system}{DOT}{nodes}{DOT}{seed_and_events}"),
+        3,
+    );
 }
 
 /// Says that the protocol is broken, and which rule it lacks, if one is removed.
@@ -118,8 +123,8 @@ fn add_removed_rule(sheet: &mut Sheet, scenario: &Scenario) {
     let Some(rule) = reference::removable::removed(scenario) else {
         return;
     };
-    let what = format!("{} ({})", rule.title, rule.name);
-    sheet.row((BAD, "BROKEN PROTOCOL  "), STRONG, &what, 4);
+    let rule_title = format!("{} ({})", rule.title, rule.name);
+    sheet.row((BAD, "BROKEN PROTOCOL  "), STRONG, &rule_title, 4);
     let removed = format!("{} ({})", rule.rule, rule.source);
     sheet.row((PLAIN, "Removed rule     "), PLAIN, &removed, 8);
     sheet.row((PLAIN, "Its name         "), PLAIN, rule.term, 4);
@@ -133,9 +138,14 @@ fn add_ignored(sheet: &mut Sheet, scenario: &Scenario) {
     }
 }
 
-/// Adds the abridged timeline. `all` is the total number of entries, and `by_user` gives script
-/// actions and notes priority.
-fn add_timeline(sheet: &mut Sheet, mut entries: Vec<TimelineEntry>, all: usize, by_user: bool) {
+/// Adds the abridged timeline. `total_entries` includes the entries that were not stored, and
+/// `by_user` gives script actions and notes priority.
+fn add_timeline(
+    sheet: &mut Sheet,
+    mut entries: Vec<TimelineEntry>,
+    total_entries: usize,
+    by_user: bool,
+) {
     let end = entries
         .iter()
         .map(|entry| entry.at)
@@ -155,7 +165,7 @@ fn add_timeline(sheet: &mut Sheet, mut entries: Vec<TimelineEntry>, all: usize, 
         sheet.wrapped(margin, &entry.text, ENTRY_LINES).len()
     });
     let heading = match entries.len() {
-        shown if shown < all => format!("Timeline ({shown} of {all} entries)"),
+        shown if shown < total_entries => format!("Timeline ({shown} of {total_entries} entries)"),
         _ => "Timeline".into(),
     };
     sheet.paragraph(STRONG, &heading, 1);
@@ -180,11 +190,11 @@ fn add_outcome(sheet: &mut Sheet, world: &dyn World) {
 /// Formats the most important metrics that fit into `METRICS_LENGTH`, in the order in which the
 /// system declares them.
 fn metrics(world: &dyn World) -> String {
-    let all = registry::system(world.scenario().spec.name)
+    let declared = registry::system(world.scenario().spec.name)
         .metrics()
         .iter()
         .enumerate();
-    let measured = all.filter_map(|(place, metric)| {
+    let measured = declared.filter_map(|(position, metric)| {
         let value = (metric.measure)(world)?;
         let unit = metric.unit;
         let space = if matches!(unit, Unit::Ms | Unit::Share) {
@@ -199,21 +209,23 @@ fn metrics(world: &dyn World) -> String {
             unit.sign()
         );
         if metric.name != THROUGHPUT.name {
-            return Some((importance(metric, value), place, text));
+            return Some((importance(metric, value), position, text));
         }
+        // Throughput gets the top rank if the scenario has message costs or concurrent requests.
         let scenario = world.scenario();
-        let is_subject = scenario.has_message_costs() || scenario.concurrency() > 1;
+        let is_about_throughput = scenario.has_message_costs() || scenario.concurrency() > 1;
         let note = throughput_caveat(scenario).map_or("", |_| " (processing is free)");
         Some((
-            if is_subject {
+            if is_about_throughput {
                 0
             } else {
                 importance(metric, value)
             },
-            place,
+            position,
             text + note,
         ))
     });
+    // Keep the most important metrics that fit, and then restore the declared order.
     let mut measured: Vec<_> = measured.collect();
     measured.sort();
     let mut length = 0;
@@ -221,14 +233,14 @@ fn metrics(world: &dyn World) -> String {
         length += text.len() + DOT.chars().count();
         length <= METRICS_LENGTH
     });
-    measured.sort_by_key(|(_, place, _)| *place);
+    measured.sort_by_key(|(_, position, _)| *position);
     listed(measured.into_iter().map(|(.., text)| text), DOT)
 }
 
 /// Ranks a metric for the summary. Metrics with a lower rank are more important, and are left out
 /// last.
 fn importance(metric: &Metric, value: f64) -> u8 {
-    let among = |some: &[Metric]| some.iter().any(|one| one.name == metric.name);
+    let among = |metrics: &[Metric]| metrics.iter().any(|other| other.name == metric.name);
     match metric.unit {
         _ if among(&[ASKED, ANSWERED, STALE, LATENCY_P50, LATENCY_P99]) => 0,
         _ if value == 0.0 => 4,

@@ -46,23 +46,23 @@ pub(super) fn entries(
         }
         _ => None,
     };
-    let alike = |(_, one): &(Time, Moment), (_, other): &(Time, Moment)| {
-        let both = on_node(one).zip(on_node(other));
-        both.is_some_and(|(one, other)| {
-            one.0 != other.0 && for_any_node(one.1) == for_any_node(other.1)
+    let differ_only_in_node = |(_, earlier): &(Time, Moment), (_, later): &(Time, Moment)| {
+        let both = on_node(earlier).zip(on_node(later));
+        both.is_some_and(|(earlier, later)| {
+            earlier.0 != later.0 && for_any_node(earlier.1) == for_any_node(later.1)
         })
     };
     // Consecutive actions that differ only in their node share one entry.
-    for group in moments.stored.chunk_by(alike) {
-        let (at, first) = &group[0];
+    for group in moments.stored.chunk_by(differ_only_in_node) {
+        let (at, first_moment) = &group[0];
         let others = group[1..]
             .iter()
             .filter_map(|(_, moment)| Some(on_node(moment)?.0));
         let others = Fields::new(&scenario.membership).nodes("others", &others.collect::<Vec<_>>());
-        if let Some(text) = words(world, *at, first, no_effect) {
+        if let Some(text) = words(world, *at, first_moment, no_effect) {
             add(
                 *at,
-                first.rank(),
+                first_moment.rank(),
                 text + &say("[ The same for {others}.]", &others).text,
             );
         }
@@ -75,8 +75,8 @@ pub(super) fn entries(
     }
     add(world.now(), Rank::End, end(world));
     entries.sort_by_key(|entry| entry.at);
-    let all = entries.len() + moments.omitted();
-    (entries, all)
+    let total_entries = entries.len() + moments.omitted();
+    (entries, total_entries)
 }
 
 /// Returns the action without its node, so that actions on different nodes can be compared.
@@ -88,7 +88,9 @@ fn for_any_node(action: &FaultInjection) -> FaultInjection {
 
 /// Returns why the script action at `index` had no effect, or `None` if it had one.
 fn reason(no_effect: NoEffect<'_>, index: usize) -> Option<&str> {
-    let found = no_effect.iter().find(|(idle, _)| *idle == index);
+    let found = no_effect
+        .iter()
+        .find(|(action_index, _)| *action_index == index);
     found.map(|(_, reason)| reason.as_str())
 }
 
@@ -96,9 +98,9 @@ fn reason(no_effect: NoEffect<'_>, index: usize) -> Option<&str> {
 fn words(world: &dyn World, at: Time, moment: &Moment, no_effect: NoEffect<'_>) -> Option<String> {
     let scenario = world.scenario();
     let name = |node: NodeId| capital(&scenario.membership.name(node));
-    let action = |index: usize, over| {
-        let said = sentence(scenario.script.get(index)?, scenario, None, over);
-        Some(said.text).filter(|text| !text.is_empty())
+    let action = |index: usize, has_ended| {
+        let described = sentence(scenario.script.get(index)?, scenario, None, has_ended);
+        Some(described.text).filter(|text| !text.is_empty())
     };
     Some(match *moment {
         Moment::Began(_, Some(request)) => outcome(world, asked(world, request)?),
@@ -116,10 +118,12 @@ fn words(world: &dyn World, at: Time, moment: &Moment, no_effect: NoEffect<'_>) 
             format!("{} is the {}.", name(node), scenario.spec.words.leads?)
         }
         Moment::Leads(node, Some(round)) => takes_over(scenario, node, round)?,
-        Moment::Claimed(ref who, ref claim, last) if last == at => claimed(scenario, who, claim)?,
-        Moment::Claimed(ref who, ref claim, last) => {
+        Moment::Claimed(ref who, ref claim, last_report_at) if last_report_at == at => {
+            claimed(scenario, who, claim)?
+        }
+        Moment::Claimed(ref who, ref claim, last_report_at) => {
             let all = claimed(scenario, who, claim)?;
-            let later = duration(last.since(at));
+            let later = duration(last_report_at.since(at));
             format!("{all} The last does so {later} later.")
         }
         Moment::Scripted(node, ref claim) => claimed(scenario, &[node], claim)?,
@@ -136,9 +140,9 @@ fn words(world: &dyn World, at: Time, moment: &Moment, no_effect: NoEffect<'_>) 
         Moment::Response(request, first) => {
             let asked = asked(world, request)?;
             let op = Operations::of(world).name(asked.op);
-            let took = duration(asked.response?.0.since(asked.at));
-            let which = if first { "First" } else { "Next" };
-            format!("{which} response ({op}) after {took}.")
+            let latency = duration(asked.response?.0.since(asked.at));
+            let ordinal = if first { "First" } else { "Next" };
+            format!("{ordinal} response ({op}) after {latency}.")
         }
     })
 }
@@ -167,7 +171,7 @@ fn takes_over(scenario: &Scenario, node: NodeId, round: u32) -> Option<String> {
 fn claimed(scenario: &Scenario, who: &[NodeId], claim: &Claim) -> Option<String> {
     let spec = scenario.spec;
     let who = Fields::new(&scenario.membership).nodes("who", who);
-    let said = match *claim {
+    let sentence = match *claim {
         Claim::Suspects { node, on: true } => say(spec.sentences.suspects, &who.node("node", node)),
         Claim::Suspects { node, on: false } => say(spec.sentences.trusts, &who.node("node", node)),
         Claim::Reached {
@@ -182,7 +186,7 @@ fn claimed(scenario: &Scenario, who: &[NodeId], claim: &Claim) -> Option<String>
         }
         _ => return None,
     };
-    Some(said.text)
+    Some(sentence.text)
 }
 
 /// Looks up a request by its client and its number, which counts from 1.
@@ -192,20 +196,20 @@ fn asked(world: &dyn World, request: (NodeId, u32)) -> Option<&RequestRecord> {
 }
 
 /// Describes a scripted request and what became of it.
-fn outcome(world: &dyn World, asked: &RequestRecord) -> String {
+fn outcome(world: &dyn World, request: &RequestRecord) -> String {
     let names = Operations::of(world);
-    let after = |at: Time| duration(at.since(asked.at));
-    let outcome = match (asked.response, asked.failed) {
-        (Some((at, result)), _) => match names.result(asked.op, result) {
-            Some(read) => format!("returns {read} after {}", after(at)),
+    let after = |at: Time| duration(at.since(request.at));
+    let outcome = match (request.response, request.failed) {
+        (Some((at, result)), _) => match names.result(request.op, result) {
+            Some(value) => format!("returns {value} after {}", after(at)),
             None => format!("succeeds after {}", after(at)),
         },
         (_, Some((at, true))) => format!("gets a fallback response after {}", after(at)),
         (_, Some((at, false))) => format!("fails after {}", after(at)),
         (None, None) => "gets no response".into(),
     };
-    let who = capital(&world.scenario().membership.name(asked.op.client));
-    format!("{who} sends {}; it {outcome}.", names.name(asked.op))
+    let who = capital(&world.scenario().membership.name(request.op.client));
+    format!("{who} sends {}; it {outcome}.", names.name(request.op))
 }
 
 /// Returns the titles of the violated properties, grouped by the time of their first violation.

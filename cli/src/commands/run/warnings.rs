@@ -23,14 +23,14 @@ pub(super) fn no_effect(world: &dyn World) -> Vec<(usize, String)> {
 
 /// Warns of the settings and arguments that a scenario's run ignores.
 pub(in crate::commands) fn warn_of_ignored(scenario: &Scenario) {
-    let all = ignored::inputs(scenario);
-    for ignored in all.iter().take(MOST) {
+    let inputs = ignored::inputs(scenario);
+    for ignored in inputs.iter().take(MOST) {
         style::warn(&format!("{}: {}", ignored.path, ignored.reason));
     }
-    if all.len() > MOST {
+    if inputs.len() > MOST {
         style::warn(&format!(
             "the report's warnings list all {} such inputs",
-            all.len()
+            inputs.len()
         ));
     }
 }
@@ -45,14 +45,14 @@ pub(in crate::commands) fn warn(world: &dyn World, to: Time) {
     for (index, reason) in no_effect.iter().take(MOST) {
         let action = &scenario.script[*index];
         let at = action.at;
-        let says = sentence(action, scenario, None, false).text;
-        style::warn(&format!("script[{index}] at {at}: {says} {reason}"));
+        let description = sentence(action, scenario, None, false).text;
+        style::warn(&format!("script[{index}] at {at}: {description} {reason}"));
     }
     super::console::warn_of_stopped_traitors(world);
     if no_effect.len() > MOST {
-        let all = no_effect.len();
+        let count = no_effect.len();
         style::warn(&format!(
-            "{all} actions had no effect; the report's no_effect lists them"
+            "{count} actions had no effect; the report's no_effect lists them"
         ));
     }
 }
