@@ -94,9 +94,11 @@ pub fn fuzz(seeds: &Seeds, from: u64, count: u64, threads: u64) -> Result<Tally,
                 CURRENT_SEED.set(number);
                 let text = input(seeds, number);
                 let begun = Instant::now();
-                if let Err(says) = check(&text, &mut tally) {
+                if let Err(failure) = check(&text, &mut tally) {
+                    // Moving the counter to the end stops the other threads after their current
+                    // chunks.
                     next.store(end, Ordering::Relaxed);
-                    return Err((number, says));
+                    return Err((number, failure));
                 }
                 tally.slowest = tally.slowest.max((begun.elapsed(), number));
             }
@@ -104,22 +106,22 @@ pub fn fuzz(seeds: &Seeds, from: u64, count: u64, threads: u64) -> Result<Tally,
     };
     std::thread::scope(|scope| {
         let workers: Vec<_> = (0..threads.max(1)).map(|_| scope.spawn(work)).collect();
-        let mut whole = Tally::default();
+        let mut total = Tally::default();
         for worker in workers {
-            let part = worker.join();
-            whole.add(&part.unwrap_or_else(|panic| std::panic::resume_unwind(panic))?);
+            let result = worker.join();
+            total.add(&result.unwrap_or_else(|panic| std::panic::resume_unwind(panic))?);
         }
-        Ok(whole)
+        Ok(total)
     })
 }
 
 /// Checks the invariants that hold for any input. A panic is a failure too.
 fn check(text: &str, tally: &mut Tally) -> Result<(), String> {
-    let from_file = check_file(text, tally)?;
+    let is_valid_file = check_file(text, tally)?;
     match link::open(text) {
         Err(problem) => {
-            tally.accepted += u64::from(from_file);
-            tally.refused += u64::from(!from_file);
+            tally.accepted += u64::from(is_valid_file);
+            tally.refused += u64::from(!is_valid_file);
             check_error(&problem, tally)?;
         }
         Ok((scenario, extras)) => {
@@ -152,7 +154,7 @@ fn check_file(text: &str, tally: &mut Tally) -> Result<bool, String> {
     match read.and_then(|text| source::scenario(&text)) {
         // An accepted file must survive a round trip through its canonical document.
         Ok(scenario) => match Scenario::from_value(&scenario.canonical()) {
-            Ok(again) if again == scenario => Ok(true),
+            Ok(reparsed) if reparsed == scenario => Ok(true),
             _ => Err("the file's canonical document is not the same scenario".into()),
         },
         Err(error) => {
@@ -200,7 +202,9 @@ fn check_round_trip(scenario: &Scenario, extras: &LinkExtras) -> Result<(), Stri
         ));
     }
     match link::decode(&code) {
-        Ok((again, others)) if again == *scenario && others == *extras => Ok(()),
+        Ok((decoded, decoded_extras)) if decoded == *scenario && decoded_extras == *extras => {
+            Ok(())
+        }
         Ok(_) => Err("the scenario's own link decodes to a different scenario".into()),
         Err(problem) => Err(format!("the scenario's own link is rejected: {problem}")),
     }

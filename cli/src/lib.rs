@@ -16,12 +16,12 @@ use rand::seq::index;
 type SeededRng = Xoshiro256PlusPlus;
 
 /// Returns a random element of the slice.
-fn pick<T: Copy>(rng: &mut SeededRng, of: &[T]) -> T {
-    of[rng.random_range(0..of.len())]
+fn pick<T: Copy>(rng: &mut SeededRng, items: &[T]) -> T {
+    items[rng.random_range(0..items.len())]
 }
 
 /// Returns `count` distinct numbers below `bound`, in random order.
 fn some(rng: &mut SeededRng, count: u64, bound: u64) -> Vec<u64> {
-    let drawn = index::sample(rng, bound as usize, count as usize);
-    drawn.iter().map(|number| number as u64).collect()
+    let sampled = index::sample(rng, bound as usize, count as usize);
+    sampled.iter().map(|number| number as u64).collect()
 }

@@ -36,14 +36,15 @@ pub(crate) fn in_order<R: Send, W: FnMut(u64) -> R>(
                 }
             });
         }
+        // The loop over the results ends only when every sender has been dropped.
         drop(sender);
-        let mut due = jobs.start;
+        let mut next_due = jobs.start;
         // Results that arrive ahead of their turn wait here.
         let mut early = BTreeMap::new();
         for (job, result) in results {
             early.insert(job, result);
-            while let Some(result) = early.remove(&due) {
-                due += 1;
+            while let Some(result) = early.remove(&next_due) {
+                next_due += 1;
                 if consume(result).is_break() {
                     return;
                 }

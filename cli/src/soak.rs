@@ -58,6 +58,7 @@ impl Plan {
 #[must_use]
 pub fn scenario(plan: Plan, specs: &[&'static Spec], seed: u64) -> Scenario {
     let supported: Vec<_> = specs.iter().filter(|spec| plan.supports(spec)).collect();
+    // The remainder is `None` if no listed system is supported.
     let turn = seed.checked_rem(supported.len() as u64);
     let spec = turn.map_or_else(systems::first, |index| supported[index as usize]);
     match plan {
@@ -84,8 +85,10 @@ pub struct Failure {
 pub fn flaw(plan: Plan, scenario: &Scenario) -> Option<String> {
     let mut world = open(scenario);
     loop {
-        let pause = world.now() + Span::from_ms(1000);
-        let ended = world.run_until(pause, u64::MAX) && world.ended();
+        // Run one simulated second at a time, so that the run can stop as soon as its result is
+        // known.
+        let slice_end = world.now() + Span::from_ms(1000);
+        let ended = world.run_until(slice_end, u64::MAX) && world.ended();
         let assumptions = (plan == Plan::Given).then(|| FaultAssumptions::of(world.as_ref()));
         let is_checked = |property: &Property| match plan {
             Plan::Beyond => property.name == "agreement",
@@ -94,19 +97,19 @@ pub fn flaw(plan: Plan, scenario: &Scenario) -> Option<String> {
                 .is_none_or(|assumptions| assumptions.guarantee(property).is_guaranteed()),
         };
         let mut properties = world.properties().iter();
-        let broken = properties.find(|status| !status.holds() && is_checked(status.promise));
-        if let Some(property) = broken {
+        let violated = properties.find(|status| !status.holds() && is_checked(status.promise));
+        if let Some(property) = violated {
             return Some(format!(
                 "{}: {}",
                 property.promise.name, property.witnesses[0].says
             ));
         }
-        let waiting = unanswered(world.as_ref());
-        if plan == Plan::Liveness && waiting.is_none() {
+        let unanswered_request = unanswered(world.as_ref());
+        if plan == Plan::Liveness && unanswered_request.is_none() {
             return None;
         }
         if ended || world.now() >= scenario.until {
-            return waiting.filter(|_| plan == Plan::Liveness);
+            return unanswered_request.filter(|_| plan == Plan::Liveness);
         }
     }
 }
@@ -119,14 +122,15 @@ fn unanswered(world: &dyn World) -> Option<String> {
         if !world.node_status(NodeId(id)).honest {
             return None;
         }
-        let asked = &world.event_log().requests[usize::from(id)];
-        let asked = &asked[..world.request_count(NodeId(id))];
-        let open = asked.iter().find(|request| request.response.is_none());
-        if let Some(request) = open {
+        let requests = &world.event_log().requests[usize::from(id)];
+        let requests = &requests[..world.request_count(NodeId(id))];
+        let pending = requests.iter().find(|request| request.response.is_none());
+        if let Some(request) = pending {
             return Some(format!("no response: {} at {}", request.op, world.now()));
         }
-        let fewer = (asked.len() as i64) < scenario.workload.number("requests").unwrap_or(0);
-        fewer.then(|| format!("client {id} sent only {} requests", asked.len()))
+        let has_sent_too_few =
+            (requests.len() as i64) < scenario.workload.number("requests").unwrap_or(0);
+        has_sent_too_few.then(|| format!("client {id} sent only {} requests", requests.len()))
     })
 }
 
@@ -141,9 +145,9 @@ pub fn search(
     count: u64,
     threads: u64,
 ) -> Option<Failure> {
-    let draw = |seed| scenario(plan, specs, seed);
+    let generate = |seed| scenario(plan, specs, seed);
     first_failure(
-        draw,
+        generate,
         |candidate| flaw(plan, candidate),
         from,
         count,
@@ -161,18 +165,18 @@ fn first_failure(
     threads: u64,
 ) -> Option<Failure> {
     let next = AtomicU64::new(from);
-    let found = AtomicBool::new(false);
+    let has_failed = AtomicBool::new(false);
     let end = from.saturating_add(count);
     let work = || {
-        while !found.load(Ordering::Relaxed) {
+        while !has_failed.load(Ordering::Relaxed) {
             let seed = next.fetch_add(1, Ordering::Relaxed);
             if seed >= end {
                 return None;
             }
-            let drawn = draw(seed);
-            if check(&drawn).is_some() {
-                found.store(true, Ordering::Relaxed);
-                return Some(failure(&check, seed, &drawn));
+            let scenario = draw(seed);
+            if check(&scenario).is_some() {
+                has_failed.store(true, Ordering::Relaxed);
+                return Some(failure(&check, seed, &scenario));
             }
         }
         None
@@ -188,10 +192,10 @@ fn first_failure(
 
 /// Shrinks a failing scenario, and describes the failure of the result.
 fn failure(check: impl Fn(&Scenario) -> Option<String>, seed: u64, scenario: &Scenario) -> Failure {
-    let small = shrink(scenario, |candidate| check(candidate).is_some());
+    let shrunk = shrink(scenario, |candidate| check(candidate).is_some());
     Failure {
         seed,
-        description: check(&small).unwrap_or_default(),
-        document: small.canonical().to_string(),
+        description: check(&shrunk).unwrap_or_default(),
+        document: shrunk.canonical().to_string(),
     }
 }

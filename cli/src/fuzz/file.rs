@@ -28,6 +28,7 @@ pub(super) fn text(document: &str, rng: &mut SeededRng) -> String {
         81..=100 => document.replace('"', "").replace(':', ": "),
         _ => yaml(&value, 0),
     };
+    // Damage the text at up to five places, each on a character boundary.
     for _ in 0..pick(rng, &[0, 1, 1, 2, 5]) {
         let mut boundaries = (0..=rng.random_range(0..=text.len())).rev();
         let at = boundaries
@@ -39,6 +40,7 @@ pub(super) fn text(document: &str, rng: &mut SeededRng) -> String {
             _ => text.insert_str(at, pick(rng, &FRAGMENTS)),
         }
     }
+    // Sometimes wrap the text in prose, or change its letter case or its line endings.
     match rng.random_range(0..10) {
         0 => format!("Try this:\n```yaml\n{text}\n```\n"),
         1 => text.to_uppercase(),

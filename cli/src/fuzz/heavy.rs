@@ -44,8 +44,8 @@ pub fn heavy(number: u64) -> Scenario {
             *field = value;
         }
         // Skip changes that make the scenario invalid.
-        if let Ok(read) = Scenario::from_value(&changed) {
-            (document, heavy) = (changed, read);
+        if let Ok(parsed) = Scenario::from_value(&changed) {
+            (document, heavy) = (changed, parsed);
         }
     }
     heavy
@@ -53,35 +53,36 @@ pub fn heavy(number: u64) -> Scenario {
 
 /// Returns random changes that make a scenario more expensive, as JSON pointers with new values.
 fn heavy_fields(rng: &mut SeededRng, scenario: &Scenario) -> Vec<(String, Value)> {
-    let mut heavy_fields: Vec<(String, Value)> = Vec::new();
+    let mut changes: Vec<(String, Value)> = Vec::new();
     for role in scenario.membership.roles() {
-        let (least, most) = role.bounds;
+        let (min, max) = role.bounds;
         let count = pick(
             rng,
-            &[at_least_one(role.default_count), most / 16, most / 4, most],
+            &[at_least_one(role.default_count), max / 16, max / 4, max],
         )
-        .max(least);
-        heavy_fields.push((format!("/cast/{}", role.plural), count.into()));
-        let short = if role.serves { "/nodes" } else { "/clients" };
-        heavy_fields.push((short.into(), count.into()));
+        .max(min);
+        changes.push((format!("/cast/{}", role.plural), count.into()));
+        let shorthand = if role.serves { "/nodes" } else { "/clients" };
+        changes.push((shorthand.into(), count.into()));
     }
     let constant = |ms: f64| json!({ "model": "constant", "ms": ms });
-    let wide = json!({ "model": "uniform", "min_ms": 0, "max_ms": 100_000 });
-    let latencies = [constant(0.0), constant(0.001), constant(20.0), wide];
-    heavy_fields.push(("/latency".into(), latencies[rng.random_range(0..4)].clone()));
-    heavy_fields.push(("/until_ms".into(), pick(rng, &[1e4, 1e6, 1e9]).into()));
-    heavy_fields.push((
+    let wide_range = json!({ "model": "uniform", "min_ms": 0, "max_ms": 100_000 });
+    let latencies = [constant(0.0), constant(0.001), constant(20.0), wide_range];
+    changes.push(("/latency".into(), latencies[rng.random_range(0..4)].clone()));
+    changes.push(("/until_ms".into(), pick(rng, &[1e4, 1e6, 1e9]).into()));
+    changes.push((
         "/workload/requests".into(),
         pick(rng, &[10, 1000, 1_000_000]).into(),
     ));
-    heavy_fields.push((
+    changes.push((
         "/workload/gap_ms".into(),
         pick(rng, &[0.0, 0.001, 400.0]).into(),
     ));
-    heavy_fields.push((
+    changes.push((
         "/workload/rate_per_s".into(),
         pick(rng, &[1000, 1_000_000]).into(),
     ));
+    // Shorten about a third of the durations among the settings to one microsecond.
     for parameter in scenario
         .spec
         .parameters
@@ -89,10 +90,10 @@ fn heavy_fields(rng: &mut SeededRng, scenario: &Scenario) -> Vec<(String, Value)
         .filter(|parameter| parameter.name.ends_with("_ms"))
     {
         if rng.random_ratio(1, 3) {
-            heavy_fields.push((format!("/settings/{}", parameter.name), 0.001.into()));
+            changes.push((format!("/settings/{}", parameter.name), 0.001.into()));
         }
     }
-    heavy_fields
+    changes
 }
 
 const fn at_least_one(count: u16) -> u16 {
@@ -110,6 +111,7 @@ pub fn play(
     steps: u64,
 ) -> Result<(HeavyOutcome, Duration), String> {
     let mut begun = Instant::now();
+    // The forecast is timed as the first slice of work.
     let _ = forecast(scenario);
     let mut longest = begun.elapsed();
     begun = Instant::now();

@@ -53,17 +53,17 @@ impl Seeds {
     /// per line.
     #[must_use]
     pub fn new(corpus: &str) -> Self {
-        let kept = corpus.split_whitespace().filter_map(find_in);
-        let mut codes: Vec<String> = kept.map(String::from).collect();
-        let drawn = (0..32).map(|seed| scenario(Plan::Safety, &[], seed));
-        let known = presets::known().into_iter().map(Preset::scenario);
+        let corpus_codes = corpus.split_whitespace().filter_map(find_in);
+        let mut codes: Vec<String> = corpus_codes.map(String::from).collect();
+        let random_scenarios = (0..32).map(|seed| scenario(Plan::Safety, &[], seed));
+        let preset_scenarios = presets::known().into_iter().map(Preset::scenario);
         codes.extend(
-            known
-                .chain(drawn)
+            preset_scenarios
+                .chain(random_scenarios)
                 .map(|s| encode(&s, &LinkExtras::default())),
         );
-        let read = codes.iter().filter_map(|code| decode(code).ok());
-        let documents = read.map(|(scenario, _)| scenario.to_value().to_string());
+        let decoded = codes.iter().filter_map(|code| decode(code).ok());
+        let documents = decoded.map(|(scenario, _)| scenario.to_value().to_string());
         Self {
             documents: documents.collect(),
             codes,
@@ -85,13 +85,15 @@ fn encode_text(text: &str) -> String {
 
 /// Generates one input, in a form that a user could paste.
 pub(super) fn text(seeds: &Seeds, rng: &mut SeededRng) -> String {
+    // A fifth of the inputs are scenario files, and the rest are mostly damaged links.
     if rng.random_ratio(1, 5) {
-        let at = rng.random_range(0..seeds.documents.len());
-        return file::text(&seeds.documents[at], rng);
+        let index = rng.random_range(0..seeds.documents.len());
+        return file::text(&seeds.documents[index], rng);
     }
     let code = || seeds.codes.iter();
     let one = |rng: &mut SeededRng| code().nth(rng.random_range(0..seeds.codes.len()));
     let base = one(rng).cloned().unwrap_or_default();
+    // The width of each range is the weight of that kind of damage, in thousandths.
     let code = match rng.random_range(0..1_000) {
         0 => seeds.bombs[rng.random_range(0..seeds.bombs.len())].clone(),
         1..=2 => deeply_nested(rng),
@@ -99,13 +101,14 @@ pub(super) fn text(seeds: &Seeds, rng: &mut SeededRng) -> String {
         6..=250 => truncate(&base, rng),
         251..=500 => replace_characters(base, rng),
         501..=800 => {
-            let at = rng.random_range(0..seeds.documents.len());
-            encode_text(&json::mutate(&seeds.documents[at], rng))
+            let index = rng.random_range(0..seeds.documents.len());
+            encode_text(&json::mutate(&seeds.documents[index], rng))
         }
         801..=960 => return query(rng),
         961..=980 => flip_bits(&base, rng),
         _ => return noise(rng, 200),
     };
+    // Present the code bare, or in one of the forms of a link.
     match rng.random_range(0..4) {
         0 => code,
         1 => format!("https://quorumscope.example/?embed=1#s={code}"),
@@ -115,12 +118,13 @@ pub(super) fn text(seeds: &Seeds, rng: &mut SeededRng) -> String {
 }
 
 fn truncate(code: &str, rng: &mut SeededRng) -> String {
-    let mut rest = code.to_owned();
-    rest.truncate(rng.random_range(0..=code.len()));
+    let mut damaged = code.to_owned();
+    damaged.truncate(rng.random_range(0..=code.len()));
+    // Sometimes append a tail of the code, which removes or repeats a part in the middle.
     if rng.random_ratio(1, 3) {
-        rest.push_str(&code[code.len() - rng.random_range(0..=code.len())..]);
+        damaged.push_str(&code[code.len() - rng.random_range(0..=code.len())..]);
     }
-    rest
+    damaged
 }
 
 fn replace_characters(code: String, rng: &mut SeededRng) -> String {

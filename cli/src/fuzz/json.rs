@@ -73,15 +73,15 @@ fn remove_or_repeat_action(value: &mut Value, rng: &mut SeededRng) {
     else {
         return;
     };
-    let at = rng.random_range(0..script.len());
-    let entry = script.remove(at);
+    let index = rng.random_range(0..script.len());
+    let entry = script.remove(index);
     // Rarely exceed the script length limit: such documents are slow to parse.
-    let times = match rng.random_range(0..40) {
+    let copies = match rng.random_range(0..40) {
         0 => 3_000,
-        some => some % 5,
+        sample => sample % 5,
     };
     if script.len() < 4_000 {
-        script.extend(std::iter::repeat_n(entry, times));
+        script.extend(std::iter::repeat_n(entry, copies));
     }
 }
 
@@ -90,8 +90,8 @@ fn replace_token(text: &mut String, rng: &mut SeededRng) {
     let is_delimiter = |c: char| matches!(c, ':' | ',' | '[' | '{' | ']' | '}');
     let delimiters: Vec<usize> = text.match_indices(is_delimiter).map(|(at, _)| at).collect();
     // Usually replace a value; occasionally also a key or list item.
-    let anywhere = rng.random_ratio(1, 8);
-    let fits = |at: &usize| anywhere || text.as_bytes()[*at] == b':';
+    let allows_any_delimiter = rng.random_ratio(1, 8);
+    let fits = |at: &usize| allows_any_delimiter || text.as_bytes()[*at] == b':';
     let starts: Vec<usize> = delimiters.iter().copied().filter(fits).collect();
     let Some(&start) = starts.get(rng.random_range(0..starts.len().max(1))) else {
         return;
@@ -101,12 +101,12 @@ fn replace_token(text: &mut String, rng: &mut SeededRng) {
         .copied()
         .find(|at| *at > start)
         .unwrap_or(text.len());
-    let with = match rng.random_range(0..8) {
+    let replacement = match rng.random_range(0..8) {
         0..=3 => number(rng),
         4..=5 if rng.random_ratio(1, 12) => Value::from(systems::first().name).to_string(),
         4..=5 => pick(rng, &WORDS).into(),
         6 => format!("\"{}\"", "x".repeat(rng.random_range(0..2_000))),
         _ => String::new(),
     };
-    text.replace_range(start + 1..end, &with);
+    text.replace_range(start + 1..end, &replacement);
 }

@@ -107,6 +107,6 @@ pub fn note(action: &Fault) -> Option<&'static str> {
 /// Returns an example of an action, as JSON. The example is not valid for every system.
 #[must_use]
 pub fn example(action: &Fault) -> Option<&'static str> {
-    let named = format!("\"do\": \"{}\"", action.name);
-    EXAMPLES.lines().find(|line| line.contains(&named))
+    let pattern = format!("\"do\": \"{}\"", action.name);
+    EXAMPLES.lines().find(|line| line.contains(&pattern))
 }

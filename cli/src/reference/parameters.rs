@@ -65,9 +65,9 @@ pub fn type_of(spec: &Spec, parameter: &Parameter) -> String {
         }
         ParameterType::TEXT => format!("text, up to {MAX_CHARACTERS} characters"),
         ParameterType::Choice(_) | ParameterType::ByzantineChoice | ParameterType::Disk => {
-            let all = choices(spec, parameter).into_iter();
-            let all: Vec<String> = all.map(|(name, label)| labelled(name, &label)).collect();
-            all.join(", ")
+            let labels = choices(spec, parameter).into_iter();
+            let labels: Vec<String> = labels.map(|(name, label)| labelled(name, &label)).collect();
+            labels.join(", ")
         }
         ParameterType::Kinds => "list of message kinds".into(),
         ParameterType::Behaviour => "name of a Byzantine behaviour".into(),
@@ -126,10 +126,10 @@ pub fn default_and_meaning(
     parameter: &Parameter,
     siblings: &[Parameter],
 ) -> (Option<String>, String) {
-    let says = t(parameter.description);
-    if let Some((meaning, rest)) = says.split_once(" Default: ") {
-        let (default, more) = rest.split_once(". ").unwrap_or((rest, ""));
-        let meaning = format!("{meaning} {more}").trim_end().to_owned();
+    let description = t(parameter.description);
+    if let Some((meaning, after_marker)) = description.split_once(" Default: ") {
+        let (default, remainder) = after_marker.split_once(". ").unwrap_or((after_marker, ""));
+        let meaning = format!("{meaning} {remainder}").trim_end().to_owned();
         return (Some(default.trim_end_matches('.').into()), meaning);
     }
     let default = match (default_value(parameter, siblings), parameter.value_type) {
@@ -140,21 +140,21 @@ pub fn default_and_meaning(
         (None, ParameterType::Flag) => Some(format!("`{}`", parameter.name == "checksum")),
         (None, _) => Some("none".into()),
     };
-    (default, says.into())
+    (default, description.into())
 }
 
 /// Returns the siblings from which a parameter's default is derived. They are found by changing
 /// each sibling in turn, and checking whether the default changes.
 pub(crate) fn derived_from(parameter: &Parameter, siblings: &[Parameter]) -> Vec<&'static str> {
     let defaults = defaults(siblings);
-    let changes_it = |other: &&Parameter| {
+    let changes_default = |sibling: &&Parameter| {
         let mut changed = defaults.clone();
-        let value = defaults.0.get(other.name).and_then(another);
-        changed.0.extend(value.map(|value| (other.name, value)));
+        let value = defaults.0.get(sibling.name).and_then(another);
+        changed.0.extend(value.map(|value| (sibling.name, value)));
         parameter.default(&changed) != parameter.default(&defaults)
     };
-    let those = siblings.iter().filter(changes_it);
-    those.map(|other| other.name).collect()
+    let sources = siblings.iter().filter(changes_default);
+    sources.map(|sibling| sibling.name).collect()
 }
 
 /// Returns a different value of the same type, for numbers, durations and flags.

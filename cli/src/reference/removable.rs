@@ -27,9 +27,12 @@ pub(crate) fn title(spec: &Spec, name: &str) -> &'static str {
 #[must_use]
 pub fn fields(spec: &Spec, rule: &RemovableRule) -> Vec<(&'static str, String)> {
     let title = spec.property_title(rule.property);
-    let name = format!(" ({})", rule.property);
+    let identifier_suffix = format!(" ({})", rule.property);
     // Some titles already end in the identifier.
-    let property = format!("{}{name}", title.trim_end_matches(&name));
+    let property = format!(
+        "{}{identifier_suffix}",
+        title.trim_end_matches(&identifier_suffix)
+    );
     let mut fields = vec![
         ("term", format!("{} ({})", t(rule.term), rule.alias())),
         ("rule", t(rule.rule).into()),

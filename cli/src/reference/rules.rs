@@ -48,10 +48,10 @@ pub fn legend(spec: &Spec, emphasis: &str) -> String {
     let rules: String = rules
         .map(|rule| sentence(spec, rule.description, "*"))
         .collect();
-    let used = SYMBOLS
+    let used_symbols = SYMBOLS
         .iter()
         .filter(|(_, symbol, meaning)| !meaning.is_empty() && rules.contains(symbol));
-    let meanings: Vec<&str> = used.map(|(.., meaning)| *meaning).collect();
+    let meanings: Vec<&str> = used_symbols.map(|(.., meaning)| *meaning).collect();
     if meanings.is_empty() {
         String::new()
     } else {

@@ -60,14 +60,17 @@ pub fn scenario_schema(specs: &[&'static Spec]) -> Value {
     let case = |spec: &&'static Spec| {
         let mut case = when("protocol", spec.name, system(spec, &mut definitions));
         // Without `protocol`, a preset decides the system, and without either it is the default.
-        let by_preset = if is_default(spec) {
+        let preset_condition = if is_default(spec) {
             link_words::or_description(link_words::presets(spec))
         } else {
             link_words::presets(spec)
         };
-        let by_preset = types::properties([("preset", by_preset)]);
-        let by_preset = open(by_preset, if is_default(spec) { &[] } else { &["preset"] });
-        case["if"]["anyOf"] = json!([case["if"], by_preset]);
+        let preset_condition = types::properties([("preset", preset_condition)]);
+        let preset_condition = open(
+            preset_condition,
+            if is_default(spec) { &[] } else { &["preset"] },
+        );
+        case["if"]["anyOf"] = json!([case["if"], preset_condition]);
         case["if"]["required"] = json!([]);
         case
     };
@@ -115,6 +118,8 @@ fn system(spec: &'static Spec, definitions: &mut Definitions) -> Value {
         "workload": workload,
         "script": { "type": "array", "items": script::action(spec, definitions) },
     });
+    // Any other top-level field is either the size of a role, or is simply allowed (`true`) or
+    // forbidden (`false`).
     for field in top_level::ALL {
         if properties[field.name].is_null() {
             properties[field.name] = match field.role(spec) {
@@ -123,9 +128,9 @@ fn system(spec: &'static Spec, definitions: &mut Definitions) -> Value {
             };
         }
     }
-    let mut all = link_words::link_parameters(spec, &properties);
-    all.extend(properties.as_object().cloned().unwrap_or_default());
-    definitions.define(name, closed(all, &[]))
+    let mut all_fields = link_words::link_parameters(spec, &properties);
+    all_fields.extend(properties.as_object().cloned().unwrap_or_default());
+    definitions.define(name, closed(all_fields, &[]))
 }
 
 /// Returns the schema for the number of nodes in a role.

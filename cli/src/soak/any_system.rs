@@ -34,18 +34,21 @@ pub(super) fn scenario(spec: &'static Spec, seed: u64) -> Scenario {
         .collect();
     let mut scenario = Scenario::of(spec);
     let mut document = json!({});
+    // This closure sets one field, and keeps the change only if the scenario still parses. An empty
+    // `object` means the top level.
     let mut put = |object: &str, name: &str, value: Value| {
         let mut changed = document.clone();
         match object {
             "" => changed[name] = value,
             _ => changed[object][name] = value,
         }
-        if let Ok(read) = Scenario::from_value(&changed) {
-            (document, scenario) = (changed, read);
+        if let Ok(parsed) = Scenario::from_value(&changed) {
+            (document, scenario) = (changed, parsed);
         }
     };
     put("", "protocol", spec.name.into());
     put("", "cast", counts);
+    // A JSON number represents only integers below 2^53 exactly.
     put("", "seed", (seed % (1 << 53)).into());
     put("", "latency", latency(&mut rng));
     put("", "until_ms", (2 * FAULTS_END_MS).into());
@@ -101,6 +104,7 @@ fn fail_minority(rng: &mut SeededRng, scenario: &mut Scenario) {
     let count = rng.random_range(f.min(1)..=f);
     let minority = some(rng, count, n);
     let rest = Vec::from_iter((0..n).filter(|node| !minority.contains(node)));
+    // The minority is cut off as a group, is isolated node by node, or keeps crashing at random.
     let mut actions = vec![json!({ "do": "heal" }), json!({ "do": "request" })];
     match rng.random_range(0..3) {
         0 => actions.push(json!({ "do": "partition", "groups": [minority, rest] })),
@@ -159,24 +163,24 @@ pub(super) fn random_membership(rng: &mut SeededRng, spec: &'static Spec) -> Mem
 /// Returns a random script action that the system supports, including Byzantine behaviours.
 fn random_action(rng: &mut SeededRng, spec: &'static Spec, membership: Membership) -> Value {
     let offered: Vec<&Fault> = actions::accepted_by(spec).collect();
-    let own = spec.actions;
-    let fault = if !own.is_empty() && rng.random_ratio(1, 3) {
-        pick(rng, own)
+    let system_actions = spec.actions;
+    let fault = if !system_actions.is_empty() && rng.random_ratio(1, 3) {
+        pick(rng, system_actions)
     } else {
         pick(rng, &offered)
     };
     // A system without clients does most of its work in the first message delays.
     let is_brief = spec.workload.is_empty() && rng.random_ratio(1, 2);
-    let begins = rng.random_range(
+    let start_ms = rng.random_range(
         0..if is_brief {
             FAULTS_END_MS / 20
         } else {
             FAULTS_END_MS
         },
     );
-    let mut action = json!({ "do": fault.name, "at_ms": begins });
+    let mut action = json!({ "do": fault.name, "at_ms": start_ms });
     if fault.has_duration && rng.random_ratio(2, 3) {
-        action["until_ms"] = rng.random_range(begins + 1..=FAULTS_END_MS + 1).into();
+        action["until_ms"] = rng.random_range(start_ms + 1..=FAULTS_END_MS + 1).into();
     }
     for parameter in fault.parameters {
         set_random_argument(rng, &mut action, parameter, spec, membership);
@@ -235,8 +239,8 @@ pub(super) fn value(
     let total = u64::from(membership.total());
     let is = |meaning| registry::system(spec.name).means(parameter.name, meaning);
     match parameter.value_type {
-        ParameterType::Node(among) => {
-            let candidates: Vec<u16> = membership.matching(among).map(|node| node.0).collect();
+        ParameterType::Node(filter) => {
+            let candidates: Vec<u16> = membership.matching(filter).map(|node| node.0).collect();
             if candidates.is_empty() {
                 Value::Null
             } else {
@@ -247,10 +251,10 @@ pub(super) fn value(
         ParameterType::Nodes => random_subset(rng, total).into(),
         ParameterType::Members => random_subset(rng, membership.servers().max(1).into()).into(),
         ParameterType::Groups => {
-            let (one, other): (Vec<_>, Vec<_>) = random_subset(rng, total)
+            let (first_group, second_group): (Vec<_>, Vec<_>) = random_subset(rng, total)
                 .into_iter()
                 .partition(|_| rng.random_ratio(1, 2));
-            json!([one, other])
+            json!([first_group, second_group])
         }
         // Majorities always intersect.
         ParameterType::Paths if is(Meaning::Quorums) => {
@@ -279,7 +283,7 @@ pub(super) fn value(
         ParameterType::Kinds => json!([random_name(rng, spec, parameter.value_type)]),
         ParameterType::TEXT if parameter.name == "body" => json!({ "type": "echo", "echo": 1 }),
         ParameterType::TEXT => pick(rng, &["a", "b", "c", "a b\nb c"]).into(),
-        takes => random_name(rng, spec, takes),
+        value_type => random_name(rng, spec, value_type),
     }
 }
 

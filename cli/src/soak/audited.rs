@@ -14,10 +14,15 @@ use rand::{RngExt, SeedableRng};
 
 /// Checks `count` scenarios of these systems, starting at seed `from`, and returns the first
 /// failure, shrunk.
-pub(crate) fn search(of: &[&'static Spec], from: u64, count: u64, threads: u64) -> Option<Failure> {
-    let draw = |seed| scenario(of[(seed % of.len() as u64) as usize], seed);
+pub(crate) fn search(
+    specs: &[&'static Spec],
+    from: u64,
+    count: u64,
+    threads: u64,
+) -> Option<Failure> {
+    let generate = |seed| scenario(specs[(seed % specs.len() as u64) as usize], seed);
     first_failure(
-        draw,
+        generate,
         |candidate| flaw(Plan::Given, candidate),
         from,
         count,
@@ -29,7 +34,7 @@ pub(crate) fn search(of: &[&'static Spec], from: u64, count: u64, threads: u64) 
 #[must_use]
 pub fn scenario(spec: &'static Spec, seed: u64) -> Scenario {
     let mut rng = SeededRng::seed_from_u64(!seed);
-    let drawn = if generator::has_optimizations(spec) && rng.random_ratio(3, 4) {
+    let generated = if generator::has_optimizations(spec) && rng.random_ratio(3, 4) {
         generator::fork(spec, seed)
     } else if rng.random_ratio(1, 4) {
         with_occasion(&mut rng, spec, seed)
@@ -41,7 +46,7 @@ pub fn scenario(spec: &'static Spec, seed: u64) -> Scenario {
     } else {
         with_traitors(&mut rng, any_system::scenario(spec, seed))
     };
-    audit::enabled(&drawn).unwrap_or(drawn)
+    audit::enabled(&generated).unwrap_or(generated)
 }
 
 /// Generates traitors that share one of the system's main attacks, together with the conditions
@@ -49,11 +54,11 @@ pub fn scenario(spec: &'static Spec, seed: u64) -> Scenario {
 fn with_occasion(rng: &mut SeededRng, spec: &'static Spec, seed: u64) -> Scenario {
     let servers = rng.random_range(3..=7);
     let behaviour = pick(rng, attack::leading(spec));
-    let plain = Scenario {
+    let fault_free = Scenario {
         seed: seed % (1 << 53),
         ..attack::with_servers(&Scenario::of(spec), servers)
     };
-    attack::with_traitors(&plain, rng.random_range(1..servers).into(), behaviour)
+    attack::with_traitors(&fault_free, rng.random_range(1..servers).into(), behaviour)
 }
 
 /// Makes any number of servers Byzantine, each with a random behaviour.

@@ -1,4 +1,5 @@
-//! Draws all settings of a system together, and checks that each combination is live without faults.
+//! Chooses all settings of a system at random, and checks that each combination is live without
+//! faults.
 //!
 //! Messages are fast, the load is light and durations stay near their defaults, so that only the
 //! combination can stall a run.
@@ -24,12 +25,17 @@ const LIMIT_MS: u64 = 2_000_000;
 
 /// Checks `count` scenarios of these systems, starting at seed `from`, and returns the first
 /// failure, shrunk.
-pub(crate) fn search(of: &[&'static Spec], from: u64, count: u64, threads: u64) -> Option<Failure> {
-    let draw = |seed| scenario(of[(seed % of.len() as u64) as usize], seed);
-    first_failure(draw, check, from, count, threads)
+pub(crate) fn search(
+    specs: &[&'static Spec],
+    from: u64,
+    count: u64,
+    threads: u64,
+) -> Option<Failure> {
+    let generate = |seed| scenario(specs[(seed % specs.len() as u64) as usize], seed);
+    first_failure(generate, check, from, count, threads)
 }
 
-/// A drawn value, and its place in the scenario's document.
+/// A randomly chosen value, and its place in the scenario's document.
 struct DrawnField {
     object: &'static str,
     name: &'static str,
@@ -70,14 +76,14 @@ pub(super) fn scenario(spec: &'static Spec, seed: u64) -> Scenario {
         }),
         scenario: Scenario::of(spec),
     };
-    // Parse the initial document, in case every drawn field is rejected.
+    // Parse the initial document, in case every random field is rejected.
     draft.try_set(&[]);
     let mut rejected = random_fields(spec, seed);
     rejected.retain(|field| !draft.try_set(&[field]));
     // Try the rejected fields in pairs, because some are valid only together.
-    for (index, one) in rejected.iter().enumerate() {
-        for other in &rejected[index..] {
-            if draft.try_set(&[one, other]) {
+    for (index, first) in rejected.iter().enumerate() {
+        for second in &rejected[index..] {
+            if draft.try_set(&[first, second]) {
                 break;
             }
         }
@@ -85,7 +91,8 @@ pub(super) fn scenario(spec: &'static Spec, seed: u64) -> Scenario {
     draft.scenario
 }
 
-/// Draws the size of each role, every flag and choice, and about half of the other parameters.
+/// Chooses random values for the size of each role, every flag and choice, and about half of the
+/// other parameters.
 fn random_fields(spec: &'static Spec, seed: u64) -> Vec<DrawnField> {
     let mut rng = SeededRng::seed_from_u64(seed);
     let membership = any_system::random_membership(&mut rng, spec);
@@ -139,6 +146,7 @@ fn quantity(rng: &mut SeededRng, parameter: &Parameter) -> Option<Value> {
             } else {
                 min..=max.min(min + 5)
             };
+            // A list has seven values, which is the most servers that a role can have here.
             (0..7).map(|_| rng.random_range(range.clone())).collect()
         }
         _ => return None,
@@ -184,11 +192,12 @@ fn open_request(world: &dyn World) -> Option<String> {
     (scenario.servers()..scenario.total_nodes()).find_map(|id| {
         let issued =
             &world.event_log().requests[usize::from(id)][..world.request_count(NodeId(id))];
-        let ended = issued
+        let completed = issued
             .iter()
             .filter(|request| request.response.is_some() || request.failed.is_some());
-        let ended = ended.count() as i64;
-        (ended < requests).then(|| format!("client {id} completed {ended} of {requests} requests"))
+        let completed = completed.count() as i64;
+        (completed < requests)
+            .then(|| format!("client {id} completed {completed} of {requests} requests"))
     })
 }
 

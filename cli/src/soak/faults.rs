@@ -69,6 +69,7 @@ pub(super) fn any(rng: &mut SeededRng, cluster: &Cluster) -> Value {
     if rng.random_ratio(1, 3) {
         silence_primaries(rng, cluster, &mut script);
     }
+    // Occasionally add a request, or an action whose node is only resolved when the action runs.
     if rng.random_ratio(1, 8) {
         let fault = match pick(rng, &["isolate", "read", "write"]) {
             "isolate" => {
@@ -101,19 +102,22 @@ pub(super) fn transient(rng: &mut SeededRng, cluster: &Cluster) -> Value {
     let faulty_count = rng.random_range(0..=cluster.f);
     let mut script = faulty(rng, cluster, faulty_count, true);
     // Unverifiable requests can delay other clients for very long, though not forever.
-    script.extend(byzantine_client(rng, cluster).filter(|lie| lie["behaviour"] != "unverifiable"));
+    script.extend(
+        byzantine_client(rng, cluster)
+            .filter(|corruption| corruption["behaviour"] != "unverifiable"),
+    );
     for _ in 0..rng.random_range(0..6) {
         if rng.random_ratio(1, 3) {
             let node = rng.random_range(0..cluster.nodes);
-            let down = rng.random_range(0..cluster.end);
-            let up = rng.random_range(down + 1..=cluster.end);
-            script.push(json!({ "at_ms": down, "do": "crash", "node": node }));
-            script.push(json!({ "at_ms": up, "do": "restart", "node": node }));
+            let crash_ms = rng.random_range(0..cluster.end);
+            let restart_ms = rng.random_range(crash_ms + 1..=cluster.end);
+            script.push(json!({ "at_ms": crash_ms, "do": "crash", "node": node }));
+            script.push(json!({ "at_ms": restart_ms, "do": "restart", "node": node }));
         } else {
             let fault = lasting_fault(rng, cluster);
             let mut fault = at_random_time(rng, cluster, fault);
-            let begins = fault["at_ms"].as_u64().unwrap_or(0);
-            fault["until_ms"] = rng.random_range(begins + 1..=cluster.end + 1).into();
+            let start_ms = fault["at_ms"].as_u64().unwrap_or(0);
+            fault["until_ms"] = rng.random_range(start_ms + 1..=cluster.end + 1).into();
             script.push(fault);
         }
     }
@@ -123,8 +127,8 @@ pub(super) fn transient(rng: &mut SeededRng, cluster: &Cluster) -> Value {
 /// Generates a script with enough equivocating replicas to fill the intersection of two quorums, or
 /// one more. At least two replicas stay correct.
 pub(super) fn equivocators(rng: &mut SeededRng, cluster: &Cluster) -> Value {
-    let shared = cluster.quorums().overlap().unsigned_abs();
-    let equivocators = (shared + rng.random_range(0..2)).min(cluster.nodes - 2);
+    let overlap = cluster.quorums().overlap().unsigned_abs();
+    let equivocators = (overlap + rng.random_range(0..2)).min(cluster.nodes - 2);
     let byzantine_replica =
         |node| json!({ "do": "corrupt", "node": node, "behaviour": "two-faced" });
     (0..equivocators).map(byzantine_replica).collect()
@@ -134,13 +138,15 @@ pub(super) fn equivocators(rng: &mut SeededRng, cluster: &Cluster) -> Value {
 /// needs, and other faults that lose no state.
 pub(super) fn coalition(rng: &mut SeededRng, cluster: &Cluster) -> Value {
     let quorums = cluster.quorums();
-    let shared = quorums.overlap().unsigned_abs();
+    let overlap = quorums.overlap().unsigned_abs();
     let count = if rng.random_ratio(1, 6) {
         rng.random_range(0..=cluster.nodes)
     } else {
-        rng.random_range(shared..=shared.max(u64::from(quorums.quorum) - 1))
+        rng.random_range(overlap..=overlap.max(u64::from(quorums.quorum) - 1))
     };
     let traitors = some(rng, count, cluster.nodes);
+    // Divide the correct replicas into two sides. The first two replicas go to different sides, so
+    // that neither is empty.
     let mut sides = [Vec::new(), Vec::new()];
     let correct = (0..cluster.nodes).filter(|node| !traitors.contains(node));
     for (index, node) in correct.enumerate() {
@@ -158,8 +164,9 @@ pub(super) fn coalition(rng: &mut SeededRng, cluster: &Cluster) -> Value {
         camps(rng, cluster)
     };
     let mut script = Vec::new();
-    let of_view_change = pick(rng, &["hiding-view-change", "lying-new-view"]);
-    let shared_lie = pick(rng, &["two-faced", "two-faced", of_view_change]);
+    // Most traitors share one behaviour, and the others get a random behaviour.
+    let view_change_lie = pick(rng, &["hiding-view-change", "lying-new-view"]);
+    let shared_lie = pick(rng, &["two-faced", "two-faced", view_change_lie]);
     for node in traitors {
         let mut action = json!({ "do": "corrupt", "node": node, "behaviour": shared_lie });
         if shared_lie == "two-faced" {
@@ -171,20 +178,23 @@ pub(super) fn coalition(rng: &mut SeededRng, cluster: &Cluster) -> Value {
             byzantine_replica(rng, cluster, node, &camps)
         });
     }
-    if shared_lie == of_view_change {
+    if shared_lie == view_change_lie {
         silence_primaries(rng, cluster, &mut script);
     }
     // A side that is cut off from the primary changes the view, and may miss what the other side
     // commits.
     if is_split && rng.random_ratio(2, 3) {
-        let begins = rng.random_range(0..600);
-        script.push(json!({ "do": "partition", "groups": sides, "at_ms": begins,
-            "until_ms": rng.random_range(begins + 1..=2 * cluster.end) }));
+        let start_ms = rng.random_range(0..600);
+        script.push(
+            json!({ "do": "partition", "groups": sides, "at_ms": start_ms,
+            "until_ms": rng.random_range(start_ms + 1..=2 * cluster.end) }),
+        );
     }
+    // With `f: 0`, the further faults make no more replicas faulty.
     if rng.random_ratio(1, 2)
-        && let Value::Array(others) = any(rng, &Cluster { f: 0, ..*cluster })
+        && let Value::Array(other_faults) = any(rng, &Cluster { f: 0, ..*cluster })
     {
-        script.extend(others);
+        script.extend(other_faults);
     }
     script.into()
 }
@@ -235,12 +245,12 @@ fn byzantine_client(rng: &mut SeededRng, cluster: &Cluster) -> Option<Value> {
     let client = cluster.nodes + rng.random_range(0..cluster.clients);
     let applicable = cluster.spec.behaviours.iter().copied();
     let applicable: Vec<_> = applicable
-        .filter(|one| one.by != NodeFilter::Serving)
+        .filter(|behaviour_spec| behaviour_spec.by != NodeFilter::Serving)
         .collect();
     // Only a system with behaviours for clients lets them be Byzantine.
     if !applicable
         .iter()
-        .any(|one| one.by == NodeFilter::Requesting)
+        .any(|behaviour_spec| behaviour_spec.by == NodeFilter::Requesting)
     {
         return None;
     }
@@ -257,7 +267,7 @@ fn byzantine_replica(rng: &mut SeededRng, cluster: &Cluster, node: u64, camps: &
         .filter(|_| rng.random_ratio(1, 3));
     let applicable = cluster.spec.behaviours.iter().copied();
     let applicable: Vec<_> = applicable
-        .filter(|one| one.by != NodeFilter::Requesting)
+        .filter(|candidate| candidate.by != NodeFilter::Requesting)
         .collect();
     let behaviour = equivocation.unwrap_or_else(|| pick(rng, &applicable));
     corruption(rng, cluster, node, behaviour, camps)
@@ -294,9 +304,9 @@ fn corruption(
 /// Returns up to three random groups of replicas to equivocate between. Some replicas may be in no
 /// group.
 fn camps(rng: &mut SeededRng, cluster: &Cluster) -> Value {
-    let named = rng.random_range(1..=cluster.nodes);
+    let member_count = rng.random_range(1..=cluster.nodes);
     let mut groups = vec![Vec::new(); rng.random_range(2..=3)];
-    for node in some(rng, named, cluster.nodes) {
+    for node in some(rng, member_count, cluster.nodes) {
         let group = rng.random_range(0..groups.len());
         groups[group].push(node);
     }
@@ -315,16 +325,16 @@ fn at_random_time(rng: &mut SeededRng, cluster: &Cluster, mut fault: Value) -> V
 
 /// Returns a random non-Byzantine fault that lasts until it is healed.
 fn lasting_fault(rng: &mut SeededRng, cluster: &Cluster) -> Value {
-    let one = rng.random_range(0..cluster.total());
-    let other = rng.random_range(0..cluster.total());
+    let node = rng.random_range(0..cluster.total());
+    let peer = rng.random_range(0..cluster.total());
     let per_mille = rng.random_range(1..=1000);
     match rng.random_range(0..12) {
-        0 => json!({ "do": "silence", "node": one }),
-        11 => json!({ "do": "pause", "node": one }),
+        0 => json!({ "do": "silence", "node": node }),
+        11 => json!({ "do": "pause", "node": node }),
         9 => json!({ "do": "surge", "per_mille": rng.random_range(100..=5000) }),
-        10 => json!({ "do": "wear", "node": one, "mttf_ms": rng.random_range(200..=4000),
+        10 => json!({ "do": "wear", "node": node, "mttf_ms": rng.random_range(200..=4000),
             "mttr_ms": rng.random_range(1..=800) }),
-        1 => omission(rng, cluster, one),
+        1 => omission(rng, cluster, node),
         2 => json!({ "do": "omit", "per_mille": rng.random_range(1..=400) }),
         3 => {
             json!({ "do": "duplicate", "per_mille": per_mille, "within_ms": rng.random_range(0..500) })
@@ -332,11 +342,11 @@ fn lasting_fault(rng: &mut SeededRng, cluster: &Cluster) -> Value {
         4 => {
             json!({ "do": "reorder", "per_mille": per_mille, "spread_ms": rng.random_range(0..800) })
         }
-        5 => json!({ "do": "slow", "from": one, "extra_ms": rng.random_range(0..600),
+        5 => json!({ "do": "slow", "from": node, "extra_ms": rng.random_range(0..600),
             "spread_ms": rng.random_range(0..300), "tail": pick(rng, &["even", "exponential"]) }),
-        6 => json!({ "do": "drift", "node": one,
+        6 => json!({ "do": "drift", "node": node,
             "ppm": rng.random_range(-800_000..1_200_000) }),
-        7 => json!({ "do": "cut", "from": one, "to": other, "both": rng.random_ratio(1, 2),
+        7 => json!({ "do": "cut", "from": node, "to": peer, "both": rng.random_ratio(1, 2),
             "hold": rng.random_ratio(1, 3) }),
         _ => json!({ "do": "partition", "groups": groups(rng, cluster),
             "one_way": rng.random_ratio(1, 4), "hold": rng.random_ratio(1, 4) }),
@@ -359,9 +369,9 @@ fn omission(rng: &mut SeededRng, cluster: &Cluster, node: u64) -> Value {
 
 /// Returns up to three random groups of nodes for a partition. Some nodes may be in no group.
 fn groups(rng: &mut SeededRng, cluster: &Cluster) -> Value {
-    let named = rng.random_range(2..=cluster.total());
+    let member_count = rng.random_range(2..=cluster.total());
     let mut groups = vec![Vec::new(); rng.random_range(2..=3)];
-    for node in some(rng, named, cluster.total()) {
+    for node in some(rng, member_count, cluster.total()) {
         let group = rng.random_range(0..groups.len());
         groups[group].push(node);
     }
@@ -371,10 +381,10 @@ fn groups(rng: &mut SeededRng, cluster: &Cluster) -> Value {
 
 /// Adds actions that silence successive primaries, so that the view changes often.
 fn silence_primaries(rng: &mut SeededRng, cluster: &Cluster, script: &mut Vec<Value>) {
-    let step = rng.random_range(200..=1500);
+    let turn_ms = rng.random_range(200..=1500);
     for turn in 0..rng.random_range(1..=4) {
         let node = turn % cluster.nodes;
-        let at = turn * step;
-        script.push(json!({ "at_ms": at, "until_ms": at + step, "do": "silence", "node": node }));
+        let start_ms = turn * turn_ms;
+        script.push(json!({ "at_ms": start_ms, "until_ms": start_ms + turn_ms, "do": "silence", "node": node }));
     }
 }

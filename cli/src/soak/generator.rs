@@ -33,7 +33,7 @@ pub(super) fn scenario(plan: Plan, spec: &'static Spec, seed: u64) -> Scenario {
         }
         Plan::Beyond | Plan::Given => faults::equivocators(&mut rng, &cluster),
     };
-    // This choice is drawn last, so that it does not affect the scenarios of the other seeds.
+    // This random choice comes last, so that it does not affect the scenarios of the other seeds.
     if plan == Plan::Safety && has_optimizations(spec) && rng.random_ratio(1, 6) {
         interrupt_optimizations(&mut document, &cluster, &mut rng);
     }

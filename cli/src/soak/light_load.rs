@@ -24,10 +24,16 @@ const MAX_SLOWDOWN: u64 = 3;
 
 /// Checks `count` scenarios of these systems, starting at seed `from`, and returns the first
 /// failure, shrunk.
-pub(crate) fn search(of: &[&'static Spec], from: u64, count: u64, threads: u64) -> Option<Failure> {
-    let draw = |seed| scenario(of[(seed % of.len() as u64) as usize], seed);
+pub(crate) fn search(
+    specs: &[&'static Spec],
+    from: u64,
+    count: u64,
+    threads: u64,
+) -> Option<Failure> {
+    let generate = |seed| scenario(specs[(seed % specs.len() as u64) as usize], seed);
+    // Shrinking can make the load heavy, and such a scenario does not count as a failure.
     let check = |scenario: &Scenario| is_light(scenario).then(|| check(scenario))?;
-    first_failure(draw, check, from, count, threads)
+    first_failure(generate, check, from, count, threads)
 }
 
 /// Generates the scenario for a seed, for a system whose messages have sizes.
@@ -44,16 +50,17 @@ pub fn scenario(spec: &'static Spec, seed: u64) -> Scenario {
         .map(|(name, timeout)| (name, timeout.times(scale).ms()))
         .collect();
     // Repair traffic grows with the size of a request, so half of the scenarios have large ones.
-    let shortest = timeouts(&defaults)
+    let shortest_timeout = timeouts(&defaults)
         .map(|timeout| timeout.1)
         .min()
         .unwrap_or_default();
-    let most_ms = (shortest.0 / 2000).clamp(10, 200);
-    let least_ms = pick(&mut rng, &[5, most_ms * 3 / 4]);
+    // A `Span` counts microseconds, so this is half of the shortest timeout in milliseconds.
+    let max_sending_ms = (shortest_timeout.0 / 2000).clamp(10, 200);
+    let min_sending_ms = pick(&mut rng, &[5, max_sending_ms * 3 / 4]);
     loop {
         let nodes = pick(&mut rng, &[4, 5, 7, 10, 16]);
         let mbit = pick(&mut rng, &[2, 10, 100]);
-        let sending_ms = scale * rng.random_range(least_ms..=most_ms);
+        let sending_ms = scale * rng.random_range(min_sending_ms..=max_sending_ms);
         let mut workload = if rng.random_ratio(1, 3) {
             json!({ "arrivals": "even", "rate_per_s": rng.random_range(1..=20) })
         } else {
@@ -61,6 +68,8 @@ pub fn scenario(spec: &'static Spec, seed: u64) -> Scenario {
         };
         workload["requests"] = rng.random_range(40..=100).into();
         workload["concurrency"] = pick(&mut rng, &[1, 1, 2, 4]).into();
+        // Choose the size that takes `sending_ms` to send to all nodes. 1 Mbit/s carries 125 bytes
+        // per millisecond.
         workload["request_bytes"] = (sending_ms * mbit * 125 / nodes).max(2000).into();
         let (min, max) = pick(&mut rng, &[(5, 5), (2, 8), (20, 40)]);
         let document = json!({
@@ -69,9 +78,9 @@ pub fn scenario(spec: &'static Spec, seed: u64) -> Scenario {
             "bandwidth_mbit": mbit, "until_ms": scale * 1_000_000,
             "settings": settings, "workload": workload, "script": script(&mut rng, nodes, scale),
         });
-        let drawn = super::generator::parsed(&document);
-        if is_light(&drawn) {
-            return drawn;
+        let candidate = super::generator::parsed(&document);
+        if is_light(&candidate) {
+            return candidate;
         }
     }
 }
@@ -116,6 +125,7 @@ fn workload(scenario: &Scenario, name: &str) -> u64 {
 /// Returns the time that one uplink takes to send a request and a few votes to every server.
 fn sending_time(scenario: &Scenario) -> Span {
     let bytes = (workload(scenario, "request_bytes") + 4 * SIGNED) * u64::from(scenario.servers());
+    // The bandwidth in kbit/s equals bits per millisecond, and a `Span` counts microseconds.
     Span(bytes * 8000 / scenario.bandwidth_kbit().map_or(u64::MAX, u64::from))
 }
 
@@ -123,13 +133,14 @@ fn sending_time(scenario: &Scenario) -> Span {
 /// and those in flight must leave it well within any timeout. The requests must also be numerous
 /// and large enough to outweigh the fixed cost of a failover.
 fn is_light(scenario: &Scenario) -> bool {
-    let each = sending_time(scenario);
-    let in_flight = each.times(scenario.concurrency().into());
-    let fits = match scenario.workload.name("arrivals") {
+    let per_request = sending_time(scenario);
+    let in_flight = per_request.times(scenario.concurrency().into());
+    let has_spare_capacity = match scenario.workload.name("arrivals") {
         Some("closed") => scenario.workload.span("gap_ms") >= Some(in_flight.times(3)),
-        _ => each.times(3 * workload(scenario, "rate_per_s")) <= Span::from_ms(1000),
+        _ => per_request.times(3 * workload(scenario, "rate_per_s")) <= Span::from_ms(1000),
     };
-    fits && timeouts(scenario).all(|(_, timeout)| in_flight.times(2) <= timeout)
+    has_spare_capacity
+        && timeouts(scenario).all(|(_, timeout)| in_flight.times(2) <= timeout)
         && workload(scenario, "requests") >= 40
         && workload(scenario, "request_bytes") >= 2000
 }
@@ -143,10 +154,10 @@ fn serve(scenario: &Scenario, limit: Time) -> Result<(Span, u64), String> {
             return Err(waiting);
         }
         world.run_until(world.now() + Span::from_ms(1000), u64::MAX);
-        if let Some(broken) = world.properties().iter().find(|status| !status.holds()) {
+        if let Some(violated) = world.properties().iter().find(|status| !status.holds()) {
             return Err(format!(
                 "{}: {}",
-                broken.promise.name, broken.witnesses[0].says
+                violated.promise.name, violated.witnesses[0].says
             ));
         }
     }
@@ -169,31 +180,31 @@ fn compare(scenario: &Scenario) -> Result<(), String> {
     let mut fault_free = scenario.clone();
     unlimited.set_bandwidth_kbit(None);
     fault_free.script.clear();
-    let (time, _) = serve(&unlimited, scenario.until)
+    let (unlimited_time, _) = serve(&unlimited, scenario.until)
         .map_err(|failure| format!("with unlimited bandwidth, {failure}"))?;
     let sending = sending_time(scenario).times(workload(scenario, "requests"));
     // The fault may hit a leader in only one of the runs, and a client may try each server in turn.
-    let longest = timeouts(scenario)
+    let longest_timeout = timeouts(scenario)
         .map(|timeout| timeout.1)
         .max()
         .unwrap_or_default();
-    let failover = longest.times(scenario.servers().into());
-    let limit = Time::ZERO + (time + sending).times(MAX_SLOWDOWN) + failover;
-    let (_, needed) =
+    let failover = longest_timeout.times(scenario.servers().into());
+    let limit = Time::ZERO + (unlimited_time + sending).times(MAX_SLOWDOWN) + failover;
+    let (_, fault_free_bytes) =
         serve(&fault_free, limit).map_err(|failure| format!("without the fault, {failure}"))?;
     // Each server gets each request once, and a few votes from every server.
     let servers = u64::from(scenario.servers());
-    let each = servers * (workload(scenario, "request_bytes") + 4 * servers * SIGNED);
-    let ideal = each * workload(scenario, "requests");
-    if needed > MAX_BYTES * ideal {
+    let bytes_per_request = servers * (workload(scenario, "request_bytes") + 4 * servers * SIGNED);
+    let ideal = bytes_per_request * workload(scenario, "requests");
+    if fault_free_bytes > MAX_BYTES * ideal {
         return Err(format!(
-            "without the fault, {needed} bytes were sent where {ideal} suffice"
+            "without the fault, {fault_free_bytes} bytes were sent where {ideal} suffice"
         ));
     }
-    let (_, sent) = serve(scenario, limit)?;
-    if sent > MAX_BYTES * needed {
+    let (_, sent_bytes) = serve(scenario, limit)?;
+    if sent_bytes > MAX_BYTES * fault_free_bytes {
         Err(format!(
-            "{sent} bytes were sent, but {needed} without the fault"
+            "{sent_bytes} bytes were sent, but {fault_free_bytes} without the fault"
         ))
     } else {
         Ok(())

@@ -22,17 +22,17 @@ pub fn shrink(scenario: &Scenario, fails: impl Fn(&Scenario) -> bool) -> Scenari
 
 /// Returns the scenarios that are simpler than this one in exactly one respect.
 fn simpler(scenario: &Scenario) -> Vec<Scenario> {
-    let mut all = Vec::new();
+    let mut candidates = Vec::new();
     for index in 0..scenario.script.len() {
         let mut fewer = scenario.clone();
         fewer.script.remove(index);
-        all.push(fewer);
+        candidates.push(fewer);
     }
     let mut with = |change: &dyn Fn(&mut Scenario)| {
         let mut changed = scenario.clone();
         change(&mut changed);
         if changed != *scenario {
-            all.push(changed);
+            candidates.push(changed);
         }
     };
     let requests = scenario.workload.number("requests").unwrap_or(1);
@@ -62,5 +62,5 @@ fn simpler(scenario: &Scenario) -> Vec<Scenario> {
             }
         });
     }
-    all
+    candidates
 }

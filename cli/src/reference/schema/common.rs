@@ -24,7 +24,7 @@ const MAX_REGIONS: usize = 64;
 /// narrowed by each system.
 pub(super) fn top_level(specs: &[&'static Spec]) -> Properties {
     let defaults = Scenario::default().to_value();
-    let field = |(name, says): (&str, &str)| {
+    let field = |(name, description): (&str, &str)| {
         let defaulted = |schema| with_default(schema, defaults[name].clone());
         let schema = match name {
             "$schema" => json!({ "type": "string" }),
@@ -53,7 +53,7 @@ pub(super) fn top_level(specs: &[&'static Spec]) -> Properties {
             "notes" => notes(),
             _ => json!({}),
         };
-        (name.to_owned(), described(schema, says))
+        (name.to_owned(), described(schema, description))
     };
     MAIN_FIELDS
         .into_iter()
@@ -74,11 +74,11 @@ fn names() -> Value {
 }
 
 fn notes() -> Value {
-    let when = "When the note appears, in milliseconds of simulated time.";
+    let time_description = "When the note appears, in milliseconds of simulated time.";
     let pause = with_default(json!({ "type": "boolean" }), false);
     let caption = text(1, Note::MAX_CHARACTERS);
     let fields = properties([
-        ("at_ms", described(with_default(ms(), 0), when)),
+        ("at_ms", described(with_default(ms(), 0), time_description)),
         ("text", described(caption, "The text of the note.")),
         ("pause", described(pause, "Playback pauses at the note.")),
     ]);
@@ -97,9 +97,9 @@ fn latency() -> Value {
         let fields = model.fields.iter();
         let required = fields.clone().filter(|field| field.default.is_none());
         let required: Vec<&str> = required.map(|field| field.name).collect();
-        let mut all = properties([("model", true.into())]);
-        all.extend(fields.map(|field| (field.name.into(), latency_field(field))));
-        when("model", model.name, closed(all, &required))
+        let mut model_fields = properties([("model", true.into())]);
+        model_fields.extend(fields.map(|field| (field.name.into(), latency_field(field))));
+        when("model", model.name, closed(model_fields, &required))
     };
     schema["allOf"] = MODELS.iter().map(case).collect();
     let range = json!({ "type": "string", "pattern": r"^[0-9.]+ ?(m?s)?(\.\.[0-9.]+ ?(m?s)?)?$" });

@@ -28,7 +28,7 @@ pub(super) fn or_description(names: Value) -> Value {
 /// fields that the parameters stand for.
 pub(super) fn link_parameters(spec: &'static Spec, fields: &Value) -> Properties {
     let percentage = json!({ "type": "number", "minimum": 0, "maximum": 100 });
-    let mut all = properties([
+    let mut parameters = properties([
         ("preset", or_description(presets(spec))),
         (
             "loss",
@@ -58,22 +58,28 @@ pub(super) fn link_parameters(spec: &'static Spec, fields: &Value) -> Properties
             "A Byzantine behaviour for `f` servers. The clients, settings and faults that the behaviour needs are added too.",
         );
         let behaviour = described(names, "What the Byzantine nodes do.");
-        all.extend(properties([
+        parameters.extend(properties([
             ("f", nodes.clone()),
             ("traitors", nodes),
             ("behaviour", behaviour),
             ("attack", attack),
         ]));
     }
-    let own = spec
+    // Each remaining parameter stands for a scenario field, and takes that field's schema.
+    let parameter_names = spec
         .parameters
         .iter()
         .chain(spec.workload)
         .map(|parameter| parameter.name);
     let roles = spec.roles.iter().map(|role| role.plural);
     let words = top_level::ALL.iter().flat_map(|field| field.words).copied();
-    for name in own.chain(roles).chain(words).chain(["gap", "timeout"]) {
+    for name in parameter_names
+        .chain(roles)
+        .chain(words)
+        .chain(["gap", "timeout"])
+    {
         let schema = match field_of(name, spec) {
+            // A field that the system merely allows has its schema among the common properties.
             Some(("", key)) if fields[key] == true => {
                 json!({ "$ref": format!("#/properties/{key}") })
             }
@@ -81,7 +87,7 @@ pub(super) fn link_parameters(spec: &'static Spec, fields: &Value) -> Properties
             Some((section, key)) => fields[section]["properties"][key].clone(),
             None => continue,
         };
-        all.insert(name.into(), schema);
+        parameters.insert(name.into(), schema);
     }
-    all
+    parameters
 }

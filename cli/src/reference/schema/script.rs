@@ -15,13 +15,13 @@ use serde_json::{Value, json};
 /// Defines the schema `action`, which matches any action that one of these systems accepts.
 pub(super) fn define_actions(specs: &[&'static Spec], definitions: &mut Definitions) {
     let start = with_default(ms(), 0);
-    let says = "When the action happens, in milliseconds of simulated time.";
-    definitions.define("action.at_ms", described(start, says));
-    let says = "When the action ends, which must be later than at_ms. Default: never.";
-    definitions.define("action.until_ms", described(ms(), says));
-    let says = "If true, an action that names the leader waits until there is a leader, and an action whose node is removed moves to another node.";
+    let description = "When the action happens, in milliseconds of simulated time.";
+    definitions.define("action.at_ms", described(start, description));
+    let description = "When the action ends, which must be later than at_ms. Default: never.";
+    definitions.define("action.until_ms", described(ms(), description));
+    let description = "If true, an action that names the leader waits until there is a leader, and an action whose node is removed moves to another node.";
     let flag = with_default(json!({ "type": "boolean" }), false);
-    definitions.define("action.must_act", described(flag, says));
+    definitions.define("action.must_act", described(flag, description));
     let mut cases = Vec::new();
     for action in actions::known() {
         if let Some(spec) = specs.iter().find(|spec| (action.applies_to)(spec)) {
@@ -38,13 +38,17 @@ pub(super) fn define_actions(specs: &[&'static Spec], definitions: &mut Definiti
 fn shared_action(spec: &Spec, action: &Fault, definitions: &mut Definitions) -> Value {
     let name = format!("action.{}", action.name);
     let mut fields = fields(spec, &name, action.parameters, definitions);
-    let says = [t(action.description), note(action).unwrap_or_default()].join(" ");
-    fields.insert("do".into(), json!({ "description": says.trim_end() }));
+    let description = [t(action.description), note(action).unwrap_or_default()].join(" ");
+    fields.insert(
+        "do".into(),
+        json!({ "description": description.trim_end() }),
+    );
     fields.insert("at_ms".into(), reference("action.at_ms"));
     fields.insert(MUST_ACT.into(), reference("action.must_act"));
     if action.has_duration || action.name == "crash" {
         fields.insert("until_ms".into(), reference("action.until_ms"));
     }
+    // A behaviour adds its own fields to the action, so the object must stay open.
     let schema = if takes_behaviour(action) {
         open(fields, &required(action.parameters))
     } else {
@@ -98,27 +102,33 @@ fn fields(
 }
 
 fn required(parameters: &[Parameter]) -> Vec<&'static str> {
-    let those = parameters
+    let required = parameters
         .iter()
         .filter(|parameter| parameter.is_required());
-    those.map(|parameter| parameter.name).collect()
+    required.map(|parameter| parameter.name).collect()
 }
 
 /// Defines the schema of an action in one system's script, and returns a reference to it.
 pub(super) fn action(spec: &'static Spec, definitions: &mut Definitions) -> Value {
     let mut parts = vec![reference("action")];
+    // Add the fields of each behaviour to the actions that name a behaviour.
     for action in accepted(spec).filter(|action| takes_behaviour(action)) {
-        let case = |one: &&Behaviour| {
-            let schema = behaviour(spec, action, one, definitions);
-            when("behaviour", one.name, schema)
+        let case = |behaviour_spec: &&Behaviour| {
+            let schema = behaviour(spec, action, behaviour_spec, definitions);
+            when("behaviour", behaviour_spec.name, schema)
         };
         let cases: Value = spec.behaviours.iter().map(case).collect();
         parts.push(when("do", action.name, json!({ "allOf": cases })));
     }
+    // Forbid the fields that this system does not accept.
     for action in accepted(spec) {
-        let taken = accepted_fields(spec, action);
+        let accepted_parameters = accepted_fields(spec, action);
         let names = action.parameters.iter().map(|parameter| parameter.name);
-        let rejected = names.filter(|name| taken.iter().all(|parameter| parameter.name != *name));
+        let rejected = names.filter(|name| {
+            accepted_parameters
+                .iter()
+                .all(|parameter| parameter.name != *name)
+        });
         let rejected: Properties = rejected.map(|name| (name.into(), false.into())).collect();
         if !rejected.is_empty() {
             parts.push(when("do", action.name, open(rejected, &[])));
@@ -126,11 +136,14 @@ pub(super) fn action(spec: &'static Spec, definitions: &mut Definitions) -> Valu
     }
     // System-specific fields are matched by patterns, because an editor would suggest names from
     // `properties` in every action.
-    let of_behaviours = spec.behaviours.iter().flat_map(|one| one.parameters);
+    let behaviour_parameters = spec
+        .behaviours
+        .iter()
+        .flat_map(|behaviour_spec| behaviour_spec.parameters);
     let parameters = accepted(spec).flat_map(|action| action.parameters);
-    let own = parameters.chain(of_behaviours);
-    let own = own.filter(|parameter| depends_on_system(parameter));
-    let own = own.map(|parameter| {
+    let system_specific = parameters.chain(behaviour_parameters);
+    let system_specific = system_specific.filter(|parameter| depends_on_system(parameter));
+    let system_specific = system_specific.map(|parameter| {
         (
             format!("^{}$", parameter.name),
             types::accepted_values(spec, parameter),
@@ -138,20 +151,25 @@ pub(super) fn action(spec: &'static Spec, definitions: &mut Definitions) -> Valu
     });
     let offered = one_of(accepted(spec).map(|action| (action.name, t(action.title))));
     let mut schema = open(properties([("do", offered)]), &[]);
-    schema["patternProperties"] = own.collect::<Properties>().into();
+    schema["patternProperties"] = system_specific.collect::<Properties>().into();
     schema["allOf"] = parts.into();
     definitions.define(&format!("{}.action", spec.name), schema)
 }
 
 /// Returns the schema of a behaviour's fields, which stand beside the fields of the action that
 /// names the behaviour.
-fn behaviour(spec: &Spec, action: &Fault, one: &Behaviour, definitions: &mut Definitions) -> Value {
-    let name = format!("{}.behaviour.{}", spec.name, one.name);
-    let mut fields = fields(spec, &name, one.parameters, definitions);
-    let others = action.parameters.iter().map(|parameter| parameter.name);
-    let others = others.chain(["do", "at_ms", MUST_ACT]);
-    for other in others.chain(action.has_duration.then_some("until_ms")) {
-        fields.insert(other.into(), true.into());
+fn behaviour(
+    spec: &Spec,
+    action: &Fault,
+    behaviour: &Behaviour,
+    definitions: &mut Definitions,
+) -> Value {
+    let name = format!("{}.behaviour.{}", spec.name, behaviour.name);
+    let mut fields = fields(spec, &name, behaviour.parameters, definitions);
+    let action_fields = action.parameters.iter().map(|parameter| parameter.name);
+    let action_fields = action_fields.chain(["do", "at_ms", MUST_ACT]);
+    for action_field in action_fields.chain(action.has_duration.then_some("until_ms")) {
+        fields.insert(action_field.into(), true.into());
     }
-    definitions.share(&name, closed(fields, &required(one.parameters)))
+    definitions.share(&name, closed(fields, &required(behaviour.parameters)))
 }

@@ -159,7 +159,8 @@ pub(super) fn nullable(mut schema: Value) -> Value {
 /// description for each.
 pub(super) fn one_of<'a>(names: impl IntoIterator<Item = (&'a str, impl AsRef<str>)>) -> Value {
     let names = names.into_iter();
-    let names = names.map(|(name, says)| json!({ "const": name, "description": says.as_ref() }));
+    let names = names
+        .map(|(name, description)| json!({ "const": name, "description": description.as_ref() }));
     json!({ "oneOf": names.collect::<Value>() })
 }
 
