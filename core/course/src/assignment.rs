@@ -38,9 +38,9 @@ impl Learner {
     /// fit into a result code.
     #[must_use]
     pub fn new(name: &str, id: &str) -> Self {
-        let tidy = |text: &str, most: usize| {
+        let tidy = |text: &str, max_length: usize| {
             let words: Vec<&str> = text.split_whitespace().collect();
-            let kept: String = words.join(" ").chars().take(most).collect();
+            let kept: String = words.join(" ").chars().take(max_length).collect();
             kept.trim_end().to_owned()
         };
         let id = tidy(&id.replace(['[', ']'], " "), MAX_ID);
@@ -123,6 +123,8 @@ pub fn folded_id(id: &str) -> String {
 #[must_use]
 pub fn lacks_seed(progress: &Progress, step: &str) -> bool {
     let run = progress.steps.get(step).and_then(|step| step.run.as_ref());
+    // The result is false if no run is recorded, the step has no personal seed, or the run cannot
+    // be read.
     run.zip(progress.seed(step)).is_some_and(|(run, _)| {
         link::read_packed(run).is_ok_and(|run| {
             !run["seed"]

@@ -27,7 +27,7 @@ pub fn find(name: &str) -> Option<usize> {
     let number = number.and_then(|number| number.checked_sub(1));
     let by_name = || LISTED.iter().position(|chapter| chapter.name == name);
     number
-        .filter(|place| *place < LISTED.len())
+        .filter(|index| *index < LISTED.len())
         .or_else(by_name)
 }
 

@@ -77,9 +77,9 @@ impl Curriculum {
     pub fn reading_order(&self) -> Vec<usize> {
         let mut order: Vec<usize> = Vec::new();
         for (index, entry) in self.lessons.iter().enumerate() {
-            let place =
+            let insert_at =
                 order.partition_point(|placed| self.lessons[*placed].position <= entry.position);
-            order.insert(place, index);
+            order.insert(insert_at, index);
         }
         order
     }
@@ -156,6 +156,8 @@ enum Target {
 impl Outline {
     /// Parses a course file. Returns `None` if the front matter does not mark the text as a course.
     fn parse(text: &str) -> Result<Option<Self>, SourceError> {
+        // If the full parser fails, the basic parser may still show whether the text is a course.
+        // If both fail, the first error is reported.
         let document =
             markdown::read(text).or_else(|error| markdown::read_basic(text).map_err(|_| error))?;
         let mut blocks = document.blocks;
@@ -211,6 +213,7 @@ impl Outline {
                 _ => &[],
             };
             let targets: Vec<_> = items.iter().map(target).collect();
+            // A block without any link to a lesson is ordinary text.
             if targets.iter().all(Option::is_none) {
                 section.blocks.push((at, block));
                 continue;
@@ -219,6 +222,7 @@ impl Outline {
                 let refusal = t!(
                     "each item of this list must link to a .md file in the course's folder, or to a chapter"
                 );
+                // Only the first lesson of a section begins the part.
                 let part = part.take();
                 let target = target.ok_or_else(|| at.refuse(refusal))?;
                 self.listed.push(LessonLink { at, part, target });

@@ -54,8 +54,8 @@ impl Term {
     pub fn names(&self) -> impl Iterator<Item = &'static str> + use<> {
         let synonyms = [self.synonyms, t(self.synonyms)].into_iter();
         let synonyms = synonyms.flat_map(|list| list.split(',').map(str::trim));
-        let all = [self.name, t(self.name)].into_iter().chain(synonyms);
-        all.filter(|name| !name.is_empty())
+        let names = [self.name, t(self.name)].into_iter().chain(synonyms);
+        names.filter(|name| !name.is_empty())
     }
 }
 

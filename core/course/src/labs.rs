@@ -32,11 +32,13 @@ const MENDED_STARTERS: [(&str, &str, [u32; 2]); 1] = [("lab-bracha.program", "po
 /// who was given that starter must lose no marks for those runs.
 pub(crate) fn as_handed_out(step: &Rc<Step>, version: Option<&str>) -> Rc<Step> {
     let mut step = Rc::clone(step);
-    for (name, run, mended) in MENDED_STARTERS {
-        if step.name == name
-            && version.is_some_and(|version| crate::code::is_before(version, mended))
+    for (step_name, run_name, mended_in) in MENDED_STARTERS {
+        if step.name == step_name
+            && version.is_some_and(|version| crate::code::is_before(version, mended_in))
         {
-            Rc::make_mut(&mut step).runs.retain(|test| test.name != run);
+            Rc::make_mut(&mut step)
+                .runs
+                .retain(|test| test.name != run_name);
         }
     }
     step

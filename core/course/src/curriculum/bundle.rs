@@ -187,6 +187,7 @@ impl Bundle {
             );
             return Err(in_file(&self.main)(Problem::new("", message).into()));
         }
+        // A main file that is not a course is a single lesson.
         let Some(Outline { mut course, listed }) =
             Outline::parse(self.text()).map_err(in_file(&self.main))?
         else {
@@ -208,6 +209,8 @@ impl Bundle {
                 );
                 return Err(in_file(&self.main)(at.refuse(message)));
             }
+            // Lessons can be looked up by number, so a numeric identifier must be the lesson's own
+            // number.
             if entry
                 .lesson
                 .id
@@ -295,6 +298,7 @@ impl Bundle {
                 without_key(&self.files[&file], lesson.as_deref()).map_err(in_file(&file))?;
             copy.files.insert(file, text);
         }
+        // Check that the copy is valid, and then add only the images that it still uses.
         copy.open()?;
         for image in copy.missing_images() {
             copy.files
@@ -333,6 +337,7 @@ impl Bundle {
     /// Fails if the bundle is too large for a link.
     pub fn fragment(&self) -> Result<String, Problem> {
         let code = link::pack(&self.to_value());
+        // Reading the code back applies the same size limits as opening the link.
         match link::read_packed(&code) {
             Ok(_) => Ok(format!("{MARK}{code}")),
             Err(_) => Err(Problem::new(
@@ -387,12 +392,13 @@ fn alone(lesson: Lesson, file: &str) -> Curriculum {
 
 /// Returns all formatted texts of a lesson, including those of its steps.
 fn prose_of(lesson: &Lesson) -> Vec<&Prose> {
-    let own = [
+    let lesson_texts = [
         &lesson.introduction,
         &lesson.key_points,
         &lesson.instructor_notes,
     ];
-    own.into_iter()
+    lesson_texts
+        .into_iter()
         .chain(lesson.steps.iter().flat_map(|step| step.prose()))
         .collect()
 }

@@ -33,6 +33,7 @@ impl Route {
             let lesson = course.find(name)?;
             for number in item.rsplit_once(':')?.1.split(',') {
                 let index = number.trim().parse::<usize>().ok()?.checked_sub(1)?;
+                // This lookup only checks that the step exists.
                 course.lessons[lesson].lesson.steps.get(index)?;
                 steps.push((lesson, index));
             }
@@ -53,11 +54,11 @@ impl Route {
     /// the route itself. Returns `None` if the route skips that lesson.
     #[must_use]
     pub fn passed(&self, lesson: usize, step: usize) -> Option<usize> {
-        let first = self.steps.iter().position(|step| step.0 == lesson)?;
-        let own = self.steps[first..].iter();
+        let lesson_start = self.steps.iter().position(|step| step.0 == lesson)?;
+        let from_lesson_start = self.steps[lesson_start..].iter();
         Some(
-            first
-                + own
+            lesson_start
+                + from_lesson_start
                     .take_while(|stop| stop.0 == lesson && stop.1 <= step)
                     .count(),
         )
@@ -69,8 +70,9 @@ impl Route {
     pub fn minutes(&self, course: &Curriculum) -> usize {
         let seconds = self.steps.iter().map(|(index, _)| {
             let lesson = &course.lessons[*index].lesson;
-            lesson.minutes.map_or(0, |minute| minute as usize) * 60 / lesson.steps.len()
+            lesson.minutes.map_or(0, |minutes| minutes as usize) * 60 / lesson.steps.len()
         });
+        // 300 seconds are five minutes.
         seconds.sum::<usize>().div_ceil(300) * 5
     }
 }

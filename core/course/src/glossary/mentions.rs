@@ -51,16 +51,17 @@ impl Mentions {
     pub fn find(&self, text: &str) -> Vec<(Range<usize>, &'static Term)> {
         let words = words::placed(text);
         let mut found = Vec::<(_, &Term)>::new();
-        let mut rest = words.as_slice();
-        while !rest.is_empty() {
-            let mut lengths = (1..=MAX_WORDS.min(rest.len())).rev();
+        let mut remaining = words.as_slice();
+        while !remaining.is_empty() {
+            let mut lengths = (1..=MAX_WORDS.min(remaining.len())).rev();
             let longest =
-                lengths.find_map(|length| Some((length, self.at(text, &rest[..length])?)));
-            rest = &rest[longest.as_ref().map_or(1, |(length, _)| *length)..];
-            if let Some((_, (place, term))) = longest
+                lengths.find_map(|length| Some((length, self.at(text, &remaining[..length])?)));
+            // Skip past the name that was found, or else past one word.
+            remaining = &remaining[longest.as_ref().map_or(1, |(length, _)| *length)..];
+            if let Some((_, (range, term))) = longest
                 && found.iter().all(|(_, known)| known.id != term.id)
             {
-                found.push((place, term));
+                found.push((range, term));
             }
         }
         found
@@ -74,18 +75,18 @@ impl Mentions {
     ) -> Option<(Range<usize>, &'static Term)> {
         let key: Vec<&str> = words.iter().map(|(_, word)| word.as_str()).collect();
         let (name, term) = self.0.get(&key.join(" "))?;
-        let place = words.first()?.0.start..words.last()?.0.end;
-        let written = &text[place.clone()];
+        let range = words.first()?.0.start..words.last()?.0.end;
+        let written = &text[range.clone()];
         // A name with inner capitals must match in case: "CAP" and "PreVote" are terms, but "cap"
         // and "prevote" are other words. A name also never spans two sentences or clauses.
-        let has_case = name.chars().all(|letter| letter.is_ascii_alphabetic())
+        let is_case_sensitive = name.chars().all(|letter| letter.is_ascii_alphabetic())
             && name
                 .chars()
                 .skip(1)
                 .any(|letter| letter.is_ascii_uppercase());
-        let fits =
-            !written.contains(['.', ',', ':', ';']) && (!has_case || written.starts_with(name));
-        fits.then_some((place, term))
+        let fits = !written.contains(['.', ',', ':', ';'])
+            && (!is_case_sensitive || written.starts_with(name));
+        fits.then_some((range, term))
     }
 }
 
