@@ -64,7 +64,7 @@ pub const TEMPLATE: &str = include_str!("lesson/template.md");
 
 /// Makes the `id` in the text of a new lesson or course unique, by appending `random` to it.
 /// Students' work is stored under that identifier. The core has no source of randomness, so the
-/// caller draws the number.
+/// caller supplies the number.
 #[must_use]
 pub fn with_own_id(text: &str, random: u32) -> String {
     let line = text.lines().find(|line| line.starts_with("id: "));
@@ -397,16 +397,16 @@ impl Step {
     /// Returns all texts of the step: the question, the options with their replies, and the
     /// explanation.
     pub(super) fn prose(&self) -> Vec<&Prose> {
-        let mut all = vec![&self.question];
+        let mut texts = vec![&self.question];
         if let Task::Choice(options) = &self.task {
-            all.extend(
+            texts.extend(
                 options
                     .iter()
                     .flat_map(|option| [&option.text, &option.reply]),
             );
         }
-        all.push(&self.explanation);
-        all
+        texts.push(&self.explanation);
+        texts
     }
 }
 
@@ -443,22 +443,25 @@ impl Number {
     #[must_use]
     pub fn readings(&self, typed: &str) -> Vec<f64> {
         let typed = typed.trim().trim_end_matches(self.unit.as_str());
-        let signs = typed.chars().filter(|sign| !sign.is_whitespace());
-        let typed: String = signs
-            .map(|sign| if sign == '−' { '-' } else { sign })
+        let characters = typed.chars().filter(|character| !character.is_whitespace());
+        let typed: String = characters
+            .map(|character| if character == '−' { '-' } else { character })
             .collect();
-        let read = |group: char, point: char| {
-            let (whole, fraction) = typed.split_once(point).unwrap_or((&typed, ""));
-            let mut groups = whole.split(group);
-            let first = groups.next()?.trim_start_matches(['-', '+']);
-            let leads = (1..=3).contains(&first.len()) && !first.starts_with('0');
-            let grouped = groups.all(|digits| leads && digits.len() == 3);
-            let plain = match fraction {
-                "" => whole.replace(group, ""),
-                _ => format!("{}.{fraction}", whole.replace(group, "")),
+        // Digits count as grouped only if the first group has one to three digits without a leading
+        // zero, and every later group has three.
+        let read = |group_separator: char, decimal_separator: char| {
+            let (whole, fraction) = typed.split_once(decimal_separator).unwrap_or((&typed, ""));
+            let mut groups = whole.split(group_separator);
+            let first_group = groups.next()?.trim_start_matches(['-', '+']);
+            let can_start_grouping =
+                (1..=3).contains(&first_group.len()) && !first_group.starts_with('0');
+            let is_well_grouped = groups.all(|digits| can_start_grouping && digits.len() == 3);
+            let normalised = match fraction {
+                "" => whole.replace(group_separator, ""),
+                _ => format!("{}.{fraction}", whole.replace(group_separator, "")),
             };
-            let number: f64 = plain.parse().ok()?;
-            (grouped && number.is_finite()).then_some(number)
+            let number: f64 = normalised.parse().ok()?;
+            (is_well_grouped && number.is_finite()).then_some(number)
         };
         let mut readings: Vec<f64> = read(',', '.').into_iter().chain(read('.', ',')).collect();
         readings.dedup();

@@ -172,8 +172,9 @@ pub fn step(name: &str) -> Option<Rc<Step>> {
     source(chapter)?;
     let retired = || find(RETIRED, &format!("{RETIRED}.{name}"));
     let by_place = || {
-        let (_, named) = chapters::numbered_steps().find(|(numbered, _)| numbered == name)?;
-        find(chapter, &named)
+        let (_, current_name) =
+            chapters::numbered_steps().find(|(numbered, _)| numbered == name)?;
+        find(chapter, &current_name)
     };
     find(chapter, name).or_else(retired).or_else(by_place)
 }
@@ -183,8 +184,8 @@ pub fn step(name: &str) -> Option<Rc<Step>> {
 pub(crate) fn named_steps(lessons: &[Rc<Lesson>]) -> BTreeMap<String, Rc<Step>> {
     let retired = file(RETIRED).and_then(|text| Lesson::parse(text).ok());
     let prefix = format!("{RETIRED}.");
-    let all = retired.iter().chain(lessons.iter().map(Rc::as_ref));
-    let mut steps: BTreeMap<String, _> = all
+    let all_lessons = retired.iter().chain(lessons.iter().map(Rc::as_ref));
+    let mut steps: BTreeMap<String, _> = all_lessons
         .flat_map(|lesson| &lesson.steps)
         .map(|step| {
             (
@@ -205,8 +206,8 @@ pub(crate) fn named_steps(lessons: &[Rc<Lesson>]) -> BTreeMap<String, Rc<Step>> 
 #[must_use]
 pub fn was_numbered(name: &str) -> bool {
     let (id, number) = name.split_once('.').unwrap_or_default();
-    let had = |(chapter, steps): &(&str, usize)| {
+    let had_step = |(chapter, steps): &(&str, usize)| {
         *chapter == id && (1..=*steps).any(|step| number == step.to_string())
     };
-    NUMBERED.iter().any(had)
+    NUMBERED.iter().any(had_step)
 }

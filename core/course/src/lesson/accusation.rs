@@ -65,20 +65,21 @@ impl Accusation {
         cases: Option<Fragment>,
         run: &Run,
     ) -> Result<Self, SourceError> {
-        let mut all = vec![Case::parse(witnesses, run.clone())?];
+        let mut parsed_cases = vec![Case::parse(witnesses, run.clone())?];
         for entry in cases.map_or_else(Vec::new, Fragment::into_items) {
-            if all.len() > MAX_CASES {
+            if parsed_cases.len() > MAX_CASES {
                 return Err(entry.refuse(t!("has more than {most} entries", most = MAX_CASES)));
             }
             let at = entry.at();
             let mut changes = entry.object()?;
             let witnesses = changes.take("witnesses");
             let run = run.changed(changes);
-            all.push(match witnesses {
+            parsed_cases.push(match witnesses {
                 Some(witnesses) => Case::parse(witnesses, run)?,
+                // An entry without its own witnesses inherits those of the first case.
                 None => Case {
                     run,
-                    witnesses: all[0]
+                    witnesses: parsed_cases[0]
                         .witnesses
                         .iter()
                         .map(|witness| (witness.0, at))
@@ -87,7 +88,9 @@ impl Accusation {
                 },
             });
         }
-        Ok(Self { cases: all })
+        Ok(Self {
+            cases: parsed_cases,
+        })
     }
 
     /// Formats an answer as progress stores it: the nodes' numbers, as in `0 2`, or `cannot tell`.
@@ -122,7 +125,7 @@ impl Accusation {
         match self.cases.as_slice() {
             // Mix in the high bits, because the low bits of a personal seed depend only on the low
             // bits of the student's identifier.
-            [own, _, ..] if own.run.scenario()?.seed != seed => {
+            [written_case, _, ..] if written_case.run.scenario()?.seed != seed => {
                 Ok(((seed ^ seed >> 29) % self.cases.len() as u64) as usize)
             }
             _ => Ok(0),
@@ -142,8 +145,8 @@ impl Accusation {
         let case = self
             .cases
             .get(seed.map_or(Ok(0), |seed| self.case_of(seed))?);
-        let named = case.into_iter().flat_map(|case| &case.witnesses);
-        Ok(named.fold(0, |all, (node, _)| all | 1 << (node % 64)))
+        let witnesses = case.into_iter().flat_map(|case| &case.witnesses);
+        Ok(witnesses.fold(0, |bits, (node, _)| bits | 1 << (node % 64)))
     }
 
     /// Returns the errors in the entries of `cases` that can be found without running them.
@@ -176,13 +179,13 @@ impl Accusation {
         let servers = (0..scenario.servers()).map(NodeId);
         let byzantine: Vec<_> = servers.filter(|node| !correct.contains(*node)).collect();
         errors.extend(case.byzantine_witnesses(&byzantine));
-        let is_named = |node: &NodeId| {
+        let is_witness = |node: &NodeId| {
             case.witnesses.is_empty() || case.witnesses.iter().any(|witness| witness.0 == node.0)
         };
-        let pool: Servers = correct.iter().filter(is_named).collect();
+        let witnesses: Servers = correct.iter().filter(is_witness).collect();
         Ok(Some(Ruling {
-            witnesses: pool.iter().collect(),
-            culprits: audit.culprits(pool).iter().collect(),
+            witnesses: witnesses.iter().collect(),
+            culprits: audit.culprits(witnesses).iter().collect(),
             byzantine,
         }))
     }
@@ -195,10 +198,10 @@ impl Accusation {
         ruling: &Ruling,
     ) -> Option<(usize, SourceError)> {
         let servers = (0..scenario.servers()).map(NodeId);
-        let absent = servers.filter(|node| !ruling.witnesses.contains(node));
+        let without_log = servers.filter(|node| !ruling.witnesses.contains(node));
         let warning = if ruling.witnesses.is_empty() {
             t!("no correct server is among the witnesses, so there is no log to read")
-        } else if !ruling.culprits.is_empty() && absent.eq(ruling.culprits.iter().copied()) {
+        } else if !ruling.culprits.is_empty() && without_log.eq(ruling.culprits.iter().copied()) {
             t!(
                 "only the culprits hand in no log, which gives them away: name fewer witnesses, or add servers"
             )
@@ -259,15 +262,15 @@ impl Case {
 
     /// Returns an error for each witness that is in `byzantine`.
     fn byzantine_witnesses(&self, byzantine: &[NodeId]) -> Vec<SourceError> {
-        let named = self.witnesses.iter();
-        let wrong = named.filter(|(node, _)| byzantine.contains(&NodeId(*node)));
+        let witnesses = self.witnesses.iter();
+        let byzantine_ones = witnesses.filter(|(node, _)| byzantine.contains(&NodeId(*node)));
         let error = |(node, at): &(u16, Position)| {
             at.refuse(t!(
                 "node {node} is Byzantine in this run, so it hands in no log: name another witness",
                 node
             ))
         };
-        wrong.map(error).collect()
+        byzantine_ones.map(error).collect()
     }
 }
 
@@ -277,8 +280,9 @@ impl Ruling {
     #[must_use]
     pub fn accepts(&self, answer: &str) -> bool {
         Accusation::read(answer).is_some_and(|accused| {
-            let within =
-                |some: &[NodeId], all: &[NodeId]| some.iter().all(|node| all.contains(node));
+            let within = |subset: &[NodeId], superset: &[NodeId]| {
+                subset.iter().all(|node| superset.contains(node))
+            };
             within(&accused, &self.culprits) && within(&self.culprits, &accused)
         })
     }

@@ -107,7 +107,10 @@ pub fn lesson(lesson: &Lesson, seeds: u32) -> Vec<Diagnostic> {
         .cloned()
         .chain(super::formula::warnings(lesson))
         .map(Diagnostic::warning);
-    let steps = lesson.steps.iter().flat_map(|one| step(one, seeds));
+    let steps = lesson
+        .steps
+        .iter()
+        .flat_map(|lesson_step| step(lesson_step, seeds));
     warnings.chain(steps).collect()
 }
 
@@ -117,20 +120,22 @@ pub fn lesson(lesson: &Lesson, seeds: u32) -> Vec<Diagnostic> {
 pub fn step(step: &Rc<Step>, seeds: u32) -> Vec<Diagnostic> {
     let mut outcomes = Vec::new();
     let mut check = |seed| {
-        let keep = async |evaluation: &mut Evaluation| {
+        // The outcomes of a step that varies are collected, so that `variety` can compare the
+        // answers.
+        let keep_outcome = async |evaluation: &mut Evaluation| {
             outcomes.extend(step.varies.then(|| evaluation.finish().ok()).flatten());
         };
-        at_once(in_background(step, seed, keep))
+        at_once(in_background(step, seed, keep_outcome))
     };
-    let mut found = check(None);
+    let mut diagnostics = check(None);
     for seed in other_seeds(step, seeds) {
-        if found.iter().any(|diagnostic| diagnostic.is_error) {
-            return found;
+        if diagnostics.iter().any(|diagnostic| diagnostic.is_error) {
+            return diagnostics;
         }
-        found.extend(check(Some(seed)));
+        diagnostics.extend(check(Some(seed)));
     }
-    found.extend(variety(step, &outcomes));
-    found
+    diagnostics.extend(variety(step, &outcomes));
+    diagnostics
 }
 
 /// Returns whether the script's action at `index` is `wear`, the fault that causes random crashes.
@@ -153,25 +158,33 @@ pub fn variety(step: &Step, outcomes: &[Outcome]) -> Option<Diagnostic> {
     /// How many outcomes supply candidate answers, each of which is tested against all outcomes.
     const TRIED: usize = 100;
     // Whether the right answer for the first outcome would also be accepted for the second.
-    let serves = |one: &Outcome, other: &Outcome| match (&step.task, one.number, other.number) {
-        (Task::Number(number), Some(one), Some(other)) => number.accepts(&one.to_string(), other),
-        (Task::Choice(_), ..) => one.option == other.option,
-        (Task::Point(_), ..) => one.accepted_at == other.accepted_at,
+    let serves = |first: &Outcome, second: &Outcome| match (&step.task, first.number, second.number)
+    {
+        (Task::Number(number), Some(first), Some(second)) => {
+            number.accepts(&first.to_string(), second)
+        }
+        (Task::Choice(_), ..) => first.option == second.option,
+        (Task::Point(_), ..) => first.accepted_at == second.accepted_at,
         (Task::Accusation(_), ..) => {
-            let [one, other] =
-                [one, other].map(|outcome| outcome.ruling.as_ref().map(|ruling| &ruling.culprits));
-            one == other
+            let [first, second] = [first, second]
+                .map(|outcome| outcome.ruling.as_ref().map(|ruling| &ruling.culprits));
+            first == second
         }
         _ => false,
     };
-    let served = |one| outcomes.iter().filter(|other| serves(one, other)).count();
-    let count = outcomes.iter().take(TRIED).map(served).max()?;
-    let all = outcomes.len();
-    (step.varies && all >= FEWEST && count * 4 > all * 3).then(|| {
+    let served = |first| {
+        outcomes
+            .iter()
+            .filter(|second| serves(first, second))
+            .count()
+    };
+    let most_served = outcomes.iter().take(TRIED).map(served).max()?;
+    let seed_count = outcomes.len();
+    (step.varies && seed_count >= FEWEST && most_served * 4 > seed_count * 3).then(|| {
         Diagnostic::warning(step.at.refuse(t!(
             "the answer hardly varies: the same one is right with {count} of {all} seeds",
-            count,
-            all
+            count = most_served,
+            all = seed_count
         )))
     })
 }
@@ -180,8 +193,10 @@ pub fn variety(step: &Step, outcomes: &[Outcome]) -> Option<Diagnostic> {
 fn at_once(check: impl Future<Output = Vec<Diagnostic>>) -> Vec<Diagnostic> {
     let mut check = pin!(check);
     loop {
-        if let Poll::Ready(found) = check.as_mut().poll(&mut Context::from_waker(Waker::noop())) {
-            return found;
+        if let Poll::Ready(diagnostics) =
+            check.as_mut().poll(&mut Context::from_waker(Waker::noop()))
+        {
+            return diagnostics;
         }
     }
 }
@@ -311,14 +326,26 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
             .charts()
             .iter()
             .map(|chart| chart.name);
-        let shared = ["stage", "spacetime", "table", "failures"];
-        let path = (scenario.membership.clients() > 0).then_some("path");
-        let known: Vec<&str> = shared.into_iter().chain(path).chain(charts).collect();
+        let common_views = ["stage", "spacetime", "table", "failures"];
+        let path_view = (scenario.membership.clients() > 0).then_some("path");
+        let known_views: Vec<&str> = common_views
+            .into_iter()
+            .chain(path_view)
+            .chain(charts)
+            .collect();
         for view in step.start_view.iter().chain(&step.view) {
-            if !known.iter().chain(&VIEWS).any(|name| *name == view.name) {
-                self.fail(view.at.refuse(unknown(text!("view"), &view.name, &known)));
+            if !known_views
+                .iter()
+                .chain(&VIEWS)
+                .any(|name| *name == view.name)
+            {
+                self.fail(
+                    view.at
+                        .refuse(unknown(text!("view"), &view.name, &known_views)),
+                );
             }
         }
+        // The plot is checked only once, with the lesson's own seeds.
         let plot = step.plot.as_ref().filter(|_| self.seed.is_none());
         if let Some(error) = plot.and_then(|plot| plot.sweep().err()) {
             self.fail(error);
@@ -375,8 +402,8 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
         match &step.task {
             _ if step.withheld => {}
             Task::Choice(options) if step.varies => {
-                let decided = outcome.option.filter(|_| self.seed.is_none());
-                if let Some(option) = decided
+                let right_option = outcome.option.filter(|_| self.seed.is_none());
+                if let Some(option) = right_option
                     .map(|index| &options[index])
                     .filter(|option| !option.correct)
                 {
@@ -397,10 +424,11 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
                 }
             }
             Task::Number(number) => {
-                let fraction = outcome.number.is_some_and(|answer| {
+                // An answer with more than three decimal places needs a tolerance.
+                let has_many_decimals = outcome.number.is_some_and(|answer| {
                     (answer * 1000.0 - libm::round(answer * 1000.0)).abs() > 1e-6
                 });
-                if fraction && number.tolerance == Tolerance::Absolute(0.0) {
+                if has_many_decimals && number.tolerance == Tolerance::Absolute(0.0) {
                     self.fail(
                         number
                             .answer
@@ -451,7 +479,7 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
         }
         // The question is shown with the given run, and the explanation with the solution. So only
         // the question's placeholders need values here.
-        let asked = |error: &&SourceError| {
+        let is_in_question = |error: &&SourceError| {
             step.question
                 .placeholders()
                 .any(|placeholder| Some(placeholder.query.at()) == error.position)
@@ -459,17 +487,19 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
         before
             .missing
             .iter()
-            .filter(asked)
+            .filter(is_in_question)
             .for_each(|error| self.fail(error.clone()));
         let unchanged = self.attempt(given).await?;
         // If the goal allows no change, the learner only has to play the run.
-        let plays = !goal.is_lab() && !goal.allows_faults() && !goal.allows_settings();
-        if matches!(unchanged.verdict, Some(Verdict::Reached(_))) && !plays {
+        let is_play_only = !goal.is_lab() && !goal.allows_faults() && !goal.allows_settings();
+        if matches!(unchanged.verdict, Some(Verdict::Reached(_))) && !is_play_only {
             self.fail(at.refuse(t!("the run reaches this goal without any change")));
         }
         if goal.is_lab() && self.seed.is_none() {
             self.check_idle_programs(at, goal, given).await?;
         }
+        // Evaluate the author's solution. A goal that only needs playing is solved by the unchanged
+        // run.
         let (at, solved) = match (&goal.solution, step.solution()?) {
             (Some(run), Some(solution)) => {
                 if let Some(file) = goal.changed_given_file(given, &solution) {
@@ -482,7 +512,7 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
                 }
                 (run.at, self.attempt(&self.reseeded(solution)).await?)
             }
-            _ if plays => (at, unchanged),
+            _ if is_play_only => (at, unchanged),
             _ => {
                 self.warn(
                     at,

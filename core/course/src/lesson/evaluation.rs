@@ -209,6 +209,7 @@ impl Evaluation {
         let mut evaluation = Self::new(step, &scenarios);
         evaluation.attempted = true;
         evaluation.trials = goal.trials(attempt);
+        // The test runs are taken from the end of the list.
         evaluation.trials.reverse();
         if goal.is_tested() && evaluation.trials.is_empty() {
             evaluation.result = Some(Ok(Outcome {
@@ -306,11 +307,13 @@ impl Evaluation {
                 most = MAX_EVENTS
             )));
         }
+        // First play the step's own runs, in order.
         if let Some(world) = self.worlds.get_mut(self.finished) {
             let is_skipped = self.skips_unread && !is_read(&self.step, self.finished);
             self.finished += usize::from(is_skipped || run_slice(&mut **world));
             return Ok(None);
         }
+        // If no test run is left, the outcome can be computed.
         let (Some(goal), Some(scenario)) = (self.step.goal(), self.trials.last()) else {
             return outcome(&self.step, &self.worlds(), self.attempted).map(Some);
         };
@@ -368,9 +371,10 @@ pub(crate) fn outcome(
 ) -> Result<Outcome, SourceError> {
     let scope = scope(step, worlds)?;
     let mut outcome = Outcome::default();
-    let in_figures = scope.take_timed();
-    let shown = step.runs.iter().zip(worlds).filter(|(run, _)| !run.hidden);
-    let end = shown
+    let timed_by_figures = scope.take_timed();
+    // Find where playback starts and stops. Neither may lie after the end of the displayed runs.
+    let shown_runs = step.runs.iter().zip(worlds).filter(|(run, _)| !run.hidden);
+    let end = shown_runs
         .map(|(_, world)| world.now())
         .max()
         .unwrap_or(Time::ZERO);
@@ -378,6 +382,7 @@ pub(crate) fn outcome(
         .moment(&scope, step.start.as_ref())?
         .map_or(Time::ZERO, |moment| moment.0.min(end));
     let mut stop = step.stop.as_ref();
+    // In the plain layout, the result that applies may have its own stop.
     if let Some(screen) = step.screen() {
         outcome.result = screen.result(&scope)?;
         stop = (outcome
@@ -392,6 +397,7 @@ pub(crate) fn outcome(
     // Discard the events that were only read to find `start` and `stop`. They do not count as named
     // events.
     scope.take_timed();
+    // Compute the values of the placeholders and the exhibits, and note the events that they name.
     let result = outcome.result.map(|index| step.result_text(Some(index)));
     let texts = (result.as_ref()).map_or_else(|| step.prose(), |text| vec![&step.question, text]);
     for placeholder in texts.into_iter().flat_map(Prose::placeholders) {
@@ -399,12 +405,13 @@ pub(crate) fn outcome(
     }
     outcome.measure(&scope, step)?;
     let evidence = outcome.evidence.map(|moment| (moment.run, moment.at));
-    let named = in_figures
+    let named_events = timed_by_figures
         .into_iter()
         .chain(scope.take_timed())
         .chain(evidence);
-    let named = named.filter(|(run, _)| *run == 0 || Some(*run) == step.beside());
-    outcome.named_times = named.map(|(_, at)| at).collect();
+    let named_events = named_events.filter(|(run, _)| *run == 0 || Some(*run) == step.beside());
+    outcome.named_times = named_events.map(|(_, at)| at).collect();
+    // Check the author's claims, and then compute the answer for this type of task.
     for claim in &step.claims {
         outcome.refuted.extend(refutation(&scope, claim)?);
     }
@@ -431,8 +438,8 @@ pub(crate) fn outcome(
             })?;
             (outcome.accepted, outcome.accepted_at) = events.into_iter().unzip();
             if let Some(world) = worlds.first() {
-                let all = outcome.accepted.iter();
-                outcome.equivalent = all
+                let accepted = outcome.accepted.iter();
+                outcome.equivalent = accepted
                     .flat_map(|id| equivalents(world.event_log(), *id))
                     .collect();
             }
@@ -479,10 +486,10 @@ impl Outcome {
 
     /// Measures the step's exhibits.
     fn measure(&mut self, scope: &Scope<'_>, step: &Step) -> Result<(), SourceError> {
-        for wanted in &step.exhibits {
-            let exhibits = wanted.evaluate(scope, step.beside(), self.stop)?;
+        for exhibit_query in &step.exhibits {
+            let exhibits = exhibit_query.evaluate(scope, step.beside(), self.stop)?;
             if exhibits.iter().all(|exhibit| exhibit.value.is_none()) {
-                self.missing.push(no_value(&wanted.query));
+                self.missing.push(no_value(&exhibit_query.query));
             }
             self.exhibits.extend(exhibits);
         }
@@ -548,11 +555,11 @@ impl Goal {
     /// Returns the error for the goal's first false condition. Evaluates all conditions, so that an
     /// invalid condition never goes unnoticed.
     fn unmet(&self, scope: &Scope<'_>) -> Result<Option<SourceError>, SourceError> {
-        let all = self
+        let refutations = self
             .conditions
             .iter()
             .map(|condition| refutation(scope, condition));
-        Ok(all
+        Ok(refutations
             .collect::<Result<Vec<_>, _>>()?
             .into_iter()
             .flatten()
@@ -564,6 +571,7 @@ impl Goal {
     /// passed beforehand.
     fn verdict(&self, scope: &Scope<'_>) -> Result<Verdict, SourceError> {
         let stars = self.score.as_ref().map(|score| {
+            // A count without a value is scored as infinite.
             let count = scope.read(&score.count, Value::number)?;
             Ok::<_, SourceError>(score.stars_for(count.unwrap_or(f64::INFINITY)))
         });

@@ -88,8 +88,8 @@ impl ExhibitQuery {
             "label", "figure", "count", "nodes", "from", "to", "unit", "decimals",
         ])?;
         let parse = |field: Fragment| Query::parse(field.text()?, field.at());
-        let given = ["figure", "count", "nodes", "from", "to"].map(|key| fields.take(key));
-        let (kind, query) = match given {
+        let query_fields = ["figure", "count", "nodes", "from", "to"].map(|key| fields.take(key));
+        let (kind, query) = match query_fields {
             [Some(figure), None, None, None, None] => (ExhibitKind::Figure, figure),
             [None, Some(events), None, None, None] => (ExhibitKind::Count, events),
             [None, None, Some(events), None, None] => (ExhibitKind::Nodes, events),
@@ -129,13 +129,14 @@ impl ExhibitQuery {
         beside: Option<usize>,
         stop: Time,
     ) -> Result<Vec<Exhibit>, SourceError> {
-        let mut all = vec![self.measure(scope, 0, stop)?];
-        if let Some(run) = beside.filter(|_| all[0].run == Some(0)) {
-            all.extend(
+        let mut exhibits = vec![self.measure(scope, 0, stop)?];
+        if let Some(run) = beside.filter(|_| exhibits[0].run == Some(0)) {
+            // Keep the second measurement only if it has read the second run.
+            exhibits.extend(
                 Some(self.measure(scope, run, stop)?).filter(|exhibit| exhibit.run == beside),
             );
         }
-        Ok(all)
+        Ok(exhibits)
     }
 
     /// Measures the exhibit with `run` as the default run of its queries, and records which runs
@@ -163,6 +164,7 @@ impl ExhibitQuery {
     }
 
     fn number(&self, number: Option<f64>) -> Exhibit {
+        // Adding 0.0 turns a negative zero into a positive one.
         let text = |number: f64| {
             self.decimals.map_or_else(
                 || Figures::number(number),
@@ -197,7 +199,7 @@ impl ExhibitQuery {
             EventKind::Sent { to, .. } => to.copies(),
             _ => 1,
         };
-        let value = match self.kind {
+        let counted = match self.kind {
             ExhibitKind::Nodes => Exhibit {
                 value: Some(node_names(world, events)),
                 ..Exhibit::default()
@@ -207,7 +209,7 @@ impl ExhibitQuery {
         Exhibit {
             events: highlighted(world, events),
             last: events.last().map_or(Time::ZERO, |event| event.at),
-            ..value
+            ..counted
         }
     }
 
@@ -226,8 +228,8 @@ impl ExhibitQuery {
             })
         };
         let (run, starts) = select(&self.query)?;
-        let (other, ends) = select(end)?;
-        if run != other {
+        let (end_run, ends) = select(end)?;
+        if run != end_run {
             return Err(end.refuse(t!("both ends of an interval must be in the same run")));
         }
         let Some(&from) = starts.first() else {
@@ -240,15 +242,15 @@ impl ExhibitQuery {
         if to.is_none() && !ends.is_empty() {
             return Err(end.refuse(t!("the interval ends before it starts")));
         }
-        let last = to.map_or(stop.max(from.at), |event| event.at);
-        let length = self.number(Some(last.since(from.at).ms()));
-        let sign = if to.is_some() { "" } else { "> " };
+        let end_time = to.map_or(stop.max(from.at), |event| event.at);
+        let length = self.number(Some(end_time.since(from.at).ms()));
+        let prefix = if to.is_some() { "" } else { "> " };
         Ok(Exhibit {
             run: Some(run),
-            value: length.value.map(|text| format!("{sign}{text}")),
+            value: length.value.map(|text| format!("{prefix}{text}")),
             events: [from].into_iter().chain(to).cloned().collect(),
-            interval: Some((from.at, last)),
-            last,
+            interval: Some((from.at, end_time)),
+            last: end_time,
             ..length
         })
     }
@@ -277,11 +279,11 @@ fn node_names(world: &dyn World, events: &[&Event]) -> String {
 /// each recipient. Returns none if there would be too many.
 fn highlighted(world: &dyn World, events: &[&Event]) -> Vec<Event> {
     let mut messages = BTreeSet::new();
-    let mut others = BTreeSet::new();
+    let mut other_events = BTreeSet::new();
     for event in events {
         match event.kind {
             EventKind::Sent { message, .. } => messages.insert(message.0),
-            _ => others.insert(event.id),
+            _ => other_events.insert(event.id),
         };
     }
     let is_selected = |event: &&Event| match &event.kind {
@@ -290,13 +292,13 @@ fn highlighted(world: &dyn World, events: &[&Event]) -> Vec<Event> {
         {
             true
         }
-        _ => others.contains(&event.id),
+        _ => other_events.contains(&event.id),
     };
     let selected = finding::events(world).iter().filter(is_selected);
-    let all: Vec<Event> = selected.take(MAX_HIGHLIGHTED + 1).cloned().collect();
-    if all.len() > MAX_HIGHLIGHTED {
+    let first_selected: Vec<Event> = selected.take(MAX_HIGHLIGHTED + 1).cloned().collect();
+    if first_selected.len() > MAX_HIGHLIGHTED {
         Vec::new()
     } else {
-        all
+        first_selected
     }
 }

@@ -38,12 +38,12 @@ pub fn step_fingerprint(step: &Step, progress: &Progress) -> Result<String, Sour
 
 /// Extends the fingerprint of a step's setup with the question's text. The heading counts too if it
 /// is the only text or is itself a question.
-fn with_question(step: &Step, mut asked: String) -> String {
+fn with_question(step: &Step, mut hashed_text: String) -> String {
     if step.question.is_empty() || step.title.contains('?') {
-        write_words(&step.heading.0, &mut asked);
+        write_words(&step.heading.0, &mut hashed_text);
     }
-    write_words(&step.question.0, &mut asked);
-    digest(PREFIX, &asked)
+    write_words(&step.question.0, &mut hashed_text);
+    digest(PREFIX, &hashed_text)
 }
 
 /// Appends the text of `nodes` to `words`, without formatting, white space and footnotes, which may
@@ -53,7 +53,7 @@ fn write_words(nodes: &[Node], words: &mut String) {
         match node {
             Node::Text(text) => words.extend(text.split_whitespace()),
             Node::Placeholder(placeholder) => {
-                words.extend(placeholder.query.text().split_whitespace())
+                words.extend(placeholder.query.text().split_whitespace());
             }
             Node::Element(Tag::Footnote(_) | Tag::FootnoteMark(_), _) => {}
             Node::Element(_, content) => write_words(content, words),
@@ -90,15 +90,17 @@ fn of_runs(
         .filter(|(_, run)| is_given(run))
         .map(|(scenario, _)| scenario.unannotated().canonical())
         .collect();
-    let offered: Value = match &step.task {
+    let answer_options: Value = match &step.task {
         Task::Choice(options) => {
             let texts = options.iter().map(|option| {
+                // The queries are appended, because the text is written without the values of its
+                // placeholders.
                 let queries = option
                     .text
                     .placeholders()
                     .map(|placeholder| placeholder.query.text());
-                queries.fold(option.text.plain(&Figures::default()), |all, query| {
-                    all + query
+                queries.fold(option.text.plain(&Figures::default()), |text, query| {
+                    text + query
                 })
             });
             texts.collect()
@@ -107,7 +109,7 @@ fn of_runs(
         Task::Accusation(accusation) => accusation.witnesses(seed)?.into(),
         _ => Value::Null,
     };
-    let setup = json!([step.task.name(), runs, offered]);
+    let setup = json!([step.task.name(), runs, answer_options]);
     Ok(digest(SETUP_PREFIX, &setup.to_string()))
 }
 
@@ -134,8 +136,10 @@ pub fn recorded(record: &Record) -> Option<String> {
 /// # Errors
 /// Fails as [`Step::scenarios`] does.
 pub(crate) fn has_changed(step: &Step, progress: &Progress) -> Result<bool, SourceError> {
-    let then = progress.steps.get(&step.name).and_then(recorded);
-    then.map_or(Ok(false), |then| Ok(!matches(step, progress, &then)?))
+    let recorded_fingerprint = progress.steps.get(&step.name).and_then(recorded);
+    recorded_fingerprint.map_or(Ok(false), |recorded_fingerprint| {
+        Ok(!matches(step, progress, &recorded_fingerprint)?)
+    })
 }
 
 /// Returns whether a fingerprint, in either form, belongs to the step or to the step in the
@@ -169,8 +173,8 @@ pub fn kept_apart(progress: &Progress, step: &str) -> Vec<String> {
 
 /// Moves a step's answer to the name `STEP@FINGERPRINT`, if the answer has a fingerprint.
 pub fn set_apart(progress: &mut Progress, step: &str) {
-    if let Some(asked) = progress.steps.get(step).and_then(recorded) {
-        progress.move_answer(step, &format!("{step}{JOINT}{asked}"));
+    if let Some(fingerprint) = progress.steps.get(step).and_then(recorded) {
+        progress.move_answer(step, &format!("{step}{JOINT}{fingerprint}"));
     }
 }
 

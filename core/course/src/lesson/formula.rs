@@ -71,8 +71,8 @@ fn known(names: &'static str, name: &str) -> Option<&'static str> {
 /// Returns whether the library might panic by splitting a multi-byte character where it expects a
 /// colour or a number of columns.
 fn may_panic(latex: &str) -> bool {
-    let mut colours = latex.split('#').skip(1);
-    colours.any(|rest| !rest.bytes().take(6).all(|byte| byte.is_ascii()))
+    let mut after_number_signs = latex.split('#').skip(1);
+    after_number_signs.any(|rest| !rest.bytes().take(6).all(|byte| byte.is_ascii()))
         || !latex.is_ascii() && (latex.contains("alignat") || latex.contains("alignedat"))
 }
 
@@ -92,10 +92,13 @@ fn unknown(command: &str) -> String {
 /// Explains why the library rejected a formula. Names the unknown command or environment if there
 /// is one, and otherwise uses the first line of the library's `error`.
 fn reason(latex: &str, error: &str) -> String {
-    let fails_with = |alone: &String, words: &str| {
+    // The culprit is a command or environment that gives the same kind of error when it is parsed
+    // on its own.
+    let fails_with = |snippet: &String, phrase: &str| {
         let storage = Storage::new();
-        let first = Parser::new(alone, &storage).find_map(Result::err);
-        error.contains(words) && first.is_some_and(|failure| failure.to_string().contains(words))
+        let first_error = Parser::new(snippet, &storage).find_map(Result::err);
+        error.contains(phrase)
+            && first_error.is_some_and(|failure| failure.to_string().contains(phrase))
     };
     let mut commands = rewrite::commands(latex).map(|name| format!("\\{name}"));
     let environments = latex.split("\\begin").skip(1);
@@ -107,9 +110,9 @@ fn reason(latex: &str, error: &str) -> String {
         .or_else(|| {
             environments.find(|environment| fails_with(environment, "mathematical environment"))
         });
-    let first = error.lines().next().unwrap_or_default();
+    let first_error = error.lines().next().unwrap_or_default();
     culprit.map_or_else(
-        || first.replace("parsing error: ", ""),
+        || first_error.replace("parsing error: ", ""),
         |command| unknown(&command),
     )
 }
@@ -143,6 +146,8 @@ fn markup(latex: &str, display: bool) -> Result<String, String> {
     let latex = rewrite::formula(latex);
     let storage = Storage::new();
     let mut events = events(&latex, &storage)?;
+    // The events only borrow their texts, so the rewritten texts are collected first and then
+    // substituted.
     let mut texts = Vec::new();
     for text in events.iter_mut().filter_map(text_in) {
         texts.push(rewrite::text(text).map_err(|command| unknown(&command))?);
@@ -181,6 +186,7 @@ fn markup(latex: &str, display: bool) -> Result<String, String> {
         .replace("<\u{338}", "≮")
         .replace(rewrite::SPACE, "\u{a0}")
         .replace("&nbsp;", "\u{a0}");
+    // Limit the nesting before the markup is parsed.
     let mut depth = 0_usize;
     for tag in markup.split('<').filter(|tag| !tag.ends_with(" />")) {
         depth = if tag.starts_with('/') {

@@ -38,13 +38,16 @@ impl Goal {
             .iter()
             .filter(|file| !self.is_given(&file.0))
         {
-            match files.iter_mut().find(|known| known.0 == file.0) {
-                Some(known) => known.1.clone_from(&file.1),
+            match files.iter_mut().find(|existing| existing.0 == file.0) {
+                Some(existing) => existing.1.clone_from(&file.1),
                 None => files.push(file.clone()),
             }
         }
-        let is_fixed = self.is_given(starter.main()) || self.is_given(attempt.main());
-        Code::new(if is_fixed { starter } else { attempt }.main(), files)
+        let uses_starter_main = self.is_given(starter.main()) || self.is_given(attempt.main());
+        Code::new(
+            if uses_starter_main { starter } else { attempt }.main(),
+            files,
+        )
     }
 
     /// Returns the name of a given file whose text in `attempt` differs from its text in the
@@ -79,7 +82,7 @@ impl Goal {
         {
             return Err(unknown(text!("file"), name, &names));
         }
-        let own = names.into_iter().find(|name| !self.is_given(name));
-        own.ok_or_else(|| t!("every file is given, so students have none to write").into())
+        let not_given = names.into_iter().find(|name| !self.is_given(name));
+        not_given.ok_or_else(|| t!("every file is given, so students have none to write").into())
     }
 }

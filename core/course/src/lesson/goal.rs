@@ -83,8 +83,11 @@ pub(super) enum Test {
 impl Score {
     /// Returns the number of stars, from one to three, that a solution with this count earns.
     pub(super) fn stars_for(&self, count: f64) -> u8 {
-        let within = self.stars.iter().filter(|most| count <= f64::from(**most));
-        1 + within.count() as u8
+        let limits_met = self
+            .stars
+            .iter()
+            .filter(|limit| count <= f64::from(**limit));
+        1 + limits_met.count() as u8
     }
 }
 
@@ -92,20 +95,21 @@ impl Goal {
     /// Returns whether the learner may inject faults.
     #[must_use]
     pub fn allows_faults(&self) -> bool {
-        let adds = |change: &Allowed| {
+        let adds_faults = |change: &Allowed| {
             matches!(
                 change,
                 Allowed::Faults | Allowed::Fault(_) | Allowed::Script
             )
         };
-        self.allowed.iter().any(adds)
+        self.allowed.iter().any(adds_faults)
     }
 
     /// Returns whether the learner may change settings.
     #[must_use]
     pub fn allows_settings(&self) -> bool {
-        let sets = |change: &Allowed| matches!(change, Allowed::Settings | Allowed::Field(_));
-        self.allowed.iter().any(sets)
+        let changes_settings =
+            |change: &Allowed| matches!(change, Allowed::Settings | Allowed::Field(_));
+        self.allowed.iter().any(changes_settings)
     }
 
     /// Returns the paths of the fields that the learner may change, such as `settings.r` or `cast`.
@@ -170,6 +174,7 @@ impl Goal {
                 t!("A setting was changed that this goal does not let you change.").into(),
             );
         }
+        // The script is not checked if the tests replace it, or if the learner may rewrite it.
         if self.is_tested() || self.allowed.contains(&Allowed::Script) {
             return None;
         }
@@ -264,11 +269,12 @@ fn added_actions<'a>(given: &Scenario, attempt: &'a Scenario) -> Option<Vec<&'a 
     if given.membership.has_sizes_of(&attempt.membership) {
         return beyond(&given.script);
     }
-    let mut with_attack = given.clone();
+    // The size differs, so try each way in which the given script may have been adapted to it.
+    let mut resized_by_role = given.clone();
     for role in 0..given.spec.roles.len() {
-        with_attack = with_count(&with_attack, role, attempt.membership.count(role));
+        resized_by_role = with_count(&resized_by_role, role, attempt.membership.count(role));
     }
-    beyond(&with_attack.script)
+    beyond(&resized_by_role.script)
         .or_else(|| beyond(&resized(given, attempt.membership, &[]).0.script))
         .or_else(|| beyond(&given.script))
 }
@@ -278,14 +284,14 @@ fn remove(document: &mut Value, path: &str) {
     let Some(fields) = document.as_object_mut() else {
         return;
     };
-    let Some((first, rest)) = path.split_once('.') else {
+    let Some((head, rest)) = path.split_once('.') else {
         fields.remove(path);
         return;
     };
-    if let Some(inner) = fields.get_mut(first) {
+    if let Some(inner) = fields.get_mut(head) {
         remove(inner, rest);
         if inner.as_object().is_some_and(serde_json::Map::is_empty) {
-            fields.remove(first);
+            fields.remove(head);
         }
     }
 }
@@ -303,10 +309,11 @@ impl Test {
         let crash = |node: u16| json!({"do": "crash", "node": node});
         let servers = set_up.servers();
         match self {
+            // The limits allow at most 20 single crashes, 36 pairs and 63 partitions.
             Self::Crash => (0..servers.min(20)).map(|node| vec![crash(node)]).collect(),
             Self::PairOfCrashes => {
-                let pairs =
-                    (0..servers.min(9)).flat_map(|one| (0..one).map(move |other| [other, one]));
+                let pairs = (0..servers.min(9))
+                    .flat_map(|higher| (0..higher).map(move |lower| [lower, higher]));
                 pairs.map(|pair| pair.map(crash).into()).collect()
             }
             Self::Partition => {
@@ -316,6 +323,8 @@ impl Test {
                 let partition = |sides: u16| {
                     let mut groups = [Vec::new(), Vec::new()];
                     for node in 0..set_up.total_nodes() {
+                        // Clients alternate between the groups. All servers from `varied` on read a
+                        // bit that is zero.
                         let side = match node.checked_sub(servers) {
                             Some(client) => client % 2,
                             None => sides >> node.min(varied) & 1,

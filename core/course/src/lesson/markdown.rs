@@ -81,6 +81,7 @@ impl Heading {
         let mut nodes = self.text.nodes().into_iter();
         while let Some(node) = nodes.next() {
             flat.push(match node {
+                // In this flat list, a formula's text is the next node.
                 Node::Element(Tag::Formula | Tag::DisplayFormula, _) => {
                     Node::Element(Tag::Formula, nodes.next().into_iter().cloned().collect())
                 }
@@ -101,8 +102,8 @@ impl Heading {
     /// without regard to case or a final colon.
     pub(crate) fn is(&self, class: &str, titles: &[&str]) -> bool {
         let title = self.name();
-        let named = |known: &&str| known.eq_ignore_ascii_case(title.trim_end_matches(':'));
-        self.classes.iter().any(|known| known == class) || titles.iter().any(named)
+        let matches_title = |known: &&str| known.eq_ignore_ascii_case(title.trim_end_matches(':'));
+        self.classes.iter().any(|known| known == class) || titles.iter().any(matches_title)
     }
 }
 
@@ -147,12 +148,12 @@ fn read_with(text: &str, options: Options) -> Result<Document, SourceError> {
         let message = t!("has more than {most} lines", most = MAX_LINES);
         return Err(Problem::new("", message).into());
     }
-    let starts = text.match_indices('\n').map(|(offset, _)| offset + 1);
+    let line_starts = text.match_indices('\n').map(|(offset, _)| offset + 1);
     let (masked, in_titles) = dollars::masked(text, options);
     let mut reader = MarkdownReader {
         text,
         masked: &masked,
-        lines: std::iter::once(0).chain(starts).collect(),
+        lines: std::iter::once(0).chain(line_starts).collect(),
         events: Parser::new_ext(&masked, options)
             .into_offset_iter()
             .peekable(),
@@ -167,9 +168,10 @@ fn read_with(text: &str, options: Options) -> Result<Document, SourceError> {
         let at = reader.position(range.start);
         blocks.extend(reader.block(event, range)?.map(|block| (at, block)));
     }
-    let plain =
+    // Add the warnings about formulas in the title, suspicious Markdown and footnotes.
+    let title_warning =
         t!("the main title is plain text, so this formula is not typeset: write it in Unicode");
-    let in_titles = in_titles.into_iter().map(|offset| (offset, plain));
+    let in_titles = in_titles.into_iter().map(|offset| (offset, title_warning));
     for (offset, message) in in_titles.chain(lint::warnings(&masked, options)) {
         reader
             .warnings
@@ -207,9 +209,9 @@ impl<'a> MarkdownReader<'a> {
     fn position(&self, offset: usize) -> Position {
         const COUNTED: usize = 500;
         let line = self.lines.partition_point(|start| *start <= offset);
-        let before = &self.text[self.lines[line - 1]..offset];
-        let column = match before.len() {
-            ..COUNTED => before.chars().count() + 1,
+        let line_start = &self.text[self.lines[line - 1]..offset];
+        let column = match line_start.len() {
+            ..COUNTED => line_start.chars().count() + 1,
             length => length + 1,
         };
         Position::new(line, column)
@@ -234,6 +236,8 @@ impl<'a> MarkdownReader<'a> {
                 self.in_title = level <= cmark::HeadingLevel::H2;
                 let text = Prose(self.content(1)?);
                 self.in_title = false;
+                // The library reads any final braces as attributes. Braces that hold bare words,
+                // and no identifier or class, are restored as text.
                 let has_words = attrs
                     .iter()
                     .any(|(key, value)| value.is_none() && &**key != "-");
@@ -253,7 +257,7 @@ impl<'a> MarkdownReader<'a> {
     }
 
     /// Reads a top-level list, whose items are options if they have check boxes.
-    fn list(&mut self, first: Option<u64>) -> Result<Block, SourceError> {
+    fn list(&mut self, first_number: Option<u64>) -> Result<Block, SourceError> {
         let mut items = Vec::new();
         while let Some((Event::Start(_), range)) = self.events.next() {
             self.marker = None;
@@ -263,7 +267,7 @@ impl<'a> MarkdownReader<'a> {
         if items.iter().all(|(_, marker, _)| marker.is_none()) {
             let item = |(_, _, content)| Node::Element(Tag::Item, content);
             let items = items.into_iter().map(item).collect();
-            return Ok(Block::Prose(Node::Element(Tag::List(first), items)));
+            return Ok(Block::Prose(Node::Element(Tag::List(first_number), items)));
         }
         let options = items.into_iter().map(|(at, marker, content)| {
             let unmarked =
@@ -287,6 +291,8 @@ impl<'a> MarkdownReader<'a> {
     /// brace replaced by [`ESCAPED_BRACE`].
     fn piece(&self, text: &str, range: Range<usize>) -> String {
         let before = &self.text[..range.start];
+        // If the event's text is a plain copy of the masked source, the original source has the
+        // same text with its dollar signs.
         let text = if *text == self.masked[range.clone()] {
             &self.text[range]
         } else {
@@ -409,11 +415,13 @@ impl<'a> MarkdownReader<'a> {
     /// the HTML is not rendered.
     fn html(&mut self, html: &str, at: Position) -> Option<String> {
         let mut parts = html.split("<!--");
-        let first = parts.next().unwrap_or_default();
+        let before_comments = parts.next().unwrap_or_default();
         let after_comments = parts.filter_map(|part| Some(part.split_once("-->")?.1));
-        let text: String = std::iter::once(first).chain(after_comments).collect();
+        let text: String = std::iter::once(before_comments)
+            .chain(after_comments)
+            .collect();
         let text = text.trim();
-        if !text.is_empty() && !first.trim().is_empty() {
+        if !text.is_empty() && !before_comments.trim().is_empty() {
             let warning = t!("HTML is shown as plain text: use Markdown");
             self.warnings.push(at.refuse(warning));
         }
@@ -484,8 +492,11 @@ fn table(mut rows: Vec<Node>, columns: &[Alignment]) -> Node {
 
 /// Returns an error message if a line of plain text was probably meant as an option or a heading.
 fn misspelled(line: &str) -> Option<&'static str> {
-    let signs = line.chars().filter(|sign| !sign.is_whitespace()).take(4);
-    let start = signs.collect::<String>().to_lowercase();
+    let first_characters = line
+        .chars()
+        .filter(|character| !character.is_whitespace())
+        .take(4);
+    let start = first_characters.collect::<String>().to_lowercase();
     let start = start.trim_start_matches(['-', '*', '•', '–']);
     if start.starts_with("[]") || start.starts_with("[x]") {
         return Some(t!(
@@ -501,8 +512,9 @@ fn misspelled(line: &str) -> Option<&'static str> {
 fn option(at: Position, correct: bool, mut content: Vec<Node>) -> Choice {
     let is_block =
         |node: &Node| matches!(node, Node::Element(tag, _) if tag.is_block() && *tag != Tag::Break);
-    let end = content.iter().position(is_block).unwrap_or(content.len());
-    let reply = content.split_off(end.max(1).min(content.len()));
+    let text_end = content.iter().position(is_block).unwrap_or(content.len());
+    // If the item begins with a block, that block is the option's text.
+    let reply = content.split_off(text_end.max(1).min(content.len()));
     let unwrapped = |nodes: Vec<Node>, wrapper: Tag| {
         let inner = nodes.into_iter().flat_map(|node| match node {
             Node::Element(tag, content) if tag == wrapper => content,
@@ -531,15 +543,16 @@ fn with_placeholders(
         let unclosed = t!(
             "this placeholder is not closed: end it with two closing braces, and put spaces around *"
         );
-        let (inner, after) = after.split_once("}}").ok_or_else(|| at.refuse(unclosed))?;
+        let (body, after) = after.split_once("}}").ok_or_else(|| at.refuse(unclosed))?;
         // A placeholder may end with a colon and a number of decimals.
-        let split = inner.rsplit_once(':');
-        let split = split.and_then(|(query, digits)| Some((query, digits.trim().parse().ok()?)));
-        let query = Query::parse(split.map_or(inner, |(query, _)| query), at)?;
-        let decimals = split.map(|(_, decimals)| MAX_DECIMALS.min(decimals));
+        let with_decimals = body.rsplit_once(':');
+        let with_decimals =
+            with_decimals.and_then(|(query, digits)| Some((query, digits.trim().parse().ok()?)));
+        let query = Query::parse(with_decimals.map_or(body, |(query, _)| query), at)?;
+        let decimals = with_decimals.map(|(_, decimals)| MAX_DECIMALS.min(decimals));
         nodes.push(plain(before));
         nodes.push(Node::Placeholder(Placeholder { query, decimals }));
-        at = at.after("{{").after(inner).after("}}");
+        at = at.after("{{").after(body).after("}}");
         rest = after;
     }
     nodes.push(plain(rest));
@@ -580,10 +593,12 @@ fn link(address: &str) -> Result<Tag, String> {
 
 /// Returns whether an address names a file in the lesson's folder or below it.
 pub(crate) fn is_local(path: &str) -> bool {
-    let odd = |sign: char| sign.is_control() || matches!(sign, ':' | '\\' | '?' | '#');
+    let is_forbidden =
+        |character: char| character.is_control() || matches!(character, ':' | '\\' | '?' | '#');
+    // `%2e` is an encoded dot, and `%2f` an encoded slash.
     let path = path.to_ascii_lowercase().replace("%2e", ".");
-    let escapes = |part: &str| matches!(part.trim(), "" | "..") || part.contains("%2f");
-    !path.contains(odd) && !path.split('/').any(escapes)
+    let leaves_folder = |part: &str| matches!(part.trim(), "" | "..") || part.contains("%2f");
+    !path.contains(is_forbidden) && !path.split('/').any(leaves_folder)
 }
 
 /// Returns whether an image is a local file, or a `data:` URL of an allowed type.

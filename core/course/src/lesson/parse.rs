@@ -63,16 +63,16 @@ impl Section {
             blocks: Vec::new(),
         };
         let mut sections = Vec::new();
-        let mut open = new(Position::START, None);
+        let mut current = new(Position::START, None);
         for (at, block) in blocks {
             match block {
                 Block::Heading(heading) if heading.level == STEP_LEVEL => {
-                    sections.push(std::mem::replace(&mut open, new(at, Some(heading))));
+                    sections.push(std::mem::replace(&mut current, new(at, Some(heading))));
                 }
-                block => open.blocks.push((at, block)),
+                block => current.blocks.push((at, block)),
             }
         }
-        sections.push(open);
+        sections.push(current);
         sections
     }
 
@@ -143,7 +143,7 @@ fn assemble(mut document: Document) -> Result<Lesson, SourceError> {
         warnings: [front.warnings, document.warnings].concat(),
         formulas: document.formulas,
     };
-    let mut runs = Vec::new();
+    let mut known_runs = Vec::new();
     lesson.warnings.extend(
         document
             .blocks
@@ -165,7 +165,13 @@ fn assemble(mut document: Document) -> Result<Lesson, SourceError> {
                 lesson
                     .warnings
                     .extend(lint::hidden_question(&section.blocks));
-                let step = step(&lesson, &heading, section, &mut runs, &document.footnotes)?;
+                let step = step(
+                    &lesson,
+                    &heading,
+                    section,
+                    &mut known_runs,
+                    &document.footnotes,
+                )?;
                 lesson.warnings.extend(lint::exposed_secret(&step));
                 lesson.steps.push(Rc::new(step));
             }
@@ -239,13 +245,15 @@ fn step(
         .explanation
         .iter()
         .chain(std::iter::once(&parts.question));
-    let is_text = !parts.has_task() && texts.all(|text| text.placeholders().next().is_none());
-    let no_run = heading.is("no-run", if is_text { &READING_LISTS } else { &[] });
+    let is_text_only = !parts.has_task() && texts.all(|text| text.placeholders().next().is_none());
+    // A step opts out of inherited runs with the class `no-run`, or by being a reading list without
+    // a task or placeholders.
+    let wants_no_run = heading.is("no-run", if is_text_only { &READING_LISTS } else { &[] });
     // A step without runs reuses those of the latest step that has its own.
-    let has_own = |step: &&Rc<Step>| !step.runs.is_empty() && step.runs_from.is_none();
+    let has_own_runs = |step: &&Rc<Step>| !step.runs.is_empty() && step.runs_from.is_none();
     if parts.runs.is_empty()
-        && !no_run
-        && let Some(owner) = lesson.steps.iter().rfind(has_own)
+        && !wants_no_run
+        && let Some(owner) = lesson.steps.iter().rfind(has_own_runs)
     {
         parts.runs.clone_from(&owner.runs);
         parts.runs_from = Some(owner.title.clone());
@@ -263,12 +271,13 @@ impl StepBlocks {
     /// Completes the step's texts by adding their footnotes. If the step has no answer to explain,
     /// its first subheading is kept as part of the text.
     fn complete_text(&mut self, footnotes: &Footnotes) {
-        let shown = self
+        let kept_heading = self
             .subheading
             .take()
             .filter(|heading| !self.has_task() && !heading.is("", &EXPLANATIONS));
         let explanation = self.explanation.get_or_insert_default();
-        if let Some(heading) = shown.and_then(|heading| Block::Heading(heading).into_node()) {
+        if let Some(heading) = kept_heading.and_then(|heading| Block::Heading(heading).into_node())
+        {
             explanation.0.insert(0, heading);
         }
         let options = || self.options.iter().flat_map(|(_, options)| options);
@@ -319,26 +328,28 @@ impl StepBlocks {
 
     /// Adds a run, after checking its name and the limits on the number of runs.
     fn add_run(&mut self, run: Run) -> Result<(), SourceError> {
-        let is_name = |sign: char| sign.is_ascii_alphanumeric() || matches!(sign, '_' | '-');
-        let shown = self.runs.iter().filter(|run| !run.hidden).count();
+        let is_name_character =
+            |character: char| character.is_ascii_alphanumeric() || matches!(character, '_' | '-');
+        let shown_count = self.runs.iter().filter(|run| !run.hidden).count();
         let name = quoted(&clipped(&run.name));
-        let refusal = if !run.name.chars().all(is_name) || run.name.starts_with(char::is_numeric) {
-            t!(
-                "{name} cannot name a run: begin with a letter, and use letters, digits and _",
-                name
-            )
-        } else if !run.name.is_empty() && self.runs.iter().any(|other| other.name == run.name) {
-            t!("this step already has a run named {name}", name)
-        } else if self.runs.len() >= MAX_RUNS {
-            t!("a step has at most {most} runs", most = MAX_RUNS)
-        } else if run.hidden && self.runs.is_empty() {
-            t!("the first run of a step is on stage, so it cannot be hidden").into()
-        } else if !run.hidden && shown >= MAX_SHOWN {
-            t!("two runs can be shown side by side: give this one \"hidden: true\"").into()
-        } else {
-            self.runs.push(run);
-            return Ok(());
-        };
+        let refusal =
+            if !run.name.chars().all(is_name_character) || run.name.starts_with(char::is_numeric) {
+                t!(
+                    "{name} cannot name a run: begin with a letter, and use letters, digits and _",
+                    name
+                )
+            } else if !run.name.is_empty() && self.runs.iter().any(|other| other.name == run.name) {
+                t!("this step already has a run named {name}", name)
+            } else if self.runs.len() >= MAX_RUNS {
+                t!("a step has at most {most} runs", most = MAX_RUNS)
+            } else if run.hidden && self.runs.is_empty() {
+                t!("the first run of a step is on stage, so it cannot be hidden").into()
+            } else if !run.hidden && shown_count >= MAX_SHOWN {
+                t!("two runs can be shown side by side: give this one \"hidden: true\"").into()
+            } else {
+                self.runs.push(run);
+                return Ok(());
+            };
         Err(run.at.refuse(refusal))
     }
 }

@@ -47,14 +47,14 @@ impl Precomputed {
 /// not a valid screen.
 pub(crate) fn precompute(step: &mut Rc<Step>) -> Option<()> {
     let given = step.scenarios().ok()?;
-    let mut all = vec![Precomputed::of(step, &given)?];
+    let mut results = vec![Precomputed::of(step, &given)?];
     for choice in 0..step.screen()?.choice_count(given.first()?) {
-        all.push(Precomputed::of(
+        results.push(Precomputed::of(
             step,
             &step.scenarios_of_choice(choice).ok()?,
         )?);
     }
-    Rc::make_mut(step).precomputed = all;
+    Rc::make_mut(step).precomputed = results;
     Some(())
 }
 

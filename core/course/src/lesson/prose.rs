@@ -123,10 +123,15 @@ impl Figures {
     pub fn number(number: f64) -> String {
         /// The maximum number of decimals. A number that needs more is shown as 0.
         const MAX_DECIMALS: i32 = 9;
-        let significant = |decimals: &i32| number.abs() * libm::exp10((*decimals).into()) >= 100.0;
-        let decimals = (0..MAX_DECIMALS).find(significant).unwrap_or(MAX_DECIMALS) as usize;
-        let written = format!("{number:.decimals$}");
-        let fraction = written.split_once('.').map_or("", |(_, fraction)| fraction);
+        // Find the fewest decimals that give three significant digits. The scaled number then is at
+        // least 100.
+        let has_three_digits =
+            |decimals: &i32| number.abs() * libm::exp10((*decimals).into()) >= 100.0;
+        let decimals = (0..MAX_DECIMALS)
+            .find(has_three_digits)
+            .unwrap_or(MAX_DECIMALS) as usize;
+        let rounded = format!("{number:.decimals$}");
+        let fraction = rounded.split_once('.').map_or("", |(_, fraction)| fraction);
         // Adding zero turns a negative zero into a positive one.
         decimal(number + 0.0, fraction.trim_end_matches('0').len())
     }
@@ -171,21 +176,21 @@ impl Prose {
     /// Returns all nodes in document order, with each element before its content.
     #[must_use]
     pub fn nodes(&self) -> Vec<&Node> {
-        let mut all = Vec::new();
-        let mut open = self.0.iter().rev().collect::<Vec<_>>();
-        while let Some(node) = open.pop() {
-            all.push(node);
+        let mut in_order = Vec::new();
+        let mut stack = self.0.iter().rev().collect::<Vec<_>>();
+        while let Some(node) = stack.pop() {
+            in_order.push(node);
             if let Node::Element(_, content) = node {
-                open.extend(content.iter().rev());
+                stack.extend(content.iter().rev());
             }
         }
-        all
+        in_order
     }
 
     /// Finds the definition of the glossary term `id`. That is the content of the paragraph or list
     /// item whose first term in bold is `id`.
     pub(super) fn definition(&self, id: &str) -> Option<&[Node]> {
-        let defined = |node: &Node| match node {
+        let defined_term = |node: &Node| match node {
             Node::Element(Tag::Strong, content) => match content.first() {
                 Some(Node::Element(Tag::Term(term), _)) => Some(*term),
                 _ => None,
@@ -194,7 +199,7 @@ impl Prose {
         };
         self.nodes().into_iter().find_map(|node| match node {
             Node::Element(Tag::Paragraph | Tag::Item, content)
-                if content.iter().find_map(defined) == Some(id) =>
+                if content.iter().find_map(defined_term) == Some(id) =>
             {
                 Some(&content[..])
             }
@@ -243,18 +248,18 @@ pub fn unbroken(text: &str) -> String {
     const OPERATORS: [&str; 3] = ["+", "−", "×"];
     const RELATIONS: [&str; 6] = ["=", "≈", "<", ">", "≤", "≥"];
     let mut words = text.split(' ');
-    let mut before = words.next().unwrap_or_default();
-    let mut result = before.to_owned();
+    let mut previous = words.next().unwrap_or_default();
+    let mut result = previous.to_owned();
     for word in words {
-        let unit = UNITS.contains(&word.trim_end_matches(['.', ',', ';', ':', '?', ')']));
-        let sign = OPERATORS.contains(&word) || RELATIONS.contains(&word);
-        result.push(if unit || sign || OPERATORS.contains(&before) {
+        let is_unit = UNITS.contains(&word.trim_end_matches(['.', ',', ';', ':', '?', ')']));
+        let is_sign = OPERATORS.contains(&word) || RELATIONS.contains(&word);
+        result.push(if is_unit || is_sign || OPERATORS.contains(&previous) {
             '\u{a0}'
         } else {
             ' '
         });
         result.push_str(word);
-        before = word;
+        previous = word;
     }
     result
 }

@@ -55,11 +55,11 @@ impl Query {
         figures: &[(&str, f64)],
     ) -> Result<bool, SourceError> {
         let parse = |text: &str| Self::parse(text, Position::START);
-        let mut named = Vec::new();
+        let mut figure_queries = Vec::new();
         for (name, value) in figures {
-            named.push(((*name).to_owned(), parse(&value.to_string())?));
+            figure_queries.push(((*name).to_owned(), parse(&value.to_string())?));
         }
-        Scope::new(runs.to_vec(), &named)?.read(&parse(text)?, Value::truth)
+        Scope::new(runs.to_vec(), &figure_queries)?.read(&parse(text)?, Value::truth)
     }
 
     /// Evaluates a query on one run, and returns its value as text.

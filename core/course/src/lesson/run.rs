@@ -119,9 +119,14 @@ impl Run {
 
     /// Returns whether this run is `model` or derives from it through `like`.
     pub(super) fn builds_on(&self, model: &Self) -> bool {
+        // The model's overlays must be a prefix of this run's overlays.
         let mut overlays = self.overlays.iter();
         let mut inherited = model.overlays.iter();
-        inherited.all(|one| overlays.next().is_some_and(|other| Rc::ptr_eq(one, other)))
+        inherited.all(|inherited_overlay| {
+            overlays
+                .next()
+                .is_some_and(|overlay| Rc::ptr_eq(inherited_overlay, overlay))
+        })
     }
 
     /// Returns the name of the preset that the run starts from, if any.

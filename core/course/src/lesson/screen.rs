@@ -118,10 +118,10 @@ impl Screen {
             Choices::Listed(rows) => &rows[..],
             Choices::Camps => &[],
         };
-        rows.iter().scan(1, move |next, row| {
-            let unit = *next;
-            *next *= row.entries.len();
-            Some((row, choice / unit % row.entries.len(), unit))
+        rows.iter().scan(1, move |next_place_value, row| {
+            let place_value = *next_place_value;
+            *next_place_value *= row.entries.len();
+            Some((row, choice / place_value % row.entries.len(), place_value))
         })
     }
 
@@ -135,9 +135,10 @@ impl Screen {
     /// that pressing it makes when the choice is `current`.
     #[must_use]
     pub fn rows(&self, current: usize) -> Vec<(&str, Vec<(&str, usize)>)> {
-        let rows = self.digits(current).map(|(row, digit, unit)| {
+        let rows = self.digits(current).map(|(row, digit, place_value)| {
             let labels = row.entries.iter().map(|entry| entry.0.as_str());
-            let choices = (current - digit * unit..).step_by(unit);
+            // Set this row's digit to zero, and then count through its values.
+            let choices = (current - digit * place_value..).step_by(place_value);
             (row.prompt.as_str(), labels.zip(choices).collect())
         });
         rows.collect()
@@ -183,12 +184,13 @@ impl Screen {
     /// `1: m1, 2: m2`.
     #[must_use]
     pub fn described(&self, given: &Scenario, choice: usize) -> String {
-        let told = self.addressed(given).into_iter().enumerate();
-        let told = told.map(|(bit, node)| format!("{node}: m{}", 1 + (choice >> bit & 1)));
+        let shown_requests = self.addressed(given).into_iter().enumerate();
+        let shown_requests =
+            shown_requests.map(|(bit, node)| format!("{node}: m{}", 1 + (choice >> bit & 1)));
         let labels = self
             .digits(choice)
             .map(|(row, digit, _)| row.entries[digit].0.clone());
-        labels.chain(told).collect::<Vec<_>>().join(", ")
+        labels.chain(shown_requests).collect::<Vec<_>>().join(", ")
     }
 
     /// Returns the index of the first result whose condition holds.

@@ -25,6 +25,7 @@ impl Secret {
     /// Returns a secret for each of the `earlier` steps that hides its faults, and that shares its
     /// runs or the script of a shown run with `step`.
     pub(super) fn inherited(step: &Step, earlier: &[Rc<Step>]) -> Vec<Self> {
+        // Two steps have the same runs if their first runs stand at the same position in the file.
         let block = |step: &Step| step.runs.first().map(|run| run.at);
         let is_model = |other: &Step| {
             let mut shown = step.runs.iter().filter(|run| !run.hidden);

@@ -34,9 +34,10 @@ const LISTS: [&str; 3] = ["names", "request_names", "verdicts"];
 /// Returns the text with each segment replaced by what `translate` returns for it.
 pub(crate) fn replaced(text: &str, translate: &dyn Fn(&str) -> String) -> String {
     let mut result = String::new();
-    let mut done = 0;
+    let mut copied_to = 0;
     for (range, is_field) in segments(text) {
         let source = &text[range.clone()];
+        // A segment that spans lines is joined into one, without its indentation and quote marks.
         let lines = source
             .lines()
             .map(|line| line.trim_start_matches([' ', '>']));
@@ -50,16 +51,17 @@ pub(crate) fn replaced(text: &str, translate: &dyn Fn(&str) -> String) -> String
         }
         let translation = translate(&english);
         if translation != english {
-            result += &text[done..range.start];
+            result += &text[copied_to..range.start];
+            // A field's value becomes a YAML string in single quotes, in which a quote is doubled.
             result += &if is_field {
                 format!("'{}'", translation.replace('\'', "''"))
             } else {
                 translation
             };
-            done = range.end;
+            copied_to = range.end;
         }
     }
-    result + &text[done..]
+    result + &text[copied_to..]
 }
 
 /// Returns the byte range of each segment in order, and whether the segment is the value of a
@@ -67,11 +69,11 @@ pub(crate) fn replaced(text: &str, translate: &dyn Fn(&str) -> String) -> String
 fn segments(text: &str) -> Vec<(Range<usize>, bool)> {
     let mut found = Vec::new();
     // Adjacent inline events are merged into one segment, which ends at the next block boundary.
-    let mut open = None::<Range<usize>>;
-    let mut in_block = false;
+    let mut pending = None::<Range<usize>>;
+    let mut in_yaml = false;
     for (event, range) in Parser::new_ext(text, OPTIONS).into_offset_iter() {
         match event {
-            Event::Text(_) if in_block => {
+            Event::Text(_) if in_yaml => {
                 found.extend(fields(text, range).map(|field| (field, true)));
             }
             Event::Text(_)
@@ -79,15 +81,15 @@ fn segments(text: &str) -> Vec<(Range<usize>, bool)> {
             | Event::SoftBreak
             | Event::Start(Tag::Emphasis | Tag::Strong | Tag::Link { .. } | Tag::Image { .. })
             | Event::End(TagEnd::Emphasis | TagEnd::Strong | TagEnd::Link | TagEnd::Image) => {
-                let known = open.unwrap_or_else(|| range.clone());
-                open = Some(known.start..known.end.max(range.end));
+                let so_far = pending.unwrap_or_else(|| range.clone());
+                pending = Some(so_far.start..so_far.end.max(range.end));
             }
             _ => {
-                in_block = matches!(
+                in_yaml = matches!(
                     event,
                     Event::Start(Tag::CodeBlock(_) | Tag::MetadataBlock(_))
                 );
-                found.extend(open.take().map(|range| (range, false)));
+                found.extend(pending.take().map(|range| (range, false)));
             }
         }
     }
@@ -96,22 +98,28 @@ fn segments(text: &str) -> Vec<(Range<usize>, bool)> {
 
 /// Returns the byte ranges of the translatable values within a range of YAML lines.
 fn fields(text: &str, range: Range<usize>) -> impl Iterator<Item = Range<usize>> {
-    let mut end = range.start;
+    let mut line_end = range.start;
     text[range].split_inclusive('\n').flat_map(move |line| {
-        let start = end;
-        end += line.len();
+        let line_start = line_end;
+        line_end += line.len();
         let (key, value) = line.trim_end().split_once(": ").unwrap_or_default();
-        let mut from = start + key.len() + 2;
+        // The value begins after the key and the two characters of `: `.
+        let mut value_start = line_start + key.len() + 2;
         let key = key.trim_start_matches([' ', '-']);
-        let mut found = Vec::from_iter(FIELDS.contains(&key).then_some(from..from + value.len()));
+        let mut ranges = Vec::from_iter(
+            FIELDS
+                .contains(&key)
+                .then_some(value_start..value_start + value.len()),
+        );
         if LISTS.contains(&key) && value.starts_with('[') {
-            from += 1;
+            // Skip the opening bracket. Each name is then followed by the two characters of `, `.
+            value_start += 1;
             for name in value.trim_matches(['[', ']']).split(", ") {
                 let is_word = name != "null" && name.contains(char::is_lowercase);
-                found.extend(is_word.then_some(from..from + name.len()));
-                from += name.len() + 2;
+                ranges.extend(is_word.then_some(value_start..value_start + name.len()));
+                value_start += name.len() + 2;
             }
         }
-        found
+        ranges
     })
 }

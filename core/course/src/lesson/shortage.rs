@@ -17,9 +17,9 @@ const MESSAGE: &str = text!(
 pub(crate) fn unless_short<T>(
     work: impl FnOnce() -> Result<T, SourceError>,
 ) -> Result<T, SourceError> {
-    let before = shortages();
+    let shortages_before = shortages();
     let result = work();
-    if shortages() == before {
+    if shortages() == shortages_before {
         result
     } else {
         Err(Problem::new("", t(MESSAGE)).into())

@@ -71,26 +71,30 @@ pub(crate) fn without_key(text: &str, lesson: Option<&Lesson>) -> Result<String,
     let mut omitted_runs = Vec::new();
     for section in Section::split(markdown::read(text)?.blocks) {
         let step = lesson.and_then(|lesson| lesson.steps.iter().find(|step| step.at == section.at));
+        // In a lesson, a section with a heading that is neither a step nor for instructors holds
+        // the key points.
         let is_key_points = lesson.is_some() && section.heading.is_some() && step.is_none();
         if is_key_points || section.is_for_instructors() {
             continue;
         }
         let task = step.map_or(&Task::Read, |step| &step.task);
+        // Replace a section of solutions by a placeholder, and copy any other section up to its
+        // key.
         match lesson.zip(step) {
             Some((lesson, step)) if lesson.is_solution_section(step) => {
                 omitted_runs.extend(step.runs.iter().filter(|_| step.runs_from.is_none()));
                 copy += &solutions::placeholder(lesson, step);
             }
             Some((_, step)) => {
-                let key = solutions::first_line_of_key(&section, task);
-                let kept = source.section(&section, task, key)?;
-                omitted_runs.extend(step.runs.iter().filter(|run| run.at.line >= key));
+                let key_line = solutions::first_line_of_key(&section, task);
+                let kept = source.section(&section, task, key_line)?;
+                omitted_runs.extend(step.runs.iter().filter(|run| run.at.line >= key_line));
                 solutions::refuse_needed_runs(step, &kept, &omitted_runs)?;
                 copy += &kept;
             }
             None => {
-                let key = solutions::first_line_of_key(&section, task);
-                copy += &source.section(&section, task, key)?;
+                let key_line = solutions::first_line_of_key(&section, task);
+                copy += &source.section(&section, task, key_line)?;
             }
         }
     }
@@ -104,10 +108,11 @@ pub(crate) fn without_key(text: &str, lesson: Option<&Lesson>) -> Result<String,
             }
             _ => None,
         });
-    let mut cited = copy.to_lowercase();
+    let mut searched_text = copy.to_lowercase();
     for (mark, definition) in footnotes.chain(links) {
-        if cited.contains(&mark.to_lowercase()) {
-            cited += &definition.to_lowercase();
+        if searched_text.contains(&mark.to_lowercase()) {
+            // A copied footnote may itself refer to a later footnote or to a link.
+            searched_text += &definition.to_lowercase();
             copy.extend([definition.trim_end(), "\n\n"]);
         }
     }
@@ -116,7 +121,7 @@ pub(crate) fn without_key(text: &str, lesson: Option<&Lesson>) -> Result<String,
 
 impl<'a> Source<'a> {
     fn new(text: &'a str, parser: Parser<'a>) -> Self {
-        let ends: Vec<usize> = text
+        let line_ends: Vec<usize> = text
             .match_indices('\n')
             .map(|line_feed| line_feed.0)
             .collect();
@@ -124,8 +129,10 @@ impl<'a> Source<'a> {
         let mut depth = 0;
         let mut line = 0;
         for (event, range) in parser.into_offset_iter() {
+            // An event at depth 0 begins a top-level block, and the nested events are filed under
+            // the same line.
             if depth == 0 {
-                line = 1 + ends.partition_point(|end| *end < range.start);
+                line = 1 + line_ends.partition_point(|end| *end < range.start);
             }
             depth += i32::from(matches!(event, Event::Start(_)))
                 - i32::from(matches!(event, Event::End(_)));
@@ -142,12 +149,12 @@ impl<'a> Source<'a> {
             .as_ref()
             .map(|_| self.block(section.at.line))
             .unwrap_or_default();
-        let is_asked = !matches!(task, Task::Read);
+        let has_task = !matches!(task, Task::Read);
         let mut fields = Fragment::fields("", 1)?;
         for (at, block) in &section.blocks {
             match block {
                 Block::Fenced(info, text)
-                    if is_asked && matches!(kind_of(info), Some(BlockKind::Task)) =>
+                    if has_task && matches!(kind_of(info), Some(BlockKind::Task)) =>
                 {
                     fields = Fragment::fields(text, at.line + 1)?;
                 }
@@ -159,7 +166,7 @@ impl<'a> Source<'a> {
                 _ => copy += &self.block(at.line),
             }
         }
-        if is_asked {
+        if has_task {
             copy += &format!("```task{}\n```\n\n", task_block(fields, task, &copy));
         }
         Ok(copy)
@@ -202,6 +209,8 @@ impl<'a> Source<'a> {
         for (event, range) in &self.blocks[&line] {
             depth += i32::from(*event == Event::Start(Tag::Item))
                 - i32::from(*event == Event::End(TagEnd::Item));
+            // An option's text begins after its check box, and ends with its first paragraph or at
+            // the first nested block.
             let end = match event {
                 Event::TaskListMarker(_) if depth == 1 => {
                     start = Some(range.end);
@@ -242,12 +251,12 @@ fn run_block(info: &str, text: &str) -> String {
         // A `#` or `//` begins a comment if the block parses the same without the rest of that
         // line.
         let is_comment = |at: &usize| {
-            let mut without = lines.clone();
-            without[index] = &line[..*at];
-            read(&without) == original
+            let mut shortened = lines.clone();
+            shortened[index] = &line[..*at];
+            read(&shortened) == original
         };
-        let signs = line.match_indices('#').chain(slashes).map(|sign| sign.0);
-        if let Some(at) = signs.filter(is_comment).min() {
+        let comment_starts = line.match_indices('#').chain(slashes).map(|found| found.0);
+        if let Some(at) = comment_starts.filter(is_comment).min() {
             lines[index] = line[..at].trim_end();
         }
     }
@@ -278,15 +287,15 @@ impl Lesson {
                 some = step.title
             )
         };
-        let omitted = self
+        let omitted_steps = self
             .steps
             .iter()
             .filter(|step| self.is_solution_section(step));
         let steps = self.steps.iter();
-        let scripts = steps.filter(has_one_script).map(warning);
-        scripts
+        let script_warnings = steps.filter(has_one_script).map(warning);
+        script_warnings
             .chain(self.steps.iter().filter_map(|step| self.exposure(step)))
-            .chain(omitted.map(omission))
+            .chain(omitted_steps.map(omission))
             .collect()
     }
 
@@ -294,19 +303,19 @@ impl Lesson {
     fn exposure(&self, step: &Step) -> Option<String> {
         step.accusation()
             .filter(|accusation| !step.varies || accusation.case_count() < 2)?;
-        let secret = step
+        let hidden_scenario = step
             .runs
             .first()?
             .scenario()
             .ok()
             .filter(|scenario| !scenario.script.is_empty())?;
-        let mut open = self.steps.iter().filter(|step| !step.hides_faults());
-        let other = open.find(|other| {
+        let mut revealing_steps = self.steps.iter().filter(|step| !step.hides_faults());
+        let other = revealing_steps.find(|other| {
             let shown = other.runs.iter().filter(|run| !run.hidden);
             let mut shown = shown.filter_map(|run| run.scenario().ok());
             shown.any(|scenario| {
-                scenario.spec == secret.spec
-                    && scenario.canonical()["script"] == secret.canonical()["script"]
+                scenario.spec == hidden_scenario.spec
+                    && scenario.canonical()["script"] == hidden_scenario.canonical()["script"]
             })
         })?;
         Some(t!(
@@ -321,7 +330,7 @@ impl Lesson {
 /// only if those fields, the `question` or another kept figure use it.
 fn task_block(mut fields: Fragment, task: &Task, question: &str) -> String {
     let mut kept = String::new();
-    let more: &[&str] = match task {
+    let task_fields: &[&str] = match task {
         Task::Goal(_) => &GOAL_FIELDS,
         Task::OwnWords => &["answer", "view"],
         _ => {
@@ -333,7 +342,7 @@ fn task_block(mut fields: Fragment, task: &Task, question: &str) -> String {
             }
         }
     };
-    for name in QUESTION_FIELDS.iter().chain(more) {
+    for name in QUESTION_FIELDS.iter().chain(task_fields) {
         kept.extend(
             fields
                 .take(name)
@@ -345,10 +354,11 @@ fn task_block(mut fields: Fragment, task: &Task, question: &str) -> String {
             .take("cases")
             .map(|field| format!("\ncases: {}", document(field))),
     );
+    // Go through the figures backwards, because a figure can use only the figures before it.
     let queries = question
         .split("{{")
         .filter_map(|part| Some(part.split_once("}}")?.0));
-    let mut used = format!("{kept} {}", queries.collect::<Vec<_>>().join(" "));
+    let mut used_text = format!("{kept} {}", queries.collect::<Vec<_>>().join(" "));
     let mut figures = Vec::new();
     for (name, query) in fields
         .take("figures")
@@ -357,12 +367,12 @@ fn task_block(mut fields: Fragment, task: &Task, question: &str) -> String {
         .into_iter()
         .rev()
     {
-        if used
-            .split(|sign: char| !sign.is_alphanumeric() && sign != '_')
+        if used_text
+            .split(|character: char| !character.is_alphanumeric() && character != '_')
             .any(|word| word == name)
         {
             let query = value(query);
-            used += &query.to_string();
+            used_text += &query.to_string();
             figures.insert(0, format!("\n  {}: {query}", Value::from(name)));
         }
     }
@@ -376,9 +386,10 @@ fn task_block(mut fields: Fragment, task: &Task, question: &str) -> String {
 /// Converts a field and everything nested in it to JSON, as is needed for the changes to a run.
 fn document(field: Fragment) -> Value {
     if let Ok(text) = field.text() {
-        let plain = json::parse(text).ok();
-        let plain = plain.filter(|parsed| parsed.is_number() || parsed.is_boolean());
-        return plain.unwrap_or_else(|| text.into());
+        let number_or_flag = json::parse(text).ok();
+        let number_or_flag =
+            number_or_flag.filter(|parsed| parsed.is_number() || parsed.is_boolean());
+        return number_or_flag.unwrap_or_else(|| text.into());
     }
     match field.clone().object() {
         Ok(object) => {

@@ -29,7 +29,7 @@ fn exhibits_at(step: &Step, finished: &[&dyn World], stop: Time) -> Option<Vec<E
     let stopped: Vec<_> = finished.iter().enumerate().map(repeat).collect();
     let pairs = stopped.iter().zip(finished);
     let worlds: Vec<_> = pairs
-        .map(|(replay, whole)| replay.as_deref().unwrap_or(*whole))
+        .map(|(replay, finished_run)| replay.as_deref().unwrap_or(*finished_run))
         .collect();
     Some(evaluation::outcome(step, &worlds, false).ok()?.exhibits)
 }
@@ -42,11 +42,12 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
         if self.seed.is_some() || outcome.exhibits.is_empty() {
             return;
         }
-        let earlier = exhibits_at(step, worlds, outcome.stop).unwrap_or_default();
-        let is_aligned = earlier.len() == outcome.exhibits.len();
+        let exhibits_at_stop = exhibits_at(step, worlds, outcome.stop).unwrap_or_default();
+        // The two lists can be compared by index only if they have the same length.
+        let is_aligned = exhibits_at_stop.len() == outcome.exhibits.len();
         for (index, exhibit) in outcome.exhibits.iter().enumerate() {
             let label = &exhibit.label;
-            let at_stop = earlier.get(index).filter(|_| is_aligned);
+            let at_stop = exhibits_at_stop.get(index).filter(|_| is_aligned);
             let warning = match at_stop {
                 _ if exhibit.run.is_none_or(|run| step.runs[run].hidden) => continue,
                 _ if exhibit.last > outcome.stop => t!(

@@ -30,12 +30,12 @@ const IDLE: [(&str, &str); 3] = [
 
 /// Returns the source of a program that answers every request with the expression `reply`.
 fn program(reply: &str, given: &Scenario) -> String {
-    let empty = match given.workload.name("type") {
+    let initial_value = match given.workload.name("type") {
         Some("g-set") => "[]",
         Some("g-counter" | "pn-counter") => "0",
         _ => "null",
     };
-    let reply = reply.replace("EMPTY", empty);
+    let reply = reply.replace("EMPTY", initial_value);
     format!(
         "require('readline').createInterface({{ input: process.stdin }}).on('line', (line) => {{
   const {{ src, dest, body }} = JSON.parse(line);

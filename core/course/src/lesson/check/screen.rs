@@ -20,7 +20,7 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
         given: &Scenario,
     ) -> Result<(), SourceError> {
         let step = self.step;
-        let mut reached = Vec::new();
+        let mut reached_results = Vec::new();
         for choice in 0..screen.choice_count(given) {
             let scenarios = step.scenarios_of_choice(choice)?.into_iter();
             let scenarios: Vec<_> = scenarios.map(|scenario| self.reseeded(scenario)).collect();
@@ -49,8 +49,9 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
                 };
                 self.fail(error);
             }
-            reached.extend(outcome.result);
+            reached_results.extend(outcome.result);
         }
+        // Report the options that need the cards, if this step cannot use them.
         if !step.has_cards() {
             if step.beside().is_some() || !screen.addressed(given).is_empty() {
                 let message = t!(
@@ -58,9 +59,9 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
                 );
                 // Without cards, only the first choice of `camps` can be played.
                 if step.beside().is_some() || screen.is_required {
-                    self.fail(step.at.refuse(message))
+                    self.fail(step.at.refuse(message));
                 } else {
-                    self.warn(step.at, message)
+                    self.warn(step.at, message);
                 }
             } else if !screen.details.is_empty() {
                 self.warn(step.at, t!(
@@ -68,10 +69,11 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
                 ));
             }
         }
+        // Report the results that no choice has led to.
         for (index, result) in screen.results.iter().enumerate() {
             let at = result.when.at();
             let message = t!("no choice leads to this result");
-            if !reached.contains(&index) {
+            if !reached_results.contains(&index) {
                 if index == 0 && screen.is_required {
                     self.fail(at.refuse(message));
                 } else {

@@ -99,12 +99,14 @@ impl Tests {
         };
         let fixed: Vec<_> = step.runs.iter().map(with_code).collect::<Result<_, _>>()?;
         let reads_events = goal_queries(step).any(Query::reads_events);
+        // Events are recorded only for the runs that need them.
         let start = |(index, scenario)| {
             let mut world = open(scenario);
             world.record(reads_events || is_read(step, index));
             world
         };
-        let is_compared = |run: &Run| goal_queries(step).any(|query| query.reads_run(&run.name));
+        let is_read_by_goal =
+            |run: &Run| goal_queries(step).any(|query| query.reads_run(&run.name));
         let mut search = Search::new(&fixed[0]);
         let pauses = step.goal().is_some_and(|goal| goal.searches_pauses);
         search.faults.set(FaultClass::Pauses, pauses.into());
@@ -114,7 +116,7 @@ impl Tests {
             fixed,
             ended: 0,
             passed: 0,
-            compares_runs: step.runs[1..].iter().any(is_compared),
+            compares_runs: step.runs[1..].iter().any(is_read_by_goal),
             trial: Trial::new(&search, 0),
             search,
             searched: 0,
@@ -163,8 +165,8 @@ impl Tests {
     /// Does the next piece of work: judges a run that has ended, continues a fixed run, or
     /// continues the search.
     fn continue_tests(&mut self) -> Result<Option<Failure>, SourceError> {
-        let is_due = !self.compares_runs || self.ended == self.fixed.len();
-        if self.passed < self.ended && is_due {
+        let may_judge = !self.compares_runs || self.ended == self.fixed.len();
+        if self.passed < self.ended && may_judge {
             self.judge_next()
         } else if self.ended < self.fixed.len() {
             Ok(self.continue_fixed())
@@ -236,6 +238,7 @@ impl Tests {
             let replay = open(&finding.scenario);
             (finding, replay)
         });
+        // A trial holds a fixed number of runs, after which the next trial begins.
         self.searched += 1;
         if self.searched.is_multiple_of(RUNS_PER_TRIAL) {
             self.trial = Trial::new(&self.search, self.searched / RUNS_PER_TRIAL);
@@ -290,7 +293,7 @@ fn fatal_violation(step: &Step, world: &dyn World) -> Option<&'static Property> 
     let fatal = violated.filter(|status| {
         conditions
             .iter()
-            .any(|one| one.requires(status.promise.name))
+            .any(|condition| condition.requires(status.promise.name))
     });
     Some(fatal.min_by_key(|status| status.witnesses[0].at)?.promise)
 }

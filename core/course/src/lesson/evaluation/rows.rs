@@ -31,16 +31,17 @@ pub(super) fn equivalents(log: &EventLog, id: EventId) -> Vec<EventId> {
     };
     let is_rule = |event: &&Event| matches!(event.kind, EventKind::RuleApplied(..));
     if is_rule(&event) {
-        let later = (id + 1..)
+        let effects = (id + 1..)
             .map_while(in_step)
             .take_while(|other| is_effect(other));
-        return later.map(|effect| effect.id).collect();
+        return effects.map(|effect| effect.id).collect();
     }
-    let source = (0..=id)
+    // Walk back over the effects to the event that precedes them.
+    let preceding = (0..=id)
         .rev()
         .map_while(in_step)
         .find(|other| !is_effect(other));
-    source
+    preceding
         .filter(is_rule)
         .map(|rule| rule.id)
         .into_iter()

@@ -11,6 +11,7 @@ pub(super) const SPACE: &str = "\u{fdd0}";
 /// letters, or one other character.
 fn split_name(text: &str) -> (&str, &str) {
     let letters = text.bytes().take_while(u8::is_ascii_alphabetic).count();
+    // Without any letters, the name is the first character.
     text.split_at(letters.max(text.chars().next().map_or(0, char::len_utf8)))
 }
 
@@ -66,6 +67,7 @@ pub(super) fn formula(mut latex: &str) -> String {
                 latex = rest;
             }
             ("begin", Some(("array", rest))) => {
+                // Copy the array's column specification without its white space.
                 result += "\\begin{array}";
                 latex = rest;
                 if let Some((columns, rest)) = split_group(rest) {

@@ -18,7 +18,7 @@ pub(crate) fn masked(text: &str, options: Options) -> (String, Vec<usize>) {
     let mut masked = text.to_owned();
     let mut in_titles = Vec::new();
     for _ in 0..if text.contains('$') { MAX_PASSES } else { 0 } {
-        let mut signs = Vec::new();
+        let mut sign_offsets = Vec::new();
         let mut in_title = false;
         for (event, range) in Parser::new_ext(&masked, options).into_offset_iter() {
             match event {
@@ -27,20 +27,20 @@ pub(crate) fn masked(text: &str, options: Options) -> (String, Vec<usize>) {
                 Event::InlineMath(inner)
                     if is_text(&text[..range.start], &inner, &text[range.end..]) =>
                 {
-                    signs.push(range.start);
+                    sign_offsets.push(range.start);
                 }
                 Event::InlineMath(_) | Event::DisplayMath(_) if in_title => {
-                    signs.push(range.start);
+                    sign_offsets.push(range.start);
                     in_titles.push(range.start);
                 }
                 _ => {}
             }
         }
-        if signs.is_empty() {
+        if sign_offsets.is_empty() {
             break;
         }
-        for sign in signs {
-            masked.replace_range(sign..=sign, "%");
+        for offset in sign_offsets {
+            masked.replace_range(offset..=offset, "%");
         }
     }
     (masked, in_titles)
@@ -49,10 +49,11 @@ pub(crate) fn masked(text: &str, options: Options) -> (String, Vec<usize>) {
 /// Returns whether two dollar signs belong to amounts or to code, judging by the text around and
 /// between them.
 fn is_text(before: &str, inner: &str, after: &str) -> bool {
-    let is_digit = |sign: char| sign.is_ascii_digit();
-    let amount = after.starts_with(is_digit)
+    let is_digit = |character: char| character.is_ascii_digit();
+    let is_amount = after.starts_with(is_digit)
         || after.starts_with("{{")
         || before.ends_with(is_digit)
         || before.ends_with("}}");
-    amount && !inner.starts_with(['\\', '^', '_']) || inner.matches('`').count() % 2 == 1
+    // An odd number of backticks means that one of the signs is inside a code span.
+    is_amount && !inner.starts_with(['\\', '^', '_']) || inner.matches('`').count() % 2 == 1
 }

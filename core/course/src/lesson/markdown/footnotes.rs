@@ -28,6 +28,7 @@ impl Footnotes {
     pub(super) fn cite(&mut self, label: &str) -> Node {
         let label = label.to_lowercase();
         let index = self.cited.iter().position(|known| *known == label);
+        // A new label goes to the end of the list, so its number is the list's new length.
         self.cited.extend(index.is_none().then_some(label));
         let number = index.map_or(self.cited.len(), |index| index + 1);
         Node::Element(
@@ -52,11 +53,11 @@ impl Footnotes {
                 most = MAX_BYTES
             )));
         }
-        let (first, _) = self
+        let (first_position, _) = self
             .defined
             .entry(label.to_lowercase())
             .or_insert((at, text));
-        self.repeated.extend((*first != at).then_some(at));
+        self.repeated.extend((*first_position != at).then_some(at));
         Ok(())
     }
 
@@ -75,14 +76,14 @@ impl Footnotes {
     /// Appends to `text` the footnotes that it or `others` cite, including those that the footnotes
     /// cite in turn.
     pub(crate) fn append<'a>(&self, text: &mut Prose, others: impl IntoIterator<Item = &'a Prose>) {
-        let mut open = marks(text);
-        open.extend(others.into_iter().flat_map(marks));
+        let mut pending = marks(text);
+        pending.extend(others.into_iter().flat_map(marks));
         let mut notes = BTreeMap::new();
-        while let Some(number) = open.pop() {
+        while let Some(number) = pending.pop() {
             if let Some((_, note)) = self.defined.get(&self.cited[number - 1])
                 && notes.insert(number, note).is_none()
             {
-                open.extend(marks(note));
+                pending.extend(marks(note));
             }
         }
         for (number, note) in notes {

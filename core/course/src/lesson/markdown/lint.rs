@@ -9,23 +9,23 @@ use std::ops::Range;
 
 /// Returns the warnings about a file, each with its byte offset.
 pub(super) fn warnings(text: &str, options: Options) -> Vec<(usize, &'static str)> {
-    let mut found = Vec::new();
+    let mut warnings = Vec::new();
     let mut columns = 0;
-    let mut verbatim = false;
+    let mut in_verbatim = false;
     for (event, range) in Parser::new_ext(text, options).into_offset_iter() {
         let source = &text[range.clone()];
-        let mut warn = |message| found.push((range.start, message));
+        let mut warn = |message| warnings.push((range.start, message));
         match event {
-            Event::Start(Tag::MetadataBlock(_)) => verbatim = true,
+            Event::Start(Tag::MetadataBlock(_)) => in_verbatim = true,
             Event::Start(Tag::CodeBlock(kind)) => {
-                verbatim = true;
+                in_verbatim = true;
                 if matches!(kind, CodeBlockKind::Fenced(_)) && is_unclosed(source) {
                     warn(t!(
                         "this block is not closed, so what follows is part of it"
                     ));
                 }
             }
-            Event::End(_) => verbatim = false,
+            Event::End(_) => in_verbatim = false,
             Event::Start(Tag::HtmlBlock)
                 if source
                     .split("<!--")
@@ -47,23 +47,24 @@ pub(super) fn warnings(text: &str, options: Options) -> Vec<(usize, &'static str
                     "a placeholder is not filled in within a formula: put it after the formula"
                 ));
             }
-            Event::Text(_) if !verbatim => {
+            Event::Text(_) if !in_verbatim => {
                 if let Some(message) = foreign(&text[..range.start], &text[range.start..]) {
                     warn(message);
                 } else if let Some((offset, message)) = raw_latex(text, range) {
                     // A formula with spaces has two signs, but gets one warning.
-                    let is_told = |(last, told): &(usize, &str)| {
-                        *told == message && !text[*last.min(&offset)..offset].contains('\n')
+                    let is_repeat = |(last_offset, last_message): &(usize, &str)| {
+                        *last_message == message
+                            && !text[*last_offset.min(&offset)..offset].contains('\n')
                     };
-                    if !found.last().is_some_and(is_told) {
-                        found.push((offset, message));
+                    if !warnings.last().is_some_and(is_repeat) {
+                        warnings.push((offset, message));
                     }
                 }
             }
             _ => {}
         }
     }
-    found
+    warnings
 }
 
 /// Returns whether the character after this text is escaped, that is, whether the text ends with an
@@ -79,8 +80,8 @@ fn foreign(before: &str, rest: &str) -> Option<&'static str> {
     if !begins(&["(", "[", "$$", "!!! ", "??? ", ":::"]) {
         return None;
     }
-    let escaped = escapes(before);
-    if begins(if escaped {
+    let is_escaped = escapes(before);
+    if begins(if is_escaped {
         &["(", "[ ", "[\n"]
     } else {
         &["$$"]
@@ -88,7 +89,7 @@ fn foreign(before: &str, rest: &str) -> Option<&'static str> {
         Some(t!(
             "this is not read as a formula: put it between dollar signs, with balanced braces, in one paragraph"
         ))
-    } else if !escaped && begins(&["[^"]) {
+    } else if !is_escaped && begins(&["[^"]) {
         Some(t!(
             "this footnote is not defined: add a line such as \"[^1]: Its text.\""
         ))
@@ -123,7 +124,7 @@ fn raw_latex(text: &str, range: Range<usize>) -> Option<(usize, &'static str)> {
 /// Returns whether `rest` begins with a formula that has a space just inside a dollar sign. Amounts
 /// such as `$5 + tax, or 6 $` are not formulas.
 fn is_spaced_formula(before: &str, rest: &str) -> bool {
-    let is_digit = |sign: char| sign.is_ascii_digit();
+    let is_digit = |character: char| character.is_ascii_digit();
     let Some((inner, after)) = rest.strip_prefix('$').and_then(|rest| rest.split_once('$')) else {
         return false;
     };
@@ -137,6 +138,7 @@ fn is_spaced_formula(before: &str, rest: &str) -> bool {
         || latex.starts_with(is_digit) && !(inner.starts_with(' ') && inner.ends_with(' '));
     let is_letter = latex.len() == 1 && latex.starts_with(char::is_alphabetic);
     let has_operator = latex.contains(['^', '_', '=', '<', '>', '+']);
+    // Trimming must have removed a space, and the text between the signs must look like LaTeX.
     latex.len() < inner.len()
         && !escapes(inner)
         && !inner.contains(['\n', '`'])
@@ -148,11 +150,11 @@ fn is_spaced_formula(before: &str, rest: &str) -> bool {
 fn is_unclosed(source: &str) -> bool {
     let source = source.trim();
     let fence = &source[..source.len() - source.trim_start_matches(['`', '~']).len()];
-    let mut inner = source
+    let mut inner_fences = source
         .lines()
         .skip(1)
         .filter_map(|line| line.strip_prefix(fence));
-    !source.ends_with(fence) || inner.any(|info| info.starts_with(char::is_alphabetic))
+    !source.ends_with(fence) || inner_fences.any(|info| info.starts_with(char::is_alphabetic))
 }
 
 /// Counts the cells in the source of a table row, without empty cells at its end.

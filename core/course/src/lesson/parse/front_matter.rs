@@ -90,12 +90,13 @@ impl FrontMatter {
         };
         let mut title = text("title")?;
         let summary = text("summary")?;
-        let mut name = title.clone();
+        // The identifier derives from the title, but without any braces at the end of the heading.
+        let mut slug_source = title.clone();
         if let Some((_, Block::Heading(heading))) = blocks.first()
             && heading.level == 1
         {
             title.get_or_insert(heading.title());
-            name.get_or_insert(heading.name());
+            slug_source.get_or_insert(heading.name());
             blocks.remove(0);
         }
         let untitled = t!("the file has no title: begin it with a heading such as \"# My lesson\"");
@@ -111,7 +112,7 @@ impl FrontMatter {
         Ok(Self {
             id: match fields.take("id") {
                 Some(id) => identifier(id.text()?, id.at())?,
-                None => slug(&name.unwrap_or_default()),
+                None => slug(&slug_source.unwrap_or_default()),
             },
             title,
             summary: summary.unwrap_or_default(),
@@ -135,15 +136,17 @@ fn unknown_fields(
         kind, "id", "title", "summary", "minutes", "topics", "language", "lang", "author", "date",
         "license",
     ];
-    let mut rest = FrontMatter::fields(blocks)?;
+    let mut remaining = FrontMatter::fields(blocks)?;
     let mut warnings = Vec::new();
     for key in SITE_FIELDS {
-        rest.take(key);
+        remaining.take(key);
     }
-    let all = FrontMatter::fields(blocks)?.into_fields();
-    for (key, _) in all.iter().take(MAX_FIELDS) {
-        warnings.extend(rest.only(&known).err());
-        rest.take(key);
+    // `only` reports just one unknown field, so the fields are removed one at a time to reveal the
+    // others.
+    let all_fields = FrontMatter::fields(blocks)?.into_fields();
+    for (key, _) in all_fields.iter().take(MAX_FIELDS) {
+        warnings.extend(remaining.only(&known).err());
+        remaining.take(key);
     }
     warnings.dedup();
     Ok(warnings)
@@ -157,6 +160,8 @@ fn language_tag(text: &str) -> Option<String> {
     };
     let tag = text.replace('_', "-");
     let mut parts = tag.split('-').peekable();
+    // The language is required. The script (four letters) and the region (two letters or three
+    // digits) are optional.
     parts.next_if(|part| letters(part, 2) || letters(part, 3))?;
     parts.next_if(|part| letters(part, 4));
     parts.next_if(|part| {
@@ -176,9 +181,10 @@ fn language_tag(text: &str) -> Option<String> {
 
 /// Validates the identifier of a lesson or step.
 pub(super) fn identifier(text: &str, at: Position) -> Result<String, SourceError> {
-    let fits = |sign: char| sign.is_alphanumeric() || matches!(sign, '-' | '_' | '.');
-    let starts = text.starts_with(char::is_alphanumeric);
-    if starts && text.chars().all(fits) && text.chars().count() <= MAX_LETTERS {
+    let is_allowed =
+        |character: char| character.is_alphanumeric() || matches!(character, '-' | '_' | '.');
+    let has_valid_start = text.starts_with(char::is_alphanumeric);
+    if has_valid_start && text.chars().all(is_allowed) && text.chars().count() <= MAX_LETTERS {
         Ok(text.into())
     } else {
         Err(at.refuse(t!(
@@ -192,7 +198,7 @@ pub(super) fn identifier(text: &str, at: Position) -> Result<String, SourceError
 /// Derives an identifier from a title by joining its words with hyphens, for a file that gives no
 /// identifier.
 fn slug(title: &str) -> String {
-    let words = title.split(|sign: char| !sign.is_alphanumeric());
+    let words = title.split(|character: char| !character.is_alphanumeric());
     let words: Vec<&str> = words.filter(|word| !word.is_empty()).collect();
     if words.is_empty() {
         "lesson".into()

@@ -27,8 +27,11 @@ pub(super) fn likely_slip(at: Position, block: &Block) -> Option<SourceError> {
                 _ => source::yaml_warnings(text),
             };
             let warning = warnings.into_iter().next()?;
-            let within = warning.position?;
-            return Some(Position::new(at.line + within.line, within.column).with(warning.problem));
+            let position_in_block = warning.position?;
+            return Some(
+                Position::new(at.line + position_in_block.line, position_in_block.column)
+                    .with(warning.problem),
+            );
         }
         Block::Fenced(info, text) if is_misspelled(info) || is_data(info, text) => {
             t!("this block is shown as code: a block with data begins with \"run\" or \"task\"")
@@ -63,16 +66,16 @@ pub(super) fn hidden_question(blocks: &[(Position, Block)]) -> Option<SourceErro
 
 /// Returns a warning for each heading of a section for students that seems to address instructors.
 pub(super) fn exposed_notes(section: &Section) -> impl Iterator<Item = SourceError> {
-    let inner = section.blocks.iter().filter_map(|(at, block)| match block {
+    let subheadings = section.blocks.iter().filter_map(|(at, block)| match block {
         Block::Heading(heading) => Some((*at, heading)),
         _ => None,
     });
-    let all = section
+    let headings = section
         .heading
         .iter()
         .map(|heading| (section.at, heading))
-        .chain(inner);
-    all.filter(|(_, heading)| is_private(heading)).map(|(at, _)| at.refuse(t!("students see this section: notes for instructors belong under \"## For instructors\"")))
+        .chain(subheadings);
+    headings.filter(|(_, heading)| is_private(heading)).map(|(at, _)| at.refuse(t!("students see this section: notes for instructors belong under \"## For instructors\"")))
 }
 
 /// Returns a warning if a step inherits a run with hidden faults, but has a layout that shows

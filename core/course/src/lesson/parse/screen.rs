@@ -18,8 +18,8 @@ const MAX_ROWS: usize = 2;
 /// the block has no `layout`.
 pub(super) fn screen(fields: &mut Fragment, step: &Step) -> Result<Option<Screen>, SourceError> {
     let Some(layout) = fields.take("layout") else {
-        let own = ["choices", "results", "cards", "prompt", "next", "required"];
-        return match own.into_iter().find_map(|name| fields.take(name)) {
+        let layout_fields = ["choices", "results", "cards", "prompt", "next", "required"];
+        return match layout_fields.into_iter().find_map(|name| fields.take(name)) {
             Some(field) => Err(field.refuse(t!("this field needs \"layout: plain\""))),
             None => Ok(None),
         };
@@ -28,21 +28,21 @@ pub(super) fn screen(fields: &mut Fragment, step: &Step) -> Result<Option<Screen
     if step.runs.is_empty() {
         return Err(layout.refuse(t!("this task needs a run: add a run block to the step")));
     }
-    let has_more = step.view.is_some()
+    let has_other_features = step.view.is_some()
         || step.start_view.is_some()
         || step.through.is_some()
         || step.plot.is_some()
         || step.evidence.is_some()
         || !step.exhibits.is_empty()
         || !step.terms.is_empty();
-    if !matches!(step.task, Task::Read) || step.varies || has_more {
+    if !matches!(step.task, Task::Read) || step.varies || has_other_features {
         return Err(layout.refuse(t!(
             "this layout shows only a text, its runs and their choices: remove the question, views, terms and measurements"
         )));
     }
-    if let Some(figure) = step.question.placeholders().find(|_| opens_full_page) {
+    if let Some(placeholder) = step.question.placeholders().find(|_| opens_full_page) {
         let message = t!("the full page shows this text without placeholders");
-        return Err(figure.query.at().refuse(message));
+        return Err(placeholder.query.at().refuse(message));
     }
     let details = items(fields.take("cards")).into_iter().map(|item| {
         Ok(match item.name(&["traitors", "votes", "timer"])? {
@@ -77,6 +77,7 @@ fn choices(field: Option<Fragment>, prompt: &str) -> Result<Choices, SourceError
     let Some(first) = listed.first() else {
         return Ok(Choices::Listed(Vec::new()));
     };
+    // The entries are rows if the first has its own `choices`. Otherwise they form a single row.
     if first.clone().take("choices").is_none() {
         return Ok(Choices::Listed(vec![row(prompt.into(), listed)?]));
     }

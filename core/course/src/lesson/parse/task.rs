@@ -137,6 +137,7 @@ pub(super) fn step(
         precomputed: Vec::new(),
     };
     step.screen = screen::screen(&mut fields, &step)?;
+    // A lab tests every program with the same seeds.
     step.fixed_seed |= step.is_lab();
     withhold_services(&mut step);
     check_seeds(&step)?;
@@ -331,6 +332,7 @@ fn goal(conditions: Fragment, fields: &mut Fragment, run: &Run) -> Result<Goal, 
     for item in items(fields.take("test")) {
         let name = item.name(&Test::ALL.map(|(name, _)| name))?;
         let test = Test::ALL.iter().filter(|(known, _)| *known == name);
+        // A test that is named twice is added only once.
         tests.extend(
             test.map(|(_, test)| *test)
                 .find(|test| !tests.contains(test)),
@@ -361,6 +363,7 @@ fn goal(conditions: Fragment, fields: &mut Fragment, run: &Run) -> Result<Goal, 
     if has_services && !is_lab {
         return Err(at.refuse(t!("only a lab can allow services: add \"code\"")));
     }
+    // A lab allows only `code` and `services`, and has no tests or limits for faults.
     if is_lab
         && (allowed.len() > 1 + usize::from(has_services)
             || !tests.is_empty()
@@ -418,7 +421,7 @@ fn lab(fields: &mut Fragment, conditions: &[Query]) -> Result<(u32, Vec<String>)
 /// Reads one entry of `allow`. Returns `None` for `nothing`.
 fn allowed(item: &Fragment) -> Result<Option<Allowed>, SourceError> {
     let name = item.text()?;
-    let (section, rest) = name.split_at(name.find('.').unwrap_or(name.len()));
+    let (section, subpath) = name.split_at(name.find('.').unwrap_or(name.len()));
     let field = top_level::find(section).filter(|field| field.purpose == Purpose::SetUp);
     Ok(Some(match (name, field) {
         ("nothing", _) => return Ok(None),
@@ -428,7 +431,7 @@ fn allowed(item: &Fragment) -> Result<Option<Allowed>, SourceError> {
         ("script", _) => Allowed::Script,
         ("settings", _) => Allowed::Settings,
         _ if actions::names().any(|action| action == name) => Allowed::Fault(name.into()),
-        (_, Some(field)) => Allowed::Field([field.name, rest].concat()),
+        (_, Some(field)) => Allowed::Field([field.name, subpath].concat()),
         _ => {
             let mut known = vec!["nothing", "faults", "script", "code", "services"];
             let fields = top_level::ALL
@@ -447,7 +450,7 @@ fn score(count: &Fragment, fields: &mut Fragment) -> Result<Score, SourceError> 
         .into_iter()
         .map(|item| item.whole(u32::MAX));
     let stars = match limits.collect::<Result<Vec<_>, _>>()?[..] {
-        [three, two] if three <= two => [three, two],
+        [for_three, for_two] if for_three <= for_two => [for_three, for_two],
         _ => {
             return Err(count.refuse(t!(
                 "a score needs \"stars\": the highest counts for three and for two stars, the lower one first"

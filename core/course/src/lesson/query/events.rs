@@ -76,7 +76,7 @@ const FIELDS: [&str; 24] = [
 
 /// Returns whether an event has the type with this name in [`TYPES`].
 fn is_of_type(event: &Event, name: &str) -> bool {
-    let own = match &event.kind {
+    let type_name = match &event.kind {
         EventKind::Sent { .. } => "sent",
         EventKind::Delivered(_) => "delivered",
         EventKind::Dropped(..) => "lost",
@@ -110,21 +110,21 @@ fn is_of_type(event: &Event, name: &str) -> bool {
         },
         _ => "",
     };
-    name == own || name == "event"
+    name == type_name || name == "event"
 }
 
 /// Returns the events of the called type that meet all conditions in the call's arguments.
 pub(super) fn select<'a>(call: &Context<'_, 'a>) -> Result<Value<'a>, String> {
     let world = call.world()?;
-    let all = finding::events(world).iter();
-    let mut events: Vec<&Event> = all
+    let all_events = finding::events(world).iter();
+    let mut events: Vec<&Event> = all_events
         .filter(|event| is_of_type(event, &call.call.name))
         .collect();
     for argument in &call.call.arguments {
-        let (name, how, wanted) = condition(call, argument)?;
+        let (name, comparison, wanted) = condition(call, argument)?;
         let mut kept = Vec::new();
         for event in events {
-            if field(world, event, name).compare(how, &wanted)? {
+            if field(world, event, name).compare(comparison, &wanted)? {
                 kept.push(event);
             }
         }
@@ -140,7 +140,7 @@ fn condition<'a>(
     argument: &Expression,
 ) -> Result<(&'static str, Comparison, Value<'a>), String> {
     let malformed = || t!("select events by their fields, as in \"node = 0\"").to_owned();
-    let Expression::Binary(Operator::Compare(how), operands) = argument else {
+    let Expression::Binary(Operator::Compare(comparison), operands) = argument else {
         return Err(malformed());
     };
     let [name, value] = &**operands;
@@ -163,7 +163,7 @@ fn condition<'a>(
         (Some(word), None) if matches!(name, "name" | "kind") => word.into(),
         _ => call.scope.evaluate(value, call.run)?,
     };
-    Ok((name, *how, wanted))
+    Ok((name, *comparison, wanted))
 }
 
 pub(super) fn field_named(name: &str) -> Result<&'static str, String> {
@@ -172,6 +172,8 @@ pub(super) fn field_named(name: &str) -> Result<&'static str, String> {
 
 /// Describes an event in the form of a query that selects it.
 pub(super) fn described(world: &dyn World, event: &Event) -> String {
+    // Searching from the end finds the most specific type: `elected` rather than `entered`, and
+    // `event` only as a last resort.
     let name = TYPES.iter().rfind(|name| is_of_type(event, name));
     let fields = FIELDS
         .iter()
@@ -279,6 +281,8 @@ fn of_claim<'a>(world: &dyn World, event: &Event, claim: &Claim, name: &str) -> 
         ("result", Claim::Answered { result, .. }) => format!("{result:016x}").as_str().into(),
         ("degraded", Claim::Failed { degraded, .. }) => Value::Flag(*degraded),
         ("error_ms", Claim::SetClock { after, .. }) => {
+            // The clock's new reading is in microseconds, and its error is the difference from the
+            // true time.
             (*after as f64 / 1000.0 - event.at.ms()).into()
         }
         (_, Claim::Answered { op, .. } | Claim::Failed { op, .. }) => {

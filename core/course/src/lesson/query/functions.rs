@@ -127,6 +127,7 @@ fn extreme<'a>(call: &Context<'_, 'a>, sign: f64) -> Result<Value<'a>, String> {
     let field = events::field_named(call.word(1)?)?;
     let mut best: Option<(f64, &Event)> = None;
     for event in list {
+        // Multiplying by `sign` turns the search for a minimum into a search for a maximum.
         if let Some(number) = events::field(world, event, field).number()?
             && best.is_none_or(|(best, _)| number * sign > best)
         {
@@ -145,13 +146,14 @@ fn causes<'a>(call: &Context<'_, 'a>) -> Result<Value<'a>, String> {
     let value = call.value(0)?;
     let (run, list) = value.events()?;
     let log = call.scope.world(run)?.event_log();
-    let most = call
-        .number(1)?
-        .map_or(usize::MAX, |most| (most as usize).saturating_add(1));
+    // The chain includes the event itself, so it is one longer than the number of causes.
+    let max_length = call.number(1)?.map_or(usize::MAX, |max_length| {
+        (max_length as usize).saturating_add(1)
+    });
     let chain = list
         .first()
         .into_iter()
-        .flat_map(|event| log.causal_chain(event.id).take(most));
+        .flat_map(|event| log.causal_chain(event.id).take(max_length));
     let mut chain: Vec<&Event> = chain.collect();
     chain.reverse();
     Ok(Value::Events(run, chain.into()))

@@ -83,6 +83,8 @@ pub(super) const ALL: &[Function] = &[
     function("end_ms", 0..=0, |call| Ok(call.world()?.now().ms().into())),
     function("all_answered", 0..=0, |call| {
         let world = call.world()?;
+        // The workload gives the number of requests per client. A run without any response never
+        // counts as answered.
         let each = world.scenario().workload.number(REQUESTS.name).unwrap_or(0);
         let planned = (each * i64::from(world.scenario().clients())).max(1);
         let answered = finding::took(world).len();
@@ -134,9 +136,10 @@ fn nodes(world: &dyn World) -> impl Iterator<Item = NodeId> {
 /// Returns the events that violate the named properties. If a property fails without such an event,
 /// because it is judged at the end, returns the run's last event.
 fn violations<'a>(call: &Context<'_, 'a>) -> Result<Value<'a>, String> {
-    let named = properties(call)?;
+    let property_names = properties(call)?;
     let world = call.world()?;
-    let fails = |status: &PropertyStatus| named.contains(&status.promise.name) && !status.holds();
+    let fails =
+        |status: &PropertyStatus| property_names.contains(&status.promise.name) && !status.holds();
     let events = finding::events(world);
     let violations = events.iter().filter(|event| match event.kind {
         EventKind::Violated { property, .. } => fails(&world.properties()[usize::from(property)]),
@@ -173,30 +176,34 @@ fn named_or_all(
     })
 }
 
-/// Returns the fraction of a run during which at least `least` of the `nodes` were up. Only random
+/// Returns the fraction of a run during which at least `min_up` of the `nodes` were up. Only random
 /// crashes count.
-fn uptime(world: &dyn World, least: usize, nodes: std::ops::RangeInclusive<u16>) -> f64 {
-    let mut up = nodes.len();
-    let mut since = 0;
-    let mut total = 0;
+fn uptime(world: &dyn World, min_up: usize, nodes: std::ops::RangeInclusive<u16>) -> f64 {
+    let mut up_count = nodes.len();
+    let mut last_change = 0;
+    let mut time_available = 0;
     for event in finding::events(world)
         .iter()
         .filter(|event| nodes.contains(&event.node.0))
     {
-        let next = match event.kind {
-            EventKind::RandomCrash => up.saturating_sub(1),
-            EventKind::Repaired => up + 1,
+        let new_up_count = match event.kind {
+            EventKind::RandomCrash => up_count.saturating_sub(1),
+            EventKind::Repaired => up_count + 1,
             _ => continue,
         };
-        total += if up >= least { event.at.0 - since } else { 0 };
-        (up, since) = (next, event.at.0);
+        time_available += if up_count >= min_up {
+            event.at.0 - last_change
+        } else {
+            0
+        };
+        (up_count, last_change) = (new_up_count, event.at.0);
     }
-    total += if up >= least {
-        world.now().0 - since
+    time_available += if up_count >= min_up {
+        world.now().0 - last_change
     } else {
         0
     };
-    total as f64 / world.now().0 as f64
+    time_available as f64 / world.now().0 as f64
 }
 
 /// Returns the values at a dotted path of a JSON document. In the path, `*` stands for every item
@@ -207,14 +214,14 @@ fn at_path<'a>(document: &serde_json::Value, path: &str) -> Result<Value<'a>, St
     let mut in_list = false;
     for key in path.split('.') {
         in_list |= found.iter().any(|value| value.is_array());
-        let inner = found
+        let children = found
             .into_iter()
             .flat_map(|value| match (value, key.parse::<usize>()) {
                 (Json::Array(items), _) if key == "*" => items.iter().collect(),
                 (_, Ok(index)) if value.is_array() => Vec::from_iter(value.get(index)),
                 _ => Vec::from_iter(value.get(key)),
             });
-        found = inner.collect();
+        found = children.collect();
         // The contents of a list depend on the run, so they may be missing. Any other field must
         // exist.
         if found.is_empty() && !in_list {

@@ -53,6 +53,8 @@ impl Expression {
     }
 
     fn needed_violation(&self) -> Option<Vec<&str>> {
+        // A violation is demanded by `not holds(…)`, by `violated(…)`, or by either side of an
+        // `and`.
         let (inner, name) = match self {
             Self::Binary(Operator::And, both) => {
                 return both.iter().find_map(Self::needed_violation);

@@ -62,7 +62,7 @@ impl<'a> Scope<'a> {
     /// before it.
     pub(in crate::lesson) fn new(
         runs: Vec<(&'a str, &'a dyn World)>,
-        named: &'a [(String, Query)],
+        figure_queries: &'a [(String, Query)],
     ) -> Result<Self, SourceError> {
         let figures = Vec::new();
         let mut scope = Self {
@@ -72,7 +72,7 @@ impl<'a> Scope<'a> {
             runs_read: Cell::default(),
             timed: RefCell::default(),
         };
-        for (name, query) in named {
+        for (name, query) in figure_queries {
             let (value, runs) = scope.tracking(|| scope.read(query, |value| Ok(value.clone())));
             scope.figures.push((name, value?, runs));
         }
@@ -196,8 +196,8 @@ impl<'a> Scope<'a> {
             Expression::Member(owner, call) => {
                 // The part before the dot is either the name of a run, or an expression that gives
                 // events.
-                let named = |(name, _): &(&str, _)| owner.word() == Some(name);
-                if let Some(run) = self.runs.iter().position(named) {
+                let is_owner = |(name, _): &(&str, _)| owner.word() == Some(name);
+                if let Some(run) = self.runs.iter().position(is_owner) {
                     return self.call(call, run);
                 }
                 let value = self
@@ -210,6 +210,7 @@ impl<'a> Scope<'a> {
                         None => reason,
                     })?;
                 let (run, list) = value.events()?;
+                // Reading the time of a single event counts as naming that event.
                 if let ([event], "time_ms") = (list, call.name.as_str()) {
                     self.timed.borrow_mut().push((run, event.at));
                 }
@@ -233,8 +234,8 @@ impl<'a> Scope<'a> {
             run,
             call,
         };
-        let mut all = functions::ALL.iter().chain(measures::ALL);
-        if let Some(function) = all.find(|function| function.name == name) {
+        let mut built_in = functions::ALL.iter().chain(measures::ALL);
+        if let Some(function) = built_in.find(|function| function.name == name) {
             context.expect_arguments(&function.arguments)?;
             return (function.apply)(&context);
         }
@@ -247,6 +248,7 @@ impl<'a> Scope<'a> {
             context.expect_arguments(&(0..=0))?;
             return Ok((metric.measure)(world).into());
         }
+        // The name is unknown, so collect all names for the error message.
         let mut known: Vec<_> = metrics.iter().map(|metric| metric.name).collect();
         known.extend(
             measures::ALL

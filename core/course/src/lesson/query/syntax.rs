@@ -103,8 +103,9 @@ struct Parser<'a> {
 }
 
 impl<'a> Parser<'a> {
-    /// Reads a sequence of operands, joined by operators whose precedence is at least `least`.
-    fn expression(&mut self, least: u8, depth: usize) -> Result<Expression, String> {
+    /// Reads a sequence of operands, joined by operators whose precedence is at least
+    /// `min_precedence`.
+    fn expression(&mut self, min_precedence: u8, depth: usize) -> Result<Expression, String> {
         if depth > MAX_DEPTH {
             return Err(t!(
                 "the text is nested more than {most} levels deep",
@@ -112,17 +113,25 @@ impl<'a> Parser<'a> {
             ));
         }
         let mut left = self.operand(depth + 1)?;
-        let mut compared = false;
+        let mut after_comparison = false;
         loop {
-            let mut operators = OPERATORS.iter().filter(|(.., rank)| *rank >= least);
-            let Some((_, operator, rank)) = operators.find(|(sign, ..)| self.eat(sign)) else {
+            let mut operators = OPERATORS
+                .iter()
+                .filter(|(.., precedence)| *precedence >= min_precedence);
+            let Some((_, operator, precedence)) =
+                operators.find(|(spelling, ..)| self.eat(spelling))
+            else {
                 return Ok(left);
             };
-            // Reject two comparisons in a row, as in `a < b < c`.
-            if std::mem::replace(&mut compared, *rank == COMPARISON) && compared {
+            // Reject two comparisons in a row, as in `a < b < c`. `replace` returns whether the
+            // previous operator was a comparison, and stores whether this one is.
+            if std::mem::replace(&mut after_comparison, *precedence == COMPARISON)
+                && after_comparison
+            {
                 return Err(t!("join two comparisons with \"and\"").into());
             }
-            let right = self.expression(rank + 1, depth + 1)?;
+            // Requiring a higher precedence on the right makes the operators associate to the left.
+            let right = self.expression(precedence + 1, depth + 1)?;
             left = Expression::Binary(*operator, Box::new([left, right]));
         }
     }
@@ -133,6 +142,7 @@ impl<'a> Parser<'a> {
             return Ok(Expression::Not(Box::new(self.expression(NOT, depth)?)));
         }
         if self.eat("-") {
+            // A negative value is represented as a subtraction from zero.
             let operands = [Expression::Number(0.0), self.expression(SIGN, depth)?];
             return Ok(Expression::Binary(Operator::Subtract, Box::new(operands)));
         }
@@ -157,12 +167,15 @@ impl<'a> Parser<'a> {
             self.rest = rest;
             return Ok(Expression::Text(text.into()));
         }
-        if !self.rest.starts_with(|sign: char| sign.is_ascii_digit()) {
+        if !self
+            .rest
+            .starts_with(|character: char| character.is_ascii_digit())
+        {
             return self.call(depth).map(Expression::Call);
         }
         let end = self
             .rest
-            .find(|sign: char| !sign.is_ascii_digit() && sign != '.');
+            .find(|character: char| !character.is_ascii_digit() && character != '.');
         let (digits, rest) = self.rest.split_at(end.unwrap_or(self.rest.len()));
         let number = digits.parse().map_err(|_| self.unexpected())?;
         self.rest = rest;
@@ -193,13 +206,13 @@ impl<'a> Parser<'a> {
         self.rest = self.rest.trim_start();
         if !self
             .rest
-            .starts_with(|sign: char| sign.is_alphabetic() || sign == '_')
+            .starts_with(|character: char| character.is_alphabetic() || character == '_')
         {
             return "";
         }
-        let end = self
-            .rest
-            .find(|sign: char| !sign.is_alphanumeric() && !matches!(sign, '_' | '-'));
+        let end = self.rest.find(|character: char| {
+            !character.is_alphanumeric() && !matches!(character, '_' | '-')
+        });
         self.rest[..end.unwrap_or(self.rest.len())].trim_end_matches('-')
     }
 

@@ -118,14 +118,14 @@ impl<'a> Value<'a> {
     }
 
     /// Compares two texts, flags or numbers. The result is false if either value is missing.
-    pub(super) fn compare(&self, how: Comparison, other: &Self) -> Result<bool, String> {
+    pub(super) fn compare(&self, comparison: Comparison, other: &Self) -> Result<bool, String> {
         let order = match (self.single(), other.single()) {
             (Self::Missing, _) | (_, Self::Missing) => None,
             (Self::Text(one), Self::Text(other)) => Some(one.cmp(other)),
             (Self::Flag(one), Self::Flag(other)) => Some(one.cmp(other)),
             (one, other) => one.number()?.partial_cmp(&other.number()?),
         };
-        Ok(order.is_some_and(match how {
+        Ok(order.is_some_and(match comparison {
             Comparison::Equal => Ordering::is_eq,
             Comparison::Unequal => Ordering::is_ne,
             Comparison::Less => Ordering::is_lt,
@@ -136,33 +136,35 @@ impl<'a> Value<'a> {
     }
 
     /// Applies a binary operator. If both operands are events of one run, `or` gives their union.
-    pub(super) fn combine(&self, operator: Operator, other: &Self) -> Result<Self, String> {
+    pub(super) fn combine(&self, operator: Operator, right: &Self) -> Result<Self, String> {
         let arithmetic = |apply: fn(f64, f64) -> f64| {
-            let both = self.number()?.zip(other.number()?);
-            Ok(both.map(|(one, other)| apply(one, other)).into())
+            let both = self.number()?.zip(right.number()?);
+            Ok(both.map(|(left, right)| apply(left, right)).into())
         };
         match operator {
+            // Unlike `||` and `&&`, `|` and `&` evaluate both sides, so a type error on the right
+            // is always reported.
             Operator::Or => self
-                .union(other)
-                .map_or_else(|| Ok(Self::Flag(self.truth()? | other.truth()?)), Ok),
-            Operator::And => Ok(Self::Flag(self.truth()? & other.truth()?)),
-            Operator::Compare(how) => self.compare(how, other).map(Self::Flag),
-            Operator::Add => arithmetic(|one, other| one + other),
-            Operator::Subtract => arithmetic(|one, other| one - other),
-            Operator::Multiply => arithmetic(|one, other| one * other),
-            Operator::Divide => arithmetic(|one, other| one / other),
+                .union(right)
+                .map_or_else(|| Ok(Self::Flag(self.truth()? | right.truth()?)), Ok),
+            Operator::And => Ok(Self::Flag(self.truth()? & right.truth()?)),
+            Operator::Compare(how) => self.compare(how, right).map(Self::Flag),
+            Operator::Add => arithmetic(|left, right| left + right),
+            Operator::Subtract => arithmetic(|left, right| left - right),
+            Operator::Multiply => arithmetic(|left, right| left * right),
+            Operator::Divide => arithmetic(|left, right| left / right),
         }
     }
 
     /// Returns the events of both values in order, or `None` unless both are events of the same
     /// run.
     fn union(&self, other: &Self) -> Option<Self> {
-        let (run, one) = self.events().ok()?;
-        let (same, other) = other.events().ok()?;
-        let mut all = [one, other].concat();
+        let (run, events) = self.events().ok()?;
+        let (other_run, other) = other.events().ok()?;
+        let mut merged = [events, other].concat();
         // The stable sort merges the two sorted halves in linear time.
-        all.sort_by_key(|event| event.id);
-        all.dedup_by_key(|event| event.id);
-        (run == same).then(|| Self::Events(run, all.into()))
+        merged.sort_by_key(|event| event.id);
+        merged.dedup_by_key(|event| event.id);
+        (run == other_run).then(|| Self::Events(run, merged.into()))
     }
 }

@@ -15,7 +15,7 @@ use quorumscope_export::source::SourceError;
 /// Returns a title in lower case, without the number and the punctuation around it.
 fn bare(title: &str) -> String {
     title
-        .trim_matches(|sign: char| !sign.is_alphabetic())
+        .trim_matches(|character: char| !character.is_alphabetic())
         .to_lowercase()
 }
 
@@ -59,21 +59,21 @@ pub(super) fn placeholder(lesson: &Lesson, step: &Step) -> String {
 /// Returns the first line of a section that students may not read, or `usize::MAX` if they may read
 /// everything. That line begins a question's explanation, or has a heading such as "Solution".
 pub(super) fn first_line_of_key(section: &Section, task: &Task) -> usize {
-    let is_asked = !matches!(task, Task::Read);
+    let has_task = !matches!(task, Task::Read);
     let mut headings = section.blocks.iter().filter_map(|(at, block)| match block {
         Block::Heading(heading) => Some((at.line, heading)),
         _ => None,
     });
-    let first = headings.find(|(_, heading)| {
+    let key_heading = headings.find(|(_, heading)| {
         let is_lesson_title = section.heading.is_none() && heading.level == 1;
-        is_asked && heading.level > 2 || !is_lesson_title && announces_key(&heading.title())
+        has_task && heading.level > 2 || !is_lesson_title && announces_key(&heading.title())
     });
-    first.map_or(usize::MAX, |(line, _)| line)
+    key_heading.map_or(usize::MAX, |(line, _)| line)
 }
 
 /// Returns whether a text has a query that reads the run `name`, such as `NAME.messages`.
 fn reads_run(text: &str, name: &str) -> bool {
-    let is_in_word = |sign: char| sign.is_alphanumeric() || sign == '_';
+    let is_in_word = |character: char| character.is_alphanumeric() || character == '_';
     let prefix = format!("{name}.");
     !name.is_empty()
         && text.match_indices(&prefix).any(|(at, _)| {
@@ -90,15 +90,17 @@ pub(super) fn refuse_needed_runs(
     omitted: &[&Run],
 ) -> Result<(), SourceError> {
     let is_omitted = |run: &Run| omitted.iter().any(|other| other.at == run.at);
-    let is_asked = !matches!(step.task, Task::Read);
+    let has_task = !matches!(step.task, Task::Read);
     // Marking accepts an answer that was given with all runs of the explanation, or with none.
     let can_be_marked = (step.runs.iter()).all(|run| run.is_in_explanation == is_omitted(run));
+    // A kept run needs the run that it builds on. The step needs its own omitted run if its task, a
+    // placeholder, marking or a lab depends on that run.
     let needs = |index: usize, run: &Run, missing: &Run| {
         if run.at != missing.at {
             return !is_omitted(run) && run.builds_on(missing);
         }
-        index == 0 && (is_asked || copy.contains("{{"))
-            || is_asked && !can_be_marked
+        index == 0 && (has_task || copy.contains("{{"))
+            || has_task && !can_be_marked
             || step.is_lab()
             || reads_run(copy, &run.name)
     };

@@ -45,11 +45,14 @@ pub(super) fn judge(
     index: usize,
 ) -> Result<Option<Cause>, SourceError> {
     let world = worlds[index];
+    // A goal's conditions read the first run, so the run to judge takes that place.
     let mut runs = worlds.to_vec();
     runs[0] = world;
     let Some(unmet) = goal.unmet(&scope(step, &runs)?)? else {
         return Ok(None);
     };
+    // Collect the possible causes. The preferred cause is a violation, then an unanswered request,
+    // and last the false condition itself.
     let condition = unmet.problem.to_string();
     let unanswered =
         programmable::first_unanswered(world).filter(|_| condition.contains("all_answered"));
@@ -87,10 +90,10 @@ pub(super) fn judge(
 /// lacks.
 fn unsent_type<'a>(condition: &'a str, world: &dyn World) -> Option<&'a str> {
     let calls = condition.split("messages(").skip(1);
-    let demands = calls
+    let required_types = calls
         .filter_map(|call| call.split_once(')'))
         .filter(|call| call.1.starts_with(" > 0"));
-    demands
+    required_types
         .map(|demand| demand.0)
         .find(|name| world.kinds().iter().all(|kind| kind.name != *name))
 }
@@ -99,24 +102,29 @@ fn unsent_type<'a>(condition: &'a str, world: &dyn World) -> Option<&'a str> {
 /// what happened instead.
 fn missing_violation(goal: &Goal, world: &dyn World) -> Option<Cause> {
     let mut needed = goal.conditions.iter().filter_map(Query::needed_violation);
-    let missing = needed.find_map(|names| {
+    // Find a condition for which none of the named properties was violated. A condition without
+    // names accepts any property.
+    let unviolated = needed.find_map(|names| {
         let is_named = |text: &str| names.iter().any(|name| name.eq_ignore_ascii_case(text));
-        let all = world.properties().iter();
-        let named: Vec<_> = all
+        let properties = world.properties().iter();
+        let candidates: Vec<_> = properties
             .filter(|status| names.is_empty() || is_named(status.promise.name))
             .collect();
-        named.iter().all(|status| status.holds()).then_some(named)
+        candidates
+            .iter()
+            .all(|status| status.holds())
+            .then_some(candidates)
     })?;
-    let (at, instead) = programmable::account(world).unwrap_or((world.now(), String::new()));
-    let description = match missing[..] {
+    let (at, actual_course) = programmable::account(world).unwrap_or((world.now(), String::new()));
+    let description = match unviolated[..] {
         [only] => t!(
             "“{property}” must be violated, but is not. {reason}",
             property = world.scenario().spec.property_title(only.promise.name),
-            reason = instead
+            reason = actual_course
         ),
         _ => t!(
             "The run lacks the violation that the goal asks for. {reason}",
-            reason = instead
+            reason = actual_course
         ),
     };
     Some(Cause::new(at, description.trim_end().into()))
@@ -141,7 +149,10 @@ impl Exercised {
             if status.checked {
                 self.checked.push(name);
             } else if programmable::applies(scenario, status.promise)
-                && self.unchecked.iter().all(|(_, known, _)| *known != name)
+                && self
+                    .unchecked
+                    .iter()
+                    .all(|(_, known_name, _)| *known_name != name)
             {
                 let description = t!(
                     "“{property}” was not checked in any run. {reason}",
@@ -162,8 +173,9 @@ impl Exercised {
                 .get(index)
                 .is_some_and(|runs| *runs > 0)
         };
-        let all = self.unchecked.iter();
-        all.filter(move |(index, name, _)| !self.checked.contains(name) && !is_searched(*index))
+        let entries = self.unchecked.iter();
+        entries
+            .filter(move |(index, name, _)| !self.checked.contains(name) && !is_searched(*index))
             .map(|(_, name, description)| (*name, description.trim_end()))
     }
 }

@@ -94,20 +94,20 @@ fn write_outcome(outcome: &Outcome) -> Value {
 }
 
 /// Reads what [`write_outcome`] wrote. Fails if the scenario of the failed run is invalid.
-fn read_outcome(written: &Value) -> Result<Outcome, Problem> {
+fn read_outcome(document: &Value) -> Result<Outcome, Problem> {
     let text = |value: &Value| value.as_str().map(String::from);
-    let verdict = match (written.get("failed_run"), written.get("stars")) {
+    let verdict = match (document.get("failed_run"), document.get("stars")) {
         (Some(run), _) => Some(Verdict::FailedTest(Box::new(Scenario::from_value(run)?))),
         (_, stars) => {
             stars.map(|stars| Verdict::Reached(stars.as_u64().map(|number| number as u8)))
         }
     };
-    let figures = written["figures"].as_object().into_iter().flatten();
+    let figures = document["figures"].as_object().into_iter().flatten();
     let figures = figures.filter_map(|(query, value)| {
         let figure = value.as_f64().map(Computed::Number);
         Some((query.clone(), figure.or(text(value).map(Computed::Text))?))
     });
-    let exhibits = written["exhibits"].as_array().into_iter().flatten();
+    let exhibits = document["exhibits"].as_array().into_iter().flatten();
     let exhibits = exhibits.map(|exhibit| Exhibit {
         label: text(&exhibit["label"]).unwrap_or_default(),
         run: exhibit["run"].as_u64().map(|run| run as usize),
@@ -116,7 +116,7 @@ fn read_outcome(written: &Value) -> Result<Outcome, Problem> {
         number: exhibit["number"].as_f64(),
         ..Exhibit::default()
     });
-    let list = |name: &str| written[name].as_array().into_iter().flatten();
+    let list = |name: &str| document[name].as_array().into_iter().flatten();
     let missing = list("missing").map(|error| {
         let [line, column] = [0, 1].map(|index| error[index].as_u64().unwrap_or(1) as usize);
         Position::new(line, column).refuse(text(&error[2]).unwrap_or_default())
@@ -127,8 +127,8 @@ fn read_outcome(written: &Value) -> Result<Outcome, Problem> {
         clues: list("clues").filter_map(clue).collect(),
         unchecked: list("unchecked").filter_map(text).collect(),
         missing: missing.collect(),
-        failure: text(&written["failure"]),
-        stop: Time(written["stop"].as_u64().unwrap_or(0)),
+        failure: text(&document["failure"]),
+        stop: Time(document["stop"].as_u64().unwrap_or(0)),
         figures: Figures(figures.collect()),
         exhibits: exhibits.collect(),
         ..Outcome::default()

@@ -65,10 +65,12 @@ impl Program {
     pub fn engine_instances(&self) -> usize {
         let runs = self.step.scenarios().unwrap_or_default();
         let servers = || runs.iter().map(|run| usize::from(run.servers()));
-        let kept = servers()
+        // Each server has one instance. The runs that are read stay in memory, and one further run
+        // is in progress.
+        let kept_runs = servers()
             .enumerate()
             .filter(|run| is_read(&self.step, run.0));
-        kept.map(|run| run.1).sum::<usize>() + servers().max().unwrap_or(1)
+        kept_runs.map(|run| run.1).sum::<usize>() + servers().max().unwrap_or(1)
     }
 }
 
@@ -91,14 +93,18 @@ impl Evaluation {
 #[must_use]
 pub fn document(programs: &[Program]) -> Value {
     let mut steps: Vec<&Rc<Step>> = Vec::new();
-    let mut listed = Vec::new();
+    let mut entries = Vec::new();
     for Program { step, attempt } in programs {
-        let known = steps.iter().position(|other| Rc::ptr_eq(other, step));
-        listed.push(json!([known.unwrap_or(steps.len()), attempt.canonical()]));
-        steps.extend(known.is_none().then_some(step));
+        // A new step gets the next index, and is then added to the list.
+        let step_index = steps.iter().position(|other| Rc::ptr_eq(other, step));
+        entries.push(json!([
+            step_index.unwrap_or(steps.len()),
+            attempt.canonical()
+        ]));
+        steps.extend(step_index.is_none().then_some(step));
     }
     let stored = |step| json!(postcard::to_vec(step).unwrap_or_default());
-    json!({ "steps": steps.into_iter().map(stored).collect::<Value>(), "programs": listed })
+    json!({ "steps": steps.into_iter().map(stored).collect::<Value>(), "programs": entries })
 }
 
 /// Reads a [`document`] as a task of the kind [`FEEDBACK`] or [`VERDICTS`].
@@ -113,13 +119,13 @@ pub fn read(kind: &str, document: &Value) -> Result<Task, Problem> {
         postcard::from_bytes(&bytes.map(|byte| byte as u8).collect::<Vec<_>>()).ok()
     };
     let steps: Vec<Option<Rc<Step>>> = list("steps")?.iter().map(step).collect();
-    let program = |listed: &Value| {
-        let step = listed[0]
+    let program = |entry: &Value| {
+        let step = entry[0]
             .as_u64()
             .and_then(|number| steps.get(number as usize)?.clone());
         Ok(Program {
             step: step.ok_or_else(invalid)?,
-            attempt: Scenario::from_value(&listed[1])?,
+            attempt: Scenario::from_value(&entry[1])?,
         })
     };
     let programs = list("programs")?.iter().map(program);
@@ -136,6 +142,7 @@ fn verdict(program: &Program) -> Job {
     let mut tests = Tests::new(&program.step, &program.attempt);
     Box::new(move || {
         let (result, finished_runs) = match &mut tests {
+            // The `?` ends this call with `None` while the tests are unfinished.
             Ok(tests) => (tests.advance().transpose()?, tests.finished_runs()),
             Err(error) => (Err(error.clone()), 0),
         };
@@ -189,8 +196,9 @@ impl Feedback {
             self.report.result = Some(Err(error));
         }
         self.report.is_final = self.report.result.is_some() && self.shrinking.is_none();
-        let before = std::mem::replace(&mut self.report.finished_runs, self.tests.finished_runs());
-        before != self.report.finished_runs || self.report.result.is_some()
+        let previously_finished =
+            std::mem::replace(&mut self.report.finished_runs, self.tests.finished_runs());
+        previously_finished != self.report.finished_runs || self.report.result.is_some()
     }
 
     /// Advances the tests by one slice, and starts shrinking if a run fails.
@@ -211,7 +219,7 @@ impl Feedback {
             return false;
         };
         let mut cause = None;
-        let events = shrinking.events();
+        let events_before = shrinking.events();
         let mut on_smaller = |world: &dyn World| cause = first_violation(world);
         let Poll::Ready(has_more) = shrinking.advance(&mut on_smaller) else {
             return false;
@@ -221,8 +229,10 @@ impl Feedback {
             self.report.result = Some(Ok(failure.outcome()));
         }
         if has_more && shrinking.events() < MAX_SHRINKING_EVENTS {
-            return shrinking.events() > events;
+            return shrinking.events() > events_before;
         }
+        // Shrinking has ended. If the missing update may only be late, play the run for longer to
+        // find out.
         let failure = self.shrinking.take().map(|pair| pair.0);
         self.overtime = failure
             .filter(|failure| failure.cause.diagnosis.may_be_late)
