@@ -113,7 +113,7 @@ impl Progress {
         self.words
             .insert(step.into(), words.chars().take(WORDS).collect());
         if words.trim().is_empty() {
-            drop(self.steps.remove(step))
+            drop(self.steps.remove(step));
         } else {
             (self.record(step).first, self.record(step).tries) = (Some(0), 1);
         }
@@ -206,7 +206,7 @@ impl Progress {
             .collect();
         let words = self.words.iter();
         let words: Map<String, Value> = words
-            .map(|(name, said)| (name.clone(), said.as_str().into()))
+            .map(|(name, typed)| (name.clone(), typed.as_str().into()))
             .collect();
         json!({ "version": 1, "who": self.who, "course": self.course, "steps": steps, "words": words })
     }

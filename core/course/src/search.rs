@@ -121,7 +121,7 @@ impl Indexed {
             Some((of_name(query, name)?, Reverse(difference)))
         });
         by_name.max().or_else(|| {
-            let has = |word: &String| self.words.iter().any(|own| begins(own, word));
+            let has = |word: &String| self.words.iter().any(|candidate| begins(candidate, word));
             let has_all = query.words.iter().all(has);
             has_all.then_some((Match::Mention, Reverse(0)))
         })
@@ -146,8 +146,8 @@ fn find_in(
     let rated =
         index.filter_map(|indexed| Some((indexed.borrow().entry, indexed.borrow().rate(&query)?)));
     let mut found: Vec<_> = rated.collect();
-    found.sort_by_key(|(entry, (grade, length))| {
-        Reverse((*grade, matches!(entry, SearchEntry::Term(_)), *length))
+    found.sort_by_key(|(entry, (grade, closeness))| {
+        Reverse((*grade, matches!(entry, SearchEntry::Term(_)), *closeness))
     });
     let graded = found.into_iter().map(|(entry, (grade, _))| (entry, grade));
     graded.collect()
@@ -191,36 +191,38 @@ impl Phrase {
 
 /// Grades how well a query matches one name, or returns `None` if it does not match.
 fn of_name(query: &Phrase, name: &Phrase) -> Option<Match> {
-    let asked = &query.joined;
-    let whole = &name.joined;
+    let joined_query = &query.joined;
+    let joined_name = &name.joined;
     let query = &query.words;
     let name = &name.words;
     let each = |fits: fn(&str, &str) -> bool| {
-        let has = |word: &String| name.iter().any(|own| fits(own, word));
+        let has = |word: &String| name.iter().any(|name_word| fits(name_word, word));
         query.iter().all(has)
     };
-    if asked == whole {
+    if joined_query == joined_name {
         Some(Match::Exact)
-    } else if each(|own, word| own.starts_with(word)) {
+    } else if each(|name_word, word| name_word.starts_with(word)) {
         Some(Match::Partial)
-    } else if is_typo(whole, asked) {
+    } else if is_typo(joined_name, joined_query) {
         Some(Match::Typo)
     } else {
         // A name may also be part of the query: "Gossip protocol" asks for "Gossip".
-        let within = !name.is_empty() && name.iter().all(|own| query.contains(own));
-        let similar = within || each(|own, word| begins(own, word) || is_typo(own, word));
-        similar.then_some(Match::Similar)
+        let is_within_query =
+            !name.is_empty() && name.iter().all(|name_word| query.contains(name_word));
+        let is_similar = is_within_query
+            || each(|name_word, word| begins(name_word, word) || is_typo(name_word, word));
+        is_similar.then_some(Match::Similar)
     }
 }
 
-/// Returns whether `word` equals `own`, or is a prefix of it with more than three letters.
-fn begins(own: &str, word: &str) -> bool {
-    own == word || word.len() > 3 && own.starts_with(word)
+/// Returns whether `word` equals `known`, or is a prefix of it with more than three letters.
+fn begins(known: &str, word: &str) -> bool {
+    known == word || word.len() > 3 && known.starts_with(word)
 }
 
-/// Returns whether `word` could be a misspelling of `own`. One edit is allowed from five letters
+/// Returns whether `word` could be a misspelling of `known`. One edit is allowed from five letters
 /// on, and two from ten. A transposition counts as one edit.
-fn is_typo(own: &str, word: &str) -> bool {
-    let allowed = (word.len() / 5).min(2);
-    own.len().abs_diff(word.len()) <= allowed && strsim::osa_distance(own, word) <= allowed
+fn is_typo(known: &str, word: &str) -> bool {
+    let max_edits = (word.len() / 5).min(2);
+    known.len().abs_diff(word.len()) <= max_edits && strsim::osa_distance(known, word) <= max_edits
 }

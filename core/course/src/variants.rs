@@ -30,7 +30,7 @@ pub fn with_parameter(link: &str, name: &str, value: &str) -> String {
         return link.into();
     }
     let (address, fragment) = link.split_at(link.find('#').unwrap_or(link.len()));
-    let joint = if !address.contains('?') {
+    let separator = if !address.contains('?') {
         "?"
     } else if address.ends_with(['?', '&']) {
         ""
@@ -38,7 +38,7 @@ pub fn with_parameter(link: &str, name: &str, value: &str) -> String {
         "&"
     };
     let value = utf8_percent_encode(value, NON_ALPHANUMERIC);
-    format!("{address}{joint}{name}={value}{fragment}")
+    format!("{address}{separator}{name}={value}{fragment}")
 }
 
 /// The table of a class's links and answers, which is filled one student at a time.
@@ -162,8 +162,8 @@ impl KeyColumn {
 
 /// Evaluates a question with these scenarios, and returns its right answer as text.
 fn answer(step: &Rc<Step>, scenarios: &[Scenario]) -> Result<String, SourceError> {
-    let mut runs = Evaluation::new(step, scenarios);
-    let mut outcome = runs.finish()?;
+    let mut evaluation = Evaluation::new(step, scenarios);
+    let mut outcome = evaluation.finish()?;
     let answer = match &step.task {
         Task::Number(number) => outcome.number.map(|value| written(number, value)),
         Task::Choice(options) => step.correct_option(Some(&outcome)).map(|index| {
@@ -171,7 +171,7 @@ fn answer(step: &Rc<Step>, scenarios: &[Scenario]) -> Result<String, SourceError
             format!("({}) {text}", index + 1)
         }),
         Task::Point(point) if !outcome.accepted.is_empty() => {
-            let mut events = runs.query(point.accepted.text())?;
+            let mut events = evaluation.query(point.accepted.text())?;
             events.truncate(MAX_EVENTS);
             let more = outcome.accepted.len().saturating_sub(MAX_EVENTS);
             events.extend((more > 0).then(|| t!("and {more} more", more)));
@@ -183,8 +183,8 @@ fn answer(step: &Rc<Step>, scenarios: &[Scenario]) -> Result<String, SourceError
             .map(|ruling| Accusation::written(&ruling.culprits)),
         _ => None,
     };
-    let none = || step.at.refuse(t!("the run has no such event or value"));
-    answer.ok_or_else(|| outcome.missing.pop().unwrap_or_else(none))
+    let no_value = || step.at.refuse(t!("the run has no such event or value"));
+    answer.ok_or_else(|| outcome.missing.pop().unwrap_or_else(no_value))
 }
 
 /// Formats a number with up to two decimals, or with as many more as the question needs to accept

@@ -188,12 +188,13 @@ impl Marker {
         };
         let (scenario, extras) = link::decode(run).ok().unzip();
         // A new code may hold a run that an earlier version saved.
-        let saved_by = extras.and_then(|extra| extra.engine);
+        let saved_by = extras.and_then(|link_extras| link_extras.engine);
         let is_older = saved_by.as_ref().is_some_and(|version| version != ENGINE);
         let step = &as_handed_out(step, saved_by.as_deref());
         let mut replayed = scenario
             .as_ref()
             .and_then(|scenario| self.replay(step, scenario));
+        // A run from before version 0.17 gets a second chance under the fault model of that time.
         if replayed == Some(Finding::NotReproduced)
             && !step.is_lab()
             && is_before(saved_by.as_deref().unwrap_or(engine), [0, 17])
@@ -203,10 +204,10 @@ impl Marker {
                 .and_then(|scenario| by_former_fault_model(step, scenario));
         }
         let seed = progress.seed(name).filter(|_| step.has_personal_seed());
-        let theirs = seed.is_none()
+        let is_own_seed = seed.is_none()
             || scenario.is_some_and(|scenario| progress.owns_seed(name, scenario.seed));
         match replayed {
-            Some(Finding::Reproduced(_)) if !theirs => Finding::OtherSeed,
+            Some(Finding::Reproduced(_)) if !is_own_seed => Finding::OtherSeed,
             Some(Finding::Reproduced(stars)) => Finding::Reproduced(stars),
             Some(Finding::Unknown) => Finding::Unknown,
             _ if is_older || engine != ENGINE => Finding::OtherVersion,
@@ -219,9 +220,9 @@ impl Marker {
     /// step.
     pub(crate) fn regrade(&mut self, progress: &Progress, name: &str) -> Option<bool> {
         let step = self.step(name).filter(|step| !step.withheld)?;
-        let first = progress.steps.get(name)?.first.map(usize::from);
+        let first_choice = progress.steps.get(name)?.first.map(usize::from);
         let typed = match &step.task {
-            Task::Choice(_) => return Some(Some(step.correct_option(None)?) == first),
+            Task::Choice(_) => return Some(Some(step.correct_option(None)?) == first_choice),
             Task::Number(_) | Task::Accusation(_) if step.varies => return None,
             Task::Number(_) | Task::Point(_) => progress.typed(name)?,
             // If the record does not say who was accused, its claim to be right counts for nothing.
@@ -283,6 +284,7 @@ impl Marker {
 
 /// Returns whether `version` is earlier than `release`, which is a major and a minor number.
 pub(crate) fn is_before(version: &str, release: [u32; 2]) -> bool {
+    // A part that is not a number counts as later than any release.
     let numbers = version
         .split('.')
         .map(|part| part.parse().unwrap_or(u32::MAX));
@@ -331,10 +333,10 @@ fn check_answer(step: &Rc<Step>, progress: &Progress, record: &Record, engine: &
             _ => outcome.option.is_some() && outcome.option == record.first.map(usize::from),
         })
     };
-    let by_name = progress.seed_by_name(&step.name);
+    let seed_by_name = progress.seed_by_name(&step.name);
     // Versions 0.4.0 to 0.6.0 derived the seed from the exact spelling of the name.
     let seed = match engine {
-        "0.4.0" | "0.5.0" | "0.6.0" => by_name,
+        "0.4.0" | "0.5.0" | "0.6.0" => seed_by_name,
         _ => progress.seed(&step.name),
     };
     let Some(is_right) = grade(seed) else {
@@ -342,7 +344,7 @@ fn check_answer(step: &Rc<Step>, progress: &Progress, record: &Record, engine: &
     };
     // A new code may hold an answer that an earlier version saved.
     let may_be_older = record.right && step.accusation().is_none();
-    let is_right = is_right || may_be_older && grade(by_name) == Some(true);
+    let is_right = is_right || may_be_older && grade(seed_by_name) == Some(true);
     match (is_right, record.right) {
         (true, _) => Finding::Reproduced(None),
         (false, false) => Finding::Claimed,

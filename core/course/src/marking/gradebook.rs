@@ -224,20 +224,22 @@ impl Marking {
 
     /// Files a marked submission under its student, and adds the student if they are new.
     fn enter(&mut self, mut submission: Submission, marks: Vec<Mark>, mut flags: Vec<Flag>) {
-        let next = self.students.len();
+        let new_index = self.students.len();
         let owner = self.adopt_id(&mut submission);
         let id = submission.lasting_id().map_or("", str::trim);
         let identity = match (id, progress_of(&submission)) {
-            ("", None) => Identity::Alone(next),
+            ("", None) => Identity::Alone(new_index),
             ("", Some(code)) => {
                 Identity::Code(submission.name.clone(), code.to_value().to_string())
             }
+            // If the id belongs to somebody else, the name becomes part of the key, which keeps the
+            // two students apart.
             (_, Some(code)) if owner.is_some() => Identity::Id(code.who.to_lowercase()),
             _ => Identity::Id(id.to_lowercase()),
         };
         flags.extend(owner.map(Flag::OtherId));
-        let index = *self.known.entry(identity).or_insert(next);
-        if index == next {
+        let index = *self.known.entry(identity).or_insert(new_index);
+        if index == new_index {
             self.students.push(Vec::new());
         }
         self.students[index].push(Student {
@@ -269,10 +271,12 @@ impl Marking {
         let lessons = self.lessons_set();
         let chapters = Vec::from_iter(lessons.iter().map(|lesson| Chapter::of(lesson)));
         let has_several_assignments = worksheet::has_several_assignments(&self.students);
+        // Select the codes that count, and compare them with each other.
         let mut best = best::BestSubmissions::select(self.students, &chapters);
         copies::flag_codes(&mut best.codes);
         identity::flag_shared_ids(&mut best.codes, &best.owners);
         let mut shared_runs = copies::flag_runs(&mut best.codes, &mut self.marker);
+        // The shared runs list codes, so convert those indices to the indices of students.
         for index in shared_runs.iter_mut().flat_map(|run| &mut run.students) {
             *index = best.owners[*index];
         }
@@ -280,15 +284,17 @@ impl Marking {
         if self.keyword.is_none() {
             keywords::flag_differing(&mut best.codes);
         }
+        // Merge each student's codes, and build the gradebook.
         let mut students = best.into_students();
         let is_mixed = self.selected.is_empty() && lessons.len() > 1;
         if !is_mixed {
             best::flag_missing_lessons(&mut students, &chapters);
         }
-        let mut keyless = lessons.iter();
-        let keyless = keyless.find(|lesson| lesson.steps.iter().any(|step| step.withheld));
+        let mut keyless_lesson = lessons.iter();
+        let keyless_lesson =
+            keyless_lesson.find(|lesson| lesson.steps.iter().any(|step| step.withheld));
         Gradebook {
-            keyless: keyless.map(|lesson| lesson.title.clone()),
+            keyless: keyless_lesson.map(|lesson| lesson.title.clone()),
             chapters,
             students,
             shared_runs,
@@ -352,9 +358,9 @@ impl Chapter {
     /// Returns the cap on points in this chapter: the number of steps in its current or its earlier
     /// version, whichever is greater.
     fn limit(&self) -> usize {
-        let earlier =
+        let earlier_steps =
             (1..).take_while(|number| library::was_numbered(&format!("{}.{number}", self.id)));
-        self.possible.max(earlier.count())
+        self.possible.max(earlier_steps.count())
     }
 }
 
@@ -415,14 +421,16 @@ impl Student {
     /// Returns the name in the result code, or else the name in the LMS. May be empty.
     #[must_use]
     pub fn who(&self) -> &str {
-        let typed = self
+        let name_in_code = self
             .progress()
             .map(|progress| match Learner::parts(&progress.who) {
                 (_, "") => progress.who.as_str(),
                 (name, _) => name,
             });
-        let typed = typed.filter(|name| !name.trim().is_empty());
-        typed.or(self.submission.name.as_deref()).unwrap_or("")
+        let name_in_code = name_in_code.filter(|name| !name.trim().is_empty());
+        name_in_code
+            .or(self.submission.name.as_deref())
+            .unwrap_or("")
     }
 
     /// Returns the name in the LMS, or else the name in the result code. May be empty.

@@ -120,20 +120,21 @@ impl Submission {
 /// exceeds a limit, gives one [`Content::Unreadable`].
 #[must_use]
 pub fn read(file: &str, bytes: &[u8]) -> Vec<Submission> {
-    let mut all = FileReader::new(table::submissions).file(file, bytes);
+    let mut submissions = FileReader::new(table::submissions).file(file, bytes);
     // A student may have several rows or files, of which only one holds the code. List a student as
     // missing at most once, and only if they handed in nothing.
-    let handed_in = all
+    let handed_in = submissions
         .iter()
         .filter(|submission| submission.content != Content::Missing);
-    let mut listed: BTreeSet<String> = handed_in.filter_map(Submission::student).cloned().collect();
-    all.retain(|submission| {
+    let mut accounted_for: BTreeSet<String> =
+        handed_in.filter_map(Submission::student).cloned().collect();
+    submissions.retain(|submission| {
         submission.content != Content::Missing
             || submission
                 .student()
-                .is_some_and(|key| listed.insert(key.clone()))
+                .is_some_and(|key| accounted_for.insert(key.clone()))
     });
-    all
+    submissions
 }
 
 /// Reads a file and the files inside it, within limits that they share.
@@ -162,6 +163,8 @@ impl FileReader {
     /// Recognises a file's format by its first bytes, and reads the submissions in it.
     fn contents(&mut self, file: &str, bytes: &[u8]) -> Vec<Submission> {
         self.depth += 1;
+        // The signatures are those of a zip archive, an empty zip archive, a PDF file and an OLE
+        // compound file.
         let found = match bytes {
             _ if self.depth > MAX_DEPTH + 1 => Err(t!(
                 "the file is inside more than {most} archives or mails: unpack it first",
@@ -208,6 +211,8 @@ fn text(finder: Finder, file: &str, text: &str) -> Result<Vec<Submission>, Strin
     }
     let rows = json::rows(&text).unwrap_or_else(|| delimited::rows(&text));
     let mut found = finder(file, &rows);
+    // The lines of the extracted text are not those of the page, so a single submission gets no
+    // line number.
     if let ([only], true) = (found.as_mut_slice(), is_page) {
         only.row = None;
     }

@@ -136,6 +136,7 @@ fn about(
     let typed = progress.typed(&step.name);
     match (&step.task, record.first) {
         (Task::Choice(options), Some(first)) => {
+            // The options are identified by the letters a, b, c and so on.
             let choices = ('a'..).zip(options);
             let choices =
                 choices.map(|(id, option)| json!({ "id": id, "description": text(&option.text) }));

@@ -38,7 +38,8 @@ impl Index {
     /// Indexes documents, each of which is given as the stems of its four fields.
     pub(super) fn new(documents: &[[&[String]; FIELDS.len()]]) -> Self {
         let count = documents.len();
-        let mean: [f32; FIELDS.len()] = std::array::from_fn(|field| {
+        // The mean length of a field is taken over the documents that have that field.
+        let mean_lengths: [f32; FIELDS.len()] = std::array::from_fn(|field| {
             let lengths = documents.iter().map(|fields| fields[field].len());
             let filled = lengths.clone().filter(|length| *length > 0).count();
             lengths.sum::<usize>() as f32 / filled as f32
@@ -47,12 +48,18 @@ impl Index {
         for (document, fields) in documents.iter().enumerate() {
             for (field, stems) in fields.iter().enumerate() {
                 let (weight, discount) = FIELDS[field];
-                let each = weight / (1.0 - discount + discount * stems.len() as f32 / mean[field]);
+                // This is the length normalisation of BM25F: an occurrence counts for less in a
+                // field that is longer than the mean.
+                let weight_per_occurrence =
+                    weight / (1.0 - discount + discount * stems.len() as f32 / mean_lengths[field]);
                 for stem in *stems {
                     let list = postings.entry(stem.clone()).or_default();
-                    match list.last_mut().filter(|(last, _)| *last == document) {
-                        Some((_, frequency)) => *frequency += each,
-                        None => list.push((document, each)),
+                    match list
+                        .last_mut()
+                        .filter(|(last_document, _)| *last_document == document)
+                    {
+                        Some((_, frequency)) => *frequency += weight_per_occurrence,
+                        None => list.push((document, weight_per_occurrence)),
                     }
                 }
             }
@@ -71,29 +78,38 @@ impl Index {
         let is_known = !terms.is_empty() || stems.iter().any(|stem| self.has(stem));
         // Accept a slightly longer stem even for a known word, since the stemmer leaves "fails" and
         // "failure" two letters apart.
-        let is_similar = |own: &str, stem: &str| {
+        let is_similar = |indexed_stem: &str, stem: &str| {
             if is_known {
-                stem.len() > 3 && own.len() <= stem.len() + 2 && own.starts_with(stem)
+                stem.len() > 3
+                    && indexed_stem.len() <= stem.len() + 2
+                    && indexed_stem.starts_with(stem)
             } else {
-                own.starts_with(stem) || is_typo(own, stem)
+                indexed_stem.starts_with(stem) || is_typo(indexed_stem, stem)
             }
         };
         let mut fits = vec![0.0; self.count];
-        for (own, list) in &self.postings {
-            let weight = if stems.contains(own) {
+        for (indexed_stem, postings) in &self.postings {
+            let weight = if stems.contains(indexed_stem) {
                 1.0
-            } else if terms.contains(&own) || stems.iter().any(|stem| is_similar(own, stem)) {
+            } else if terms.contains(&indexed_stem)
+                || stems.iter().any(|stem| is_similar(indexed_stem, stem))
+            {
                 INEXACT
             } else {
                 continue;
             };
-            list.iter()
+            postings
+                .iter()
                 .for_each(|(document, frequency)| fits[*document] += weight * frequency);
         }
-        let found = fits.iter().filter(|fit| **fit > 0.0).count() as f32;
+        // Saturate the frequencies, and compute the inverse document frequency with BM25's
+        // smoothing by 0.5.
+        let matching_count = fits.iter().filter(|fit| **fit > 0.0).count() as f32;
         fits.iter_mut().for_each(|fit| *fit /= K1 + *fit);
-        (found > 0.0).then(|| Word {
-            rarity: libm::logf(1.0 + (self.count as f32 - found + 0.5) / (found + 0.5)),
+        (matching_count > 0.0).then(|| Word {
+            rarity: libm::logf(
+                1.0 + (self.count as f32 - matching_count + 0.5) / (matching_count + 0.5),
+            ),
             fits,
         })
     }

@@ -59,11 +59,14 @@ impl SystemNames {
             let parts = title
                 .split(['(', ')', ':'])
                 .flat_map(|part| part.split(" and "));
-            let own = analyzer.in_both(parts.chain([system.title]));
+            let title_names = analyzer.in_both(parts.chain([system.title]));
             let terms = glossary
                 .iter()
-                .filter(|names| names.iter().any(|name| own.contains(name)));
-            (system.name, terms.flatten().chain(&own).cloned().collect())
+                .filter(|names| names.iter().any(|name| title_names.contains(name)));
+            (
+                system.name,
+                terms.flatten().chain(&title_names).cloned().collect(),
+            )
         })))
     }
 
@@ -83,8 +86,8 @@ impl SystemNames {
     }
 
     fn of(&self, system: &Listed) -> impl Iterator<Item = &Name> {
-        let own = self.0.iter().filter(|(name, _)| *name == system.name);
-        own.flat_map(|(_, names)| names)
+        let matching = self.0.iter().filter(|(name, _)| *name == system.name);
+        matching.flat_map(|(_, names)| names)
     }
 
     /// Returns the systems whose names occur in a sequence of stems.
@@ -138,7 +141,7 @@ impl SearchDocument {
         let mut spellings = self
             .short_names
             .iter()
-            .filter(|(own, _)| own == name)
+            .filter(|(short_name, _)| short_name == name)
             .peekable();
         spellings.peek().is_none()
             || spellings.any(|(_, needed)| needed.iter().all(|word| given.contains(word)))
@@ -164,6 +167,8 @@ impl SearchDocument {
             |system| vec![system.name],
         );
         let mut document = Self::new(Hit::Related(entry), names, text, systems);
+        // A term also records its definition word for word, and the stop words of its names with a
+        // single stem.
         if let SearchEntry::Term(term) = entry {
             document.wording = wording(&words::normalized_words(t(description)));
             let both = |name| [(name, analyzer.english), (t(name), analyzer.own)];
@@ -237,15 +242,15 @@ fn glossary(documents: &[SearchDocument]) -> Vec<(&'static Term, Vec<Name>)> {
 /// example.
 fn name_presets(documents: &mut [SearchDocument], analyzer: &Analyzer, systems: &SystemNames) {
     let glossary = glossary(documents);
-    let figures = Vec::from_iter(primer::sections().filter_map(PrimerSection::preset));
+    let primer_presets = Vec::from_iter(primer::sections().filter_map(PrimerSection::preset));
     for document in documents {
         let Hit::Related(SearchEntry::Preset(system, preset)) = document.hit else {
             continue;
         };
-        let shown = glossary
+        let shown_terms = glossary
             .iter()
             .filter(|(term, _)| term.preset == Some(preset.name));
-        document.borrow_names(shown.flat_map(|(_, names)| names));
+        document.borrow_names(shown_terms.flat_map(|(_, names)| names));
         let is_first = system.presets.first() == Some(&preset.name);
         if is_first {
             document.names.extend(systems.of(system).cloned());
@@ -254,7 +259,7 @@ fn name_presets(documents: &mut [SearchDocument], analyzer: &Analyzer, systems: 
             .demos()
             .iter()
             .any(|demo| demo.name == preset.name);
-        document.is_simplest = is_first || is_demo || figures.contains(&preset.name);
+        document.is_simplest = is_first || is_demo || primer_presets.contains(&preset.name);
         // A title such as "Caching: the readers are far away" begins with its topic.
         for (title, stemmer) in [
             (preset.title, analyzer.english),
@@ -277,13 +282,13 @@ fn of_primer(
     let glossary = glossary(entries);
     let opening = primer::opening();
     let names = analyzer.in_both([opening.heading, text!("Primer"), text!("Introduction")]);
-    let mut all = vec![SearchDocument::new(
+    let mut documents = vec![SearchDocument::new(
         Hit::Primer(opening),
         names,
         Vec::new(),
         Vec::new(),
     )];
-    let mut asked = None;
+    let mut pending_question = None;
     for section in primer::sections() {
         let mut names = analyzer.in_both(section.label().into_iter().chain([section.heading]));
         names.extend(
@@ -291,25 +296,25 @@ fn of_primer(
                 .terms()
                 .map(|term| analyzer.stems(term, analyzer.english)),
         );
-        let own = glossary.iter().filter(|(term, all)| {
-            term.is_shown_in(section) || all.iter().any(|name| names.contains(name))
+        let section_terms = glossary.iter().filter(|(term, documents)| {
+            term.is_shown_in(section) || documents.iter().any(|name| names.contains(name))
         });
-        let synonyms = Vec::from_iter(own.flat_map(|(_, all)| all));
+        let synonyms = Vec::from_iter(section_terms.flat_map(|(_, documents)| documents));
         // If a section ends with a question, the next section answers it. So move the question
         // there.
         let mut sentences = Vec::from_iter(section.sentences());
-        let asks = sentences.pop_if(|last| last.ends_with('?'));
-        sentences.extend(std::mem::replace(&mut asked, asks));
+        let closing_question = sentences.pop_if(|last| last.ends_with('?'));
+        sentences.extend(std::mem::replace(&mut pending_question, closing_question));
         let prose = sentences.join(" ");
         let text = analyzer.stems(&prose, analyzer.english);
-        let mut about = systems.mentioned_in(&names.concat());
-        about.extend(section.preset().and_then(owner).map(|system| system.name));
-        let mut document = SearchDocument::new(Hit::Primer(section), names, text, about);
+        let mut related_systems = systems.mentioned_in(&names.concat());
+        related_systems.extend(section.preset().and_then(owner).map(|system| system.name));
+        let mut document = SearchDocument::new(Hit::Primer(section), names, text, related_systems);
         document.wording = wording(&words::normalized_words(&prose));
         document.borrow_names(synonyms);
-        all.push(document);
+        documents.push(document);
     }
-    all
+    documents
 }
 
 /// Builds all documents. The page has only the titles of the course's steps, so the title of a
@@ -319,23 +324,25 @@ pub(super) fn all(
     systems: &SystemNames,
     course: Option<&Curriculum>,
 ) -> Vec<SearchDocument> {
-    let mut all =
+    let mut documents =
         Vec::from_iter(entries().map(|entry| SearchDocument::of_entry(entry, analyzer, systems)));
-    all.extend(
+    documents.extend(
         QUESTIONS
             .iter()
             .map(|question| SearchDocument::of_question(question, analyzer, systems)),
     );
-    name_presets(&mut all, analyzer, systems);
-    all.extend(of_primer(&all, analyzer, systems));
-    all.extend(Companion::ALL.map(|companion| SearchDocument::of_companion(companion, analyzer)));
+    name_presets(&mut documents, analyzer, systems);
+    documents.extend(of_primer(&documents, analyzer, systems));
+    documents
+        .extend(Companion::ALL.map(|companion| SearchDocument::of_companion(companion, analyzer)));
+    // Add each chapter's topics to its document, and add a document for each of its steps.
     for (chapter, entry) in course
         .iter()
         .flat_map(|course| course.lessons.iter().enumerate())
     {
-        let around = analyzer.stems(&entry.lesson.title, analyzer.own);
-        let is_own = |document: &&mut SearchDocument| matches!(document.hit, Hit::Related(SearchEntry::Chapter(index)) if chapters::LISTED[index].name == entry.lesson.id);
-        if let Some(own) = all.iter_mut().find(is_own) {
+        let chapter_title = analyzer.stems(&entry.lesson.title, analyzer.own);
+        let is_this_chapter = |document: &&mut SearchDocument| matches!(document.hit, Hit::Related(SearchEntry::Chapter(index)) if chapters::LISTED[index].name == entry.lesson.id);
+        if let Some(chapter_document) = documents.iter_mut().find(is_this_chapter) {
             let topics = Vec::from_iter(
                 entry
                     .lesson
@@ -343,11 +350,12 @@ pub(super) fn all(
                     .iter()
                     .map(|topic| analyzer.stems(topic, analyzer.own)),
             );
-            own.text.extend(topics.concat());
-            own.names
+            chapter_document.text.extend(topics.concat());
+            chapter_document
+                .names
                 .extend(topics.into_iter().filter(|topic| topic.len() > 1));
         }
-        let about = systems.mentioned_in(&around);
+        let related_systems = systems.mentioned_in(&chapter_title);
         for (index, step) in entry.lesson.steps.iter().enumerate() {
             // Skip a step whose title is a common question, which already has a document.
             if QUESTIONS
@@ -355,14 +363,14 @@ pub(super) fn all(
                 .all(|question| t(question.text) != step.title)
             {
                 let names = vec![analyzer.stems(&step.title, analyzer.own)];
-                all.push(SearchDocument::new(
+                documents.push(SearchDocument::new(
                     Hit::Step(chapter, index),
                     names,
-                    around.clone(),
-                    about.clone(),
+                    chapter_title.clone(),
+                    related_systems.clone(),
                 ));
             }
         }
     }
-    all
+    documents
 }

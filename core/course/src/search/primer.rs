@@ -59,6 +59,7 @@ impl PrimerSection {
 
     /// Returns the terms that the section introduces, which are set in bold.
     pub(super) fn terms(self) -> impl Iterator<Item = &'static str> {
+        // Splitting at `**` puts the bold texts at the odd positions.
         self.paragraphs()
             .flat_map(|paragraph| paragraph.split("**").skip(1).step_by(2))
     }

@@ -129,15 +129,15 @@ pub fn find_in(
     }
     // Systems, translations and the course arrive while the user types, so rebuild the cached index
     // whenever this summary of the contents changes.
-    let translated: usize = entries().map(|entry| t(entry.texts().1).len()).sum();
-    let contents = format!(
-        "{language} {translated} {}",
+    let translated_length: usize = entries().map(|entry| t(entry.texts().1).len()).sum();
+    let cache_key = format!(
+        "{language} {translated_length} {}",
         course.map_or("", |course| &course.title)
     );
     LATEST.with_borrow_mut(|latest| {
-        latest.take_if(|(indexed, _)| *indexed != contents);
+        latest.take_if(|(cached_key, _)| *cached_key != cache_key);
         let (_, catalogue) =
-            latest.get_or_insert_with(|| (contents, Catalogue::new(language, course)));
+            latest.get_or_insert_with(|| (cache_key, Catalogue::new(language, course)));
         catalogue.find(&String::from_iter(query.chars().take(MAX_QUERY)), on_screen)
     })
 }
@@ -174,7 +174,7 @@ impl SearchQuery {
         self.stems.windows(name.len()).position(|part| {
             part.iter()
                 .zip(name)
-                .all(|(stems, own)| stems.contains(own))
+                .all(|(stems, name_stem)| stems.contains(name_stem))
         })
     }
 
@@ -192,20 +192,24 @@ impl SearchQuery {
                 .map(|word| word.rarity * of(word.fits[index]))
                 .sum::<f32>()
         };
+        // A fit lies between 0 and 1, so rounding it up tells whether the document has the word at
+        // all.
         let coverage = sum(&f32::ceil) / sum(&|_| 1.0);
         let longest_name = document
             .names
             .iter()
-            .filter(|name| self.contains(name) && document.is_whole(name, &self.stop_words))
+            .filter(|name_factor| {
+                self.contains(name_factor) && document.is_whole(name_factor, &self.stop_words)
+            })
             .map(Vec::len)
             .max();
         let is_name = longest_name == Some(self.stems.len());
-        let name = match longest_name {
+        let name_factor = match longest_name {
             _ if is_name => factor::NAME,
             Some(2..) if self.systems.is_empty() => factor::PHRASE,
             _ => 1.0,
         };
-        let kind = match document.hit {
+        let kind_factor = match document.hit {
             Hit::Related(SearchEntry::Term(_)) if is_name => factor::DEFINES,
             Hit::Primer(_) if is_name => factor::INTRODUCES,
             Hit::Related(SearchEntry::Term(_))
@@ -218,12 +222,14 @@ impl SearchQuery {
             _ => 1.0,
         };
         let is_quoted = |wording: &String| document.wording.contains(wording);
-        let quoted = if coverage > 0.0 && !is_name && self.wording.as_ref().is_some_and(is_quoted) {
-            factor::QUOTED
-        } else {
-            1.0
-        };
-        let factors = name * kind * quoted * self.system_factor(document, on_screen);
+        let quote_factor =
+            if coverage > 0.0 && !is_name && self.wording.as_ref().is_some_and(is_quoted) {
+                factor::QUOTED
+            } else {
+                1.0
+            };
+        let factors =
+            name_factor * kind_factor * quote_factor * self.system_factor(document, on_screen);
         (sum(&|fit| fit) * coverage.sqrt() * factors, coverage)
     }
 
@@ -260,19 +266,21 @@ impl Catalogue {
     /// one word, such as "failstop", and is then split.
     fn words(&self, text: &str) -> Vec<String> {
         let analyzer = &self.analyzer;
-        let letters = |name: &str| normal(&name.replace(|sign: char| !sign.is_alphanumeric(), ""));
-        let mut all = Vec::new();
+        let letters =
+            |name: &str| normal(&name.replace(|character: char| !character.is_alphanumeric(), ""));
+        let mut words = Vec::new();
         for word in analyzer.words(text) {
             let stems = [analyzer.english, analyzer.own].map(|stemmer| stemmer.stem(&word));
             let mut names = terms().flat_map(Term::names);
+            // Only for a word that is not in the index, look for a term with the same letters.
             let name = (!stems.iter().any(|stem| self.index.has(stem)))
                 .then(|| names.find(|name| letters(name) == normal(&word)));
-            all.extend(
+            words.extend(
                 name.flatten()
                     .map_or(vec![word], |name| analyzer.words(name)),
             );
         }
-        all
+        words
     }
 
     /// Returns whether a stem is part of some document's name. A text that only mentions
@@ -285,11 +293,11 @@ impl Catalogue {
     /// Returns the part of a query that a text may contain word for word, such as "wait for all" in
     /// "why not wait for all".
     fn wording(&self, text: &str) -> Option<String> {
-        let all = words::normalized_words(text);
-        let start = all
+        let all_words = words::normalized_words(text);
+        let start = all_words
             .iter()
             .position(|word| !self.analyzer.is_stop_word(word))?;
-        let quoted = &all[start..];
+        let quoted = &all_words[start..];
         (quoted.len() > 1).then(|| documents::wording(quoted))
     }
 
@@ -315,6 +323,7 @@ impl Catalogue {
             let word = joined.unwrap_or_else(|| stems(first));
             query.stems.push(word);
         }
+        // Drop the subject that all documents share, unless the query consists of nothing else.
         for subject in analyzer.in_both([SUBJECT]) {
             if let Some(start) = query.position(&subject)
                 && query.stems.len() > subject.len()
@@ -323,7 +332,8 @@ impl Catalogue {
             }
         }
         query.systems = self.systems.named(|name| query.contains(name));
-        let generic = analyzer.in_both([text!("Algorithm"), "n"]).concat();
+        // Look up each distinct word, and adjust its weight.
+        let generic_stems = analyzer.in_both([text!("Algorithm"), "n"]).concat();
         for (index, stems) in query.stems.iter().enumerate() {
             let Some(mut word) = self
                 .index
@@ -334,17 +344,23 @@ impl Catalogue {
             };
             // A document about a system need not repeat the system's name. Give it most of the
             // credit for that name, so that the other words decide.
-            let named = self
+            let named_systems = self
                 .systems
                 .named(|name| query.contains(name) && stems.iter().any(|stem| name.contains(stem)));
             for (fit, document) in word.fits.iter_mut().zip(&self.documents) {
-                if document.systems.iter().any(|system| named.contains(system)) {
+                if document
+                    .systems
+                    .iter()
+                    .any(|system| named_systems.contains(system))
+                {
                     *fit = IMPLIED + (1.0 - IMPLIED) * *fit;
                 }
             }
-            if generic.iter().any(|stem| stems.contains(stem)) {
+            if generic_stems.iter().any(|stem| stems.contains(stem)) {
                 word.rarity *= GENERIC_NOUN;
-            } else if named.is_empty() && stems.iter().any(|stem| self.systems.has_noun(stem)) {
+            } else if named_systems.is_empty()
+                && stems.iter().any(|stem| self.systems.has_noun(stem))
+            {
                 word.rarity *= TOPIC_NOUN;
             }
             query.words.push(word);
@@ -362,13 +378,16 @@ impl Catalogue {
             .enumerate()
             .map(|(index, document)| (query.score(index, document, on_screen), document.hit));
         let mut found = Vec::from_iter(scored.filter(|((score, _), _)| *score > 0.0));
+        // Positive floats have the same order as their bit patterns.
         found.sort_by_key(|((score, _), _)| Reverse(score.to_bits()));
-        let least = found
+        // The best score may include the factor for a name, which must not raise the threshold for
+        // the others.
+        let min_score = found
             .first()
             .map_or(0.0, |((best, _), _)| best * MIN_SHARE / factor::NAME);
         let best = found
             .into_iter()
-            .take_while(|((score, _), _)| *score >= least)
+            .take_while(|((score, _), _)| *score >= min_score)
             .take(MAX_HITS);
         let mut best = Vec::from_iter(best);
         bring_complete_match_into_sight(&mut best);
@@ -388,10 +407,10 @@ impl Catalogue {
             hits[..=exact].rotate_right(1);
         }
         // A second definition is of less use than something that shows the answer.
-        if let Some(shown @ 2..) = hits.iter().position(|(_, hit)| hit.shows())
-            && hits[1].0 <= hits[shown].0 * MAX_LEAD
+        if let Some(first_showing @ 2..) = hits.iter().position(|(_, hit)| hit.shows())
+            && hits[1].0 <= hits[first_showing].0 * MAX_LEAD
         {
-            hits[1..=shown].rotate_right(1);
+            hits[1..=first_showing].rotate_right(1);
         }
         let mut hits = Vec::from_iter(hits.into_iter().map(|(_, hit)| hit));
         bring_section_into_sight(&mut hits);
@@ -403,11 +422,11 @@ impl Catalogue {
 /// of the words have displaced it. Each result comes with its score and its share of the query.
 fn bring_complete_match_into_sight(found: &mut [((f32, f32), Hit)]) {
     let complete = found.iter().position(|((_, coverage), _)| *coverage >= 1.0);
-    let score = |place: usize| found[place].0.0;
-    if let Some(place @ IN_SIGHT..) = complete
-        && score(IN_SIGHT - 1) <= score(place) * factor::EXPLAINS
+    let score = |position: usize| found[position].0.0;
+    if let Some(position @ IN_SIGHT..) = complete
+        && score(IN_SIGHT - 1) <= score(position) * factor::EXPLAINS
     {
-        found[IN_SIGHT - 1..=place].rotate_right(1);
+        found[IN_SIGHT - 1..=position].rotate_right(1);
     }
 }
 
@@ -418,9 +437,10 @@ fn bring_section_into_sight(hits: &mut [Hit]) {
     else {
         return;
     };
-    let is_own = |hit: &Hit| matches!(hit, Hit::Primer(section) if term.is_shown_in(*section));
-    if let Some(place @ IN_SIGHT..) = hits.iter().position(is_own) {
-        hits[IN_SIGHT - 1..=place].rotate_right(1);
+    let is_terms_section =
+        |hit: &Hit| matches!(hit, Hit::Primer(section) if term.is_shown_in(*section));
+    if let Some(position @ IN_SIGHT..) = hits.iter().position(is_terms_section) {
+        hits[IN_SIGHT - 1..=position].rotate_right(1);
     }
 }
 

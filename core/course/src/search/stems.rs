@@ -106,20 +106,20 @@ impl Analyzer {
     pub(super) fn words(&self, text: &str) -> Vec<String> {
         let is_count =
             |word: &str| ["f", "m", "t"].contains(&word.trim_start_matches(char::is_numeric));
-        let mut all: Vec<String> = Vec::new();
-        for (place, _) in words::placed(text) {
-            let word = String::from_iter(text[place].chars().flat_map(char::to_lowercase));
-            match all.last_mut() {
-                Some(last) if word == "1" && is_count(last) => last.push_str("+1"),
-                _ => all.push(word),
+        let mut result: Vec<String> = Vec::new();
+        for (range, _) in words::placed(text) {
+            let word = String::from_iter(text[range].chars().flat_map(char::to_lowercase));
+            match result.last_mut() {
+                Some(previous) if word == "1" && is_count(previous) => previous.push_str("+1"),
+                _ => result.push(word),
             }
         }
         // Drop single letters, except those of a quorum formula.
-        all.retain(|word| {
+        result.retain(|word| {
             (word.len() > 1 || "fnrw0123456789".contains(word))
                 && !self.is_stop_word(&words::normal(word))
         });
-        all
+        result
     }
 
     pub(super) fn is_stop_word(&self, word: &String) -> bool {
@@ -128,9 +128,9 @@ impl Analyzer {
 
     /// Returns the stop words that occur in a text.
     pub(super) fn stop_words_in(&self, text: &str) -> Vec<String> {
-        let mut all = words::normalized_words(text);
-        all.retain(|word| self.is_stop_word(word));
-        all
+        let mut found = words::normalized_words(text);
+        found.retain(|word| self.is_stop_word(word));
+        found
     }
 
     pub(super) fn stems(&self, text: &str, stemmer: Stemmer) -> Vec<String> {
@@ -142,12 +142,12 @@ impl Analyzer {
 
     /// Returns the stems of each English text, and the stems of its translation if it has one.
     pub(super) fn in_both<'a>(&self, texts: impl IntoIterator<Item = &'a str>) -> Vec<Vec<String>> {
-        let mut all = Vec::new();
+        let mut stem_lists = Vec::new();
         for english in texts {
-            all.push(self.stems(english, self.english));
-            all.extend((t(english) != english).then(|| self.stems(t(english), self.own)));
+            stem_lists.push(self.stems(english, self.english));
+            stem_lists.extend((t(english) != english).then(|| self.stems(t(english), self.own)));
         }
-        all.retain(|stems| !stems.is_empty());
-        all
+        stem_lists.retain(|stems| !stems.is_empty());
+        stem_lists
     }
 }

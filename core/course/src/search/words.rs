@@ -41,6 +41,8 @@ pub(super) fn folded(word: &str) -> String {
 /// plural ending.
 pub(super) fn normal(word: &str) -> String {
     let word = folded(word).replace("isa", "iza");
+    // The first matching ending applies. The entry for `ss` keeps a word such as "loss" from losing
+    // its last letter.
     let singular = [
         ("ies", "y"),
         ("sses", "ss"),

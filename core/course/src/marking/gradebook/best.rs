@@ -47,6 +47,8 @@ fn counted(submissions: &[Student], chapters: &[Chapter]) -> Vec<Student> {
     // A code that was not marked may be the best in any lesson, so its student gets no points.
     let is_interrupted = |code: &Student| code.flags.contains(&Flag::NotMarked);
     if !submissions.iter().any(is_interrupted) {
+        // Choose the best code for each lesson. The final `None` stands for the steps outside all
+        // marked lessons.
         for lesson in lessons.chain([None]) {
             let parts = submissions.iter().enumerate();
             let parts =
@@ -54,12 +56,16 @@ fn counted(submissions: &[Student], chapters: &[Chapter]) -> Vec<Student> {
             let Some((index, winner)) = best_of(parts.collect()) else {
                 continue;
             };
-            match best.iter_mut().find(|(known, _)| *known == index) {
+            match best
+                .iter_mut()
+                .find(|(known_index, _)| *known_index == index)
+            {
                 Some((_, code)) => absorb(code, winner),
                 None => best.push((index, winner)),
             }
         }
     }
+    // If no code has won a lesson, the best whole submission represents the student.
     if best.is_empty() {
         best.extend(best_of(submissions.iter().cloned().enumerate().collect()));
     }
@@ -108,10 +114,12 @@ fn best_of(mut candidates: Vec<(usize, Student)>) -> Option<(usize, Student)> {
     let are_equal = codes
         .iter()
         .all(|(_, code)| code.progress() == codes[0].1.progress());
+    // The best candidate sorts last. A readable code ranks above an unreadable one, which ranks
+    // above a missing one.
     candidates.sort_by_key(|(_, code)| {
         let points = code.marks.iter().filter(|mark| mark.right == Some(true));
-        let is_something = code.submission.content != Content::Missing;
-        let kind = (code.progress().is_some(), is_something, !code.is_marked());
+        let has_content = code.submission.content != Content::Missing;
+        let kind = (code.progress().is_some(), has_content, !code.is_marked());
         (
             kind,
             points.count(),
@@ -152,6 +160,8 @@ fn absorb(student: &mut Student, other: Student) {
 /// Adds a further code to `student`. That code is the student's best in other lessons.
 fn join(student: &mut Student, mut code: Student) {
     student.further.push(code.submission.clone());
+    // Index 0 is the student's first submission, so the new code's index is the length of
+    // `further`.
     for mark in &mut code.marks {
         mark.source = student.further.len();
     }

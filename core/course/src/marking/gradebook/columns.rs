@@ -55,6 +55,6 @@ fn title(chapter: &Chapter, lms: Lms) -> String {
 
 /// Reduces a text to its letters and digits in lower case, for comparison.
 fn letters(text: &str) -> String {
-    let letters = text.chars().filter(|sign| sign.is_alphanumeric());
+    let letters = text.chars().filter(|character| character.is_alphanumeric());
     letters.flat_map(char::to_lowercase).collect()
 }

@@ -74,30 +74,31 @@ pub(super) fn flag_runs(students: &mut [Student], marker: &mut Marker) -> Vec<Sh
             }
         }
     }
-    let mut shared = Vec::new();
+    // Flag each group of students with the same run, unless that run is an obvious solution.
+    let mut shared_runs = Vec::new();
     for (name, runs) in steps {
         let Some(step) = marker.step(&name).filter(|step| step.goal().is_some()) else {
             continue;
         };
-        let class = runs.values().map(Vec::len).sum();
+        let submitter_count = runs.values().map(Vec::len).sum();
         for group in runs.into_values().filter(|group| group.len() > 1) {
             let members: Vec<&Student> = group.iter().map(|index| &students[*index]).collect();
-            if is_suspect(&step, &name, &members, class) {
-                flag_group(students, &group, |by| {
+            if is_suspect(&step, &name, &members, submitter_count) {
+                flag_group(students, &group, |others| {
                     if step.is_lab() {
-                        Flag::SameProgram(name.clone(), by)
+                        Flag::SameProgram(name.clone(), others)
                     } else {
-                        Flag::SameRun(name.clone(), by)
+                        Flag::SameRun(name.clone(), others)
                     }
                 });
-                shared.push(SharedRun {
+                shared_runs.push(SharedRun {
                     step: name.clone(),
                     students: group,
                 });
             }
         }
     }
-    shared
+    shared_runs
 }
 
 /// Returns whether the identical run of `members` suggests copying. `class` is the number of
@@ -108,8 +109,8 @@ fn is_suspect(step: &Step, name: &str, members: &[&Student], class: usize) -> bo
     let Some(run) = run_of(members[0], name) else {
         return false;
     };
-    let who = bare_name(members[0]);
-    if who.is_some() && members.iter().all(|member| bare_name(member) == who) {
+    let first_name = bare_name(members[0]);
+    if first_name.is_some() && members.iter().all(|member| bare_name(member) == first_name) {
         // Codes with the same name are most likely an earlier and a later code of one student.
         return false;
     }
@@ -134,7 +135,7 @@ fn is_forced(step: &Step, run: &Scenario) -> bool {
             .map(|action| (action.fault.name, action.at, action.until))
             .collect()
     };
-    let is_run = |solution: Scenario| {
+    let equals_run = |solution: Scenario| {
         let solution = Scenario {
             seed: run.seed,
             ..solution.unannotated()
@@ -142,7 +143,7 @@ fn is_forced(step: &Step, run: &Scenario) -> bool {
         solution.canonical() == run.canonical()
     };
     given.is_some_and(|given| actions(&given) == actions(run))
-        || step.solution().ok().flatten().is_some_and(is_run)
+        || step.solution().ok().flatten().is_some_and(equals_run)
 }
 
 /// Returns whether a program has hardly any tokens that the lab's starter lacks.

@@ -130,9 +130,13 @@ impl Display for Flag {
 
 /// Lists the first few of `count` names or places, and says how many more there are.
 pub(super) fn list(items: impl Iterator<Item = String>, count: usize) -> String {
-    let some = items.take(LISTED).collect::<Vec<_>>().join(" & ");
+    let listed = items.take(LISTED).collect::<Vec<_>>().join(" & ");
     match count.saturating_sub(LISTED) {
-        0 => some,
-        count => t!("{some} and {count:one other|# others}", some, count),
+        0 => listed,
+        count => t!(
+            "{some} and {count:one other|# others}",
+            some = listed,
+            count
+        ),
     }
 }

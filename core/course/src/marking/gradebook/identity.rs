@@ -38,20 +38,23 @@ struct SubmissionRow<'a> {
 
 impl<'a> SubmissionRow<'a> {
     fn new(index: usize, student: &'a Student) -> Self {
-        let typed = student.progress().map(|code| Learner::of(&code.who));
-        let typed = typed.unwrap_or_default();
+        let in_code = student.progress().map(|code| Learner::of(&code.who));
+        let in_code = in_code.unwrap_or_default();
         let columns = student.submission.columns.iter();
-        let mut listed: Vec<_> = columns.map(|(kind, id)| (&**kind, folded_id(id))).collect();
-        let own = folded_id(student.id());
-        if listed.iter().all(|(_, id)| *id != own) {
-            listed.push(("", own));
+        let mut listed: Vec<_> = columns
+            .map(|(heading, id)| (&**heading, folded_id(id)))
+            .collect();
+        // The student's main id is listed without a heading if no column holds it.
+        let main_id = folded_id(student.id());
+        if listed.iter().all(|(_, id)| *id != main_id) {
+            listed.push(("", main_id));
         }
         listed.retain(|(_, id)| !id.is_empty());
         Self {
             index,
             student,
-            id: folded_id(&typed.id),
-            typed,
+            id: folded_id(&in_code.id),
+            typed: in_code,
             listed,
         }
     }
@@ -87,7 +90,7 @@ impl<'a> SubmissionRow<'a> {
     /// If a name is missing, returns whether the row has an id of the same form, since another kind
     /// of id proves nothing.
     fn has_other_author(&self) -> bool {
-        let shape = |id: &str| id.replace(|sign: char| sign.is_ascii_digit(), "0");
+        let shape = |id: &str| id.replace(|character: char| character.is_ascii_digit(), "0");
         if self.listed_name().is_empty() || self.typed.name.is_empty() {
             (self.listed.iter()).any(|(_, id)| shape(id) == shape(&self.id))
         } else {
@@ -112,11 +115,11 @@ impl<'a> Class<'a> {
     fn new(rows: &'a [SubmissionRow<'a>]) -> Self {
         let mut class = Self::default();
         for row in rows {
-            for (kind, id) in &row.listed {
-                class.listing.entry(id).or_default().push((row, kind));
-                let (agreeing, all) = class.agreement.entry(kind).or_default();
+            for (heading, id) in &row.listed {
+                class.listing.entry(id).or_default().push((row, heading));
+                let (agreeing, with_id) = class.agreement.entry(heading).or_default();
                 *agreeing += usize::from(row.has(id));
-                *all += usize::from(!row.id.is_empty());
+                *with_id += usize::from(!row.id.is_empty());
             }
             if !row.id.is_empty() && names::agree(row.listed_name(), &row.typed.name) {
                 class.bearing.entry(&row.id).or_default().push(row);
@@ -126,9 +129,9 @@ impl<'a> Class<'a> {
     }
 
     /// Returns whether most codes have the id that is in this column of their row.
-    fn is_id_column(&self, kind: &str) -> bool {
-        let counts = self.agreement.get(kind);
-        counts.is_some_and(|(agreeing, all)| agreeing * 2 > *all)
+    fn is_id_column(&self, heading: &str) -> bool {
+        let counts = self.agreement.get(heading);
+        counts.is_some_and(|(agreeing, with_id)| agreeing * 2 > *with_id)
     }
 
     /// Finds the other student whose id the code in `row` has.
@@ -138,14 +141,14 @@ impl<'a> Class<'a> {
     /// also has that student's name, or most codes agree with their rows in this kind of id. If the
     /// LMS does not list the id, the other student's own code must have both the id and the name.
     fn owner(&self, row: &SubmissionRow<'_>) -> Option<&'a SubmissionRow<'a>> {
-        let listing = self.listing.get(&*row.id).into_iter().flatten();
-        let listing = listing.filter(|(owner, kind)| {
-            owner.id == row.id || row.has_name_of(owner) || self.is_id_column(kind)
+        let listed_owners = self.listing.get(&*row.id).into_iter().flatten();
+        let listed_owners = listed_owners.filter(|(owner, heading)| {
+            owner.id == row.id || row.has_name_of(owner) || self.is_id_column(heading)
         });
-        let bearing = self.bearing.get(&*row.id).filter(|_| !row.has_own_name());
-        let bearing = bearing.into_iter().flatten();
-        let bearing = bearing.filter(|owner| row.has_name_of(owner));
-        let mut owners = listing.map(|(owner, _)| owner).chain(bearing);
+        let owners_by_code = self.bearing.get(&*row.id).filter(|_| !row.has_own_name());
+        let owners_by_code = owners_by_code.into_iter().flatten();
+        let owners_by_code = owners_by_code.filter(|owner| row.has_name_of(owner));
+        let mut owners = listed_owners.map(|(owner, _)| owner).chain(owners_by_code);
         owners.find(|owner| owner.index != row.index).copied()
     }
 
@@ -163,7 +166,10 @@ impl<'a> Class<'a> {
         if row.has_other_author() {
             return Some((Flag::OtherAuthor(row.typed.who()), false));
         }
-        let should_agree = row.listed.iter().any(|(kind, _)| self.is_id_column(kind));
+        let should_agree = row
+            .listed
+            .iter()
+            .any(|(heading, _)| self.is_id_column(heading));
         (should_agree && !has_internal_id(row.student))
             .then(|| (Flag::UnlistedId(row.typed.id.clone()), false))
     }
@@ -173,8 +179,9 @@ impl<'a> Class<'a> {
 /// student, also withholds its personal points. `students` holds all submissions of each student.
 pub(super) fn review(students: &mut [Vec<Student>], marker: &mut Marker) {
     let rows = students.iter().enumerate();
-    let rows = rows.flat_map(|(index, all)| {
-        all.iter()
+    let rows = rows.flat_map(|(index, submissions)| {
+        submissions
+            .iter()
             .map(move |student| SubmissionRow::new(index, student))
     });
     let rows: Vec<SubmissionRow<'_>> = rows.collect();
@@ -214,20 +221,22 @@ pub(super) fn flag_shared_ids(students: &mut [Student], authors: &[usize]) {
         if !row.id.is_empty() {
             let member = (index, row.has_own_id());
             let group = groups.entry(row.id).or_default();
+            // A student's codes are adjacent, so this check counts each student once.
             if group
                 .last()
-                .is_none_or(|(last, _)| authors[*last] != authors[index])
+                .is_none_or(|(last_index, _)| authors[*last_index] != authors[index])
             {
                 group.push(member);
             }
         }
     }
     for group in groups.values().filter(|group| group.len() > 1) {
-        let owners = group.iter().filter(|(_, is_own)| *is_own).count();
-        for &(index, is_own) in group {
+        let owner_count = group.iter().filter(|(_, owns_id)| *owns_id).count();
+        for &(index, owns_id) in group {
             let mut flags = students[index].flags.iter();
-            let is_told = flags.any(|flag| matches!(flag, Flag::OtherId(_) | Flag::SameCode(_)));
-            if is_told || is_own && owners == 1 {
+            let is_already_flagged =
+                flags.any(|flag| matches!(flag, Flag::OtherId(_) | Flag::SameCode(_)));
+            if is_already_flagged || owns_id && owner_count == 1 {
                 continue;
             }
             let others = group.iter().filter(|(other, _)| *other != index);

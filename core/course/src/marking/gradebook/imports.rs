@@ -25,37 +25,37 @@ impl Gradebook {
         let lacks_points = |student: &Student| {
             !self.has_points(student) && !self.is_held_back(student) && !is_draft(student)
         };
-        if let Some(some) = self.names(lacks_points) {
+        if let Some(names) = self.names(lacks_points) {
             notes.push(t!(
                 "Left out of the gradebook, because an empty cell would erase an earlier mark: {some}.",
-                some
+                some = names
             ));
         }
-        if let Some(some) = self.names(is_draft) {
+        if let Some(names) = self.names(is_draft) {
             notes.push(t!(
                 "Left out of the gradebook, because the submission is still a draft: {some}.",
-                some
+                some = names
             ));
         }
         let lacks_lesson = |student: &Student| {
             let mut flags = student.flags.iter();
             self.has_points(student) && flags.any(|flag| matches!(flag, Flag::NoWork(_)))
         };
-        if let Some(some) = self
+        if let Some(names) = self
             .names(lacks_lesson)
             .filter(|_| lms != Lms::MoodleWorksheet)
         {
             notes.push(t!(
                 "These students have an empty cell for a lesson without work, and its import can erase an earlier mark: {some}.",
-                some
+                some = names
             ));
         }
         notes.extend(self.review_notes());
         let fits = self.fits(lms);
-        if let Some(some) = self.names(|student| self.has_points(student) && !fits(student)) {
+        if let Some(names) = self.names(|student| self.has_points(student) && !fits(student)) {
             notes.push(t!(
                 "Left out of the gradebook, because this import needs another kind of id: {some}.",
-                some
+                some = names
             ));
         }
         if lms == Lms::MoodleWorksheet {
@@ -96,30 +96,30 @@ impl Gradebook {
 
     /// Returns the notes on low marks that may not be the student's fault.
     fn review_notes(&self) -> impl Iterator<Item = String> {
-        let versions = self.names(Student::has_other_version).map(|some| if self.imports_other_versions {
+        let version_note = self.names(Student::has_other_version).map(|names| if self.imports_other_versions {
             t!(
                 "A step that was made by another version earns no point, although it may have passed then: {some}.",
-                some
+                some = names
             )
         } else {
             t!(
                 "Left out of the gradebook until you decide, because a step that fails now was made by another version and may have passed then: {some}.",
-                some
+                some = names
             )
         });
         let is_changed = |flag: &Flag| matches!(flag, Flag::LessonChanged(_));
-        let edits = self.names(|student| student.flags.iter().any(is_changed)).map(|some| {
-t!("The lesson has changed since these students answered. Mark them with the earlier file, or have them answer again: {some}.", some)
+        let edit_note = self.names(|student| student.flags.iter().any(is_changed)).map(|names| {
+t!("The lesson has changed since these students answered. Mark them with the earlier file, or have them answer again: {some}.", some = names)
 });
         let other_work = self
             .names(|student| self.has_points(student) && student.flags.contains(&Flag::OtherWork));
-        let other_work = other_work.map(|some| {
+        let other_work = other_work.map(|names| {
             t!(
                 "No points, because the code has no step of what is marked: {some}.",
-                some
+                some = names
             )
         });
-        versions.into_iter().chain(edits).chain(other_work)
+        version_note.into_iter().chain(edit_note).chain(other_work)
     }
 
     /// Returns the students who get a row in this format.
@@ -141,6 +141,7 @@ t!("The lesson has changed since these students answered. Mark them with the ear
         let mut rows = vec![head];
         for student in self.imported(Lms::Brightspace) {
             let ids = brightspace_ids(student).map(String::from).into_iter();
+            // Brightspace expects each row to end with `#`.
             rows.push(
                 ids.chain(self.point_cells(student))
                     .chain(["#".into()])
@@ -148,10 +149,10 @@ t!("The lesson has changed since these students answered. Mark them with the ear
             );
         }
         // Drop either column of identifiers if it is empty for every student.
-        for unused in [1, 0] {
-            if rows.len() > 1 && rows[1..].iter().all(|row| row[unused].is_empty()) {
+        for id_column in [1, 0] {
+            if rows.len() > 1 && rows[1..].iter().all(|row| row[id_column].is_empty()) {
                 for row in &mut rows {
-                    row.remove(unused);
+                    row.remove(id_column);
                 }
             }
         }
@@ -180,12 +181,17 @@ t!("The lesson has changed since these students answered. Mark them with the ear
 
     /// Lists the first few students that `wanted` accepts, or returns `None` if there are none.
     pub(super) fn names(&self, wanted: impl Fn(&Student) -> bool) -> Option<String> {
-        let all: Vec<_> = self
+        let matching: Vec<_> = self
             .students
             .iter()
             .filter(|student| wanted(student))
             .collect();
-        (!all.is_empty()).then(|| flag::list(all.iter().map(|student| student.label()), all.len()))
+        (!matching.is_empty()).then(|| {
+            flag::list(
+                matching.iter().map(|student| student.label()),
+                matching.len(),
+            )
+        })
     }
 }
 

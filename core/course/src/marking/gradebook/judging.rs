@@ -39,6 +39,7 @@ impl Marking {
                 // step's replay reports it.
                 let _ = fingerprint::fit(&step, progress);
             }
+            // If no answer fits, use one that was kept apart, and discard the others.
             for other in fingerprint::kept_apart(progress, name) {
                 if !progress.is_done(name) {
                     progress.move_answer(&other, name);
@@ -53,26 +54,27 @@ impl Marking {
     /// Marks every listed step of a code. `engine` is the version that made the code.
     pub(super) fn mark(&mut self, progress: &Progress, engine: &str) -> (Vec<Mark>, Vec<Flag>) {
         let mut flags = Vec::new();
-        let mut held = progress.clone();
-        let typed = progress.course.trim();
+        let mut with_keyword = progress.clone();
+        let typed_keyword = progress.course.trim();
         // Check the code against the seeds of the instructor's keyword. A keyword that differs only
         // in letter case stays as it was typed, because the student's seeds came from that
         // spelling.
-        let differs = |keyword: &&String| keyword.to_lowercase() != typed.to_lowercase();
+        let differs = |keyword: &&String| keyword.to_lowercase() != typed_keyword.to_lowercase();
         if let Some(keyword) = self.keyword.as_ref().filter(differs) {
-            held.course.clone_from(keyword);
-            flags.push(keywords::flag(typed));
+            with_keyword.course.clone_from(keyword);
+            flags.push(keywords::flag(typed_keyword));
         }
         let mut steps = progress.steps.iter();
         if !progress.steps.is_empty() && !steps.any(|(name, _)| self.is_selected(name)) {
             flags.push(Flag::OtherWork);
         }
+        // Verify each step. A step that was edited since its answer is flagged and left ungraded.
         let mut marks = Vec::new();
         for (name, record) in progress.steps.iter() {
             if !self.is_listed(name) || self.is_second_name(progress, name) {
                 continue;
             }
-            let finding = self.marker.check(&held, name, record, engine);
+            let finding = self.marker.check(&with_keyword, name, record, engine);
             let (finding, right) = match self.marker.step(name) {
                 Some(step) if is_outdated(&step, progress, finding) => {
                     flags.push(Flag::LessonChanged(name.clone()));
@@ -81,7 +83,7 @@ impl Marking {
                         _ => (Finding::OtherVersion, None),
                     }
                 }
-                _ => self.judge(&held, engine, name, record, finding, &mut flags),
+                _ => self.judge(&with_keyword, engine, name, record, finding, &mut flags),
             };
             marks.push(Mark {
                 step: name.clone(),
@@ -124,18 +126,25 @@ impl Marking {
         let by_key = has_key
             .then(|| self.marker.regrade(progress, name))
             .flatten();
-        let is_own = self.curricula.iter().any(|own| own.step(name).is_some());
-        let may_have_changed =
-            !is_own && is_before(engine, FIXED_KEYS) && !matches!(task, Some(Task::Accusation(_)));
+        let is_instructors_step = self
+            .curricula
+            .iter()
+            .any(|curriculum| curriculum.step(name).is_some());
+        let may_have_changed = !is_instructors_step
+            && is_before(engine, FIXED_KEYS)
+            && !matches!(task, Some(Task::Accusation(_)));
         // A selection holds the number of an event, which may differ in another version's run.
         let may_be_renumbered =
             engine != ENGINE && record.right && matches!(task, Some(Task::Point(_)));
+        // If the key contradicts the record and the version could explain that, the step is left
+        // ungraded.
         if (may_have_changed || may_be_renumbered)
             && by_key.is_some_and(|right| right != record.right)
         {
             flags.push(Flag::Unconfirmed(name.into(), Finding::OtherVersion));
             return (Finding::OtherVersion, None);
         }
+        // Flag the claims that the code does not back up.
         let lacks_number = has_key
             && matches!((task, finding), (Some(Task::Number(_)), Finding::Claimed))
             && record.right
@@ -164,6 +173,7 @@ impl Marking {
 fn is_outdated(step: &Step, progress: &Progress, finding: Finding) -> bool {
     let is_reached =
         step.goal().is_some() && matches!(finding, Finding::Reproduced(_) | Finding::OtherSeed);
-    let is_open = !is_reached && finding != Finding::Unknown && !matches!(step.task, Task::Read);
-    is_open && fingerprint::has_changed(step, progress).unwrap_or(false)
+    let is_in_doubt =
+        !is_reached && finding != Finding::Unknown && !matches!(step.task, Task::Read);
+    is_in_doubt && fingerprint::has_changed(step, progress).unwrap_or(false)
 }

@@ -20,6 +20,7 @@ pub(super) fn flag(typed: &str) -> Flag {
 pub(super) fn is_lacking(codes: &[Student], chapters: &[Chapter]) -> bool {
     let is_other = |flag: &Flag| matches!(flag, Flag::NoKeyword | Flag::OtherKeyword(_));
     let lessons = chapters.iter().map(|chapter| Some(chapter.id.as_str()));
+    // The final `None` stands for the whole class.
     lessons.chain([None]).any(|lesson| {
         let mut group = Vec::from_iter(codes.iter().filter(|code| code.is_marked()));
         group.retain(|code| lesson.is_none_or(|lesson| code.has_work_in(lesson)));
@@ -49,9 +50,9 @@ pub(super) fn flag_differing(codes: &mut [Student]) {
         let Some(keyword) = folded(code) else {
             continue;
         };
-        let is_usual_in = |lesson: &Option<String>, least: usize| {
+        let is_usual_in = |lesson: &Option<String>, min_count: usize| {
             let count = counts[lesson][&keyword];
-            count >= least && 2 * count > counts[lesson].values().sum::<usize>()
+            count >= min_count && 2 * count > counts[lesson].values().sum::<usize>()
         };
         if !is_usual_in(&None, 1) && !is_usual_in(&lesson_of(code), 2) {
             let flag = code.progress().map(|progress| flag(&progress.course));

@@ -69,19 +69,21 @@ fn compare(one: &str, other: &str, may_be_short: bool) -> bool {
 /// Splits a name into lower-case words without accents or apostrophes. If `with_e` is set, ü
 /// becomes ue instead of u.
 fn words(name: &str, with_e: bool) -> Vec<String> {
-    let mut plain = String::new();
-    for sign in name.chars().take(MAX_LENGTH).flat_map(char::to_lowercase) {
-        let is_accent = ('\u{300}'..='\u{36f}').contains(&sign);
-        match ACCENTED.iter().find(|(_, forms)| forms.contains(sign)) {
-            Some((letters, _)) => plain += letters,
-            None if is_accent || APOSTROPHES.contains(sign) => {}
-            None => plain.push(sign),
+    let mut unaccented = String::new();
+    for character in name.chars().take(MAX_LENGTH).flat_map(char::to_lowercase) {
+        // This range holds the combining accents. U+0308, below, is the combining umlaut.
+        let is_accent = ('\u{300}'..='\u{36f}').contains(&character);
+        match ACCENTED.iter().find(|(_, forms)| forms.contains(character)) {
+            Some((letters, _)) => unaccented += letters,
+            None if is_accent || APOSTROPHES.contains(character) => {}
+            None => unaccented.push(character),
         }
-        if with_e && "äöüø\u{308}".contains(sign) && plain.ends_with(['a', 'o', 'u']) {
-            plain.push('e');
+        if with_e && "äöüø\u{308}".contains(character) && unaccented.ends_with(['a', 'o', 'u'])
+        {
+            unaccented.push('e');
         }
     }
-    let words = plain.split(|sign: char| !sign.is_alphanumeric());
+    let words = unaccented.split(|character: char| !character.is_alphanumeric());
     words
         .filter(|word| !word.is_empty())
         .map(Into::into)
@@ -94,30 +96,32 @@ fn words(name: &str, with_e: bool) -> Vec<String> {
 /// A word may span several words of `full`. If `full` is a single word, it may be a whole name run
 /// together. With `may_be_short`, a word need only match the start of a word.
 fn fit(words: &[String], full: &[String], may_be_short: bool) -> bool {
+    // Join the full name without spaces, and record the offsets at which its words begin and end.
     let text = full.concat();
-    let mut edges = vec![0];
+    let mut word_boundaries = vec![0];
     for word in full {
-        edges.push(edges[edges.len() - 1] + word.len());
+        word_boundaries.push(word_boundaries[word_boundaries.len() - 1] + word.len());
     }
     let is_run_together = full.len() == 1 && words.len() > 1;
-    let is_edge = |at: usize| is_run_together || edges.contains(&at);
+    let is_edge = |offset: usize| is_run_together || word_boundaries.contains(&offset);
+    // Place the longest words first, each at the first free offset at which it matches.
     let mut longest_first: Vec<&String> = words.iter().collect();
     longest_first.sort_by_key(|word| std::cmp::Reverse(word.len()));
     let mut taken = vec![false; text.len()];
-    let mut placed = 0;
+    let mut placed_count = 0;
     for word in longest_first {
-        let is_place = |at: &usize| {
-            text[*at..].starts_with(word.as_str())
-                && is_edge(*at)
-                && (may_be_short || is_edge(at + word.len()))
-                && !taken[*at..at + word.len()].contains(&true)
+        let is_place = |offset: &usize| {
+            text[*offset..].starts_with(word.as_str())
+                && is_edge(*offset)
+                && (may_be_short || is_edge(offset + word.len()))
+                && !taken[*offset..offset + word.len()].contains(&true)
         };
-        if let Some(at) = text.char_indices().map(|(at, _)| at).find(is_place) {
-            taken[at..at + word.len()].fill(true);
-            placed += 1;
+        if let Some(offset) = text.char_indices().map(|(offset, _)| offset).find(is_place) {
+            taken[offset..offset + word.len()].fill(true);
+            placed_count += 1;
         }
     }
-    placed > 0 && (placed == words.len() || !taken.contains(&false))
+    placed_count > 0 && (placed_count == words.len() || !taken.contains(&false))
 }
 
 #[cfg(test)]

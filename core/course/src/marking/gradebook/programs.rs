@@ -50,13 +50,13 @@ impl Gradebook {
             {
                 let is_marked = self.chapters.iter().any(|chapter| is_in(step, &chapter.id));
                 let mut marks = student.marks.iter();
-                let counts = !student.is_marked()
+                let is_counted = !student.is_marked()
                     || marks.any(|mark| mark.step == *step && mark.source == source);
                 runs.extend(
                     record
                         .run
                         .as_ref()
-                        .filter(|_| is_marked && counts)
+                        .filter(|_| is_marked && is_counted)
                         .map(|run| (step, run)),
                 );
             }
@@ -88,12 +88,12 @@ fn owner(student: &Student) -> String {
 /// name of a device on Windows.
 fn safe(name: &str) -> String {
     let mut safe = String::new();
-    for sign in name.chars() {
-        let is_plain = sign.is_alphanumeric() || "-.@".contains(sign);
-        if safe.len() + sign.len_utf8() > MAX_NAME_BYTES {
+    for character in name.chars() {
+        let is_plain = character.is_alphanumeric() || "-.@".contains(character);
+        if safe.len() + character.len_utf8() > MAX_NAME_BYTES {
             break;
         }
-        safe.push(if is_plain { sign } else { '_' });
+        safe.push(if is_plain { character } else { '_' });
     }
     let safe = safe.trim_matches(['.', '-', '_']);
     let stem = safe.split('.').next().unwrap_or_default().to_lowercase();

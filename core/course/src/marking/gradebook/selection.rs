@@ -45,11 +45,11 @@ impl Marking {
     /// # Errors
     /// Returns the first name that is unknown, and changes nothing.
     pub fn select(&mut self, names: &str) -> Result<(), UnknownLesson> {
-        let names = names.split(|sign: char| sign == ',' || sign.is_whitespace());
+        let names = names.split(|character: char| character == ',' || character.is_whitespace());
         let mut selected: Vec<Rc<Lesson>> = Vec::new();
         for name in names.filter(|name| !name.is_empty()) {
-            let mut own = self.curricula.iter().rev();
-            let found = own.find_map(|curriculum| named(curriculum, name));
+            let mut own_curricula = self.curricula.iter().rev();
+            let found = own_curricula.find_map(|curriculum| named(curriculum, name));
             let found = found.or_else(|| built_in(&name.to_lowercase()));
             for lesson in found.ok_or_else(|| UnknownLesson(name.into()))? {
                 if selected.iter().all(|other| other.id != lesson.id) {
@@ -74,11 +74,12 @@ impl Marking {
     /// Returns the identifier of a step's lesson. An instructor's identifiers may contain dots, so
     /// `week.2.quiz` could be a step of `week` or of `week.2`.
     pub(super) fn lesson_of<'a>(&'a self, step: &'a str) -> &'a str {
-        let own = self.curricula.iter().flat_map(|course| &course.lessons);
-        let own = own
+        let candidates = self.curricula.iter().flat_map(|course| &course.lessons);
+        let candidates = candidates
             .map(|entry| &entry.lesson)
             .filter(|lesson| is_in(step, &lesson.id));
-        match own.max_by_key(|lesson| (lesson.step(step).is_some(), lesson.id.len())) {
+        // Prefer a lesson that really has the step, and then the longest identifier.
+        match candidates.max_by_key(|lesson| (lesson.step(step).is_some(), lesson.id.len())) {
             Some(lesson) => &lesson.id,
             None => step.split('.').next().unwrap_or(step),
         }
@@ -135,15 +136,15 @@ fn built_in(name: &str) -> Option<Vec<Rc<Lesson>>> {
 /// Returns the lessons of a curriculum that a name stands for. The lesson of a single-lesson
 /// curriculum cannot be named by a number.
 fn named(curriculum: &Curriculum, name: &str) -> Option<Vec<Rc<Lesson>>> {
-    let all = curriculum
+    let lessons = curriculum
         .lessons
         .iter()
         .map(|lesson| Rc::clone(&lesson.lesson));
     match curriculum.find(name) {
-        Some(index) if all.len() > 1 || curriculum.lessons[index].lesson.id == name => {
-            Some(all.skip(index).take(1).collect())
+        Some(index) if lessons.len() > 1 || curriculum.lessons[index].lesson.id == name => {
+            Some(lessons.skip(index).take(1).collect())
         }
-        _ => (curriculum.id == name).then(|| all.collect()),
+        _ => (curriculum.id == name).then(|| lessons.collect()),
     }
 }
 

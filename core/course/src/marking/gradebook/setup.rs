@@ -44,11 +44,11 @@ impl DuplicateLesson {
                     .as_ref()
                     .and_then(|path| file.bundle.files.get(path));
                 let id = &entry.lesson.id;
-                let (first, first_text) = *known.entry(id).or_insert((file.name, text));
+                let (first_file, first_text) = *known.entry(id).or_insert((file.name, text));
                 if first_text != text {
                     return Some(Self {
                         id: id.clone(),
-                        files: [first.into(), file.name.into()],
+                        files: [first_file.into(), file.name.into()],
                     });
                 }
             }
@@ -89,18 +89,18 @@ impl Gradebook {
     /// gradebook may be written.
     #[must_use]
     pub fn setup_warnings(&self) -> Vec<String> {
-        let mut warnings = Vec::from_iter(self.keyless.as_ref().map(|some| {
+        let mut warnings = Vec::from_iter(self.keyless.as_ref().map(|listed| {
             t!(
                 "\"{some}\" is the students' copy, which has no answers, so its questions earn no points. Mark with your original file.",
-                some
+                some = listed
             )
         }));
         if self.is_mixed {
             let ids = self.chapters.iter().map(|chapter| chapter.id.clone());
-            let some = flag::list(ids, self.chapters.len());
+            let listed = flag::list(ids, self.chapters.len());
             warnings.push(t!(
                 "The codes have work in several chapters: {some}. Name those that you set.",
-                some
+                some = listed
             ));
         }
         if self.lacks_keyword {
@@ -141,7 +141,7 @@ impl Gradebook {
     /// Returns a complaint if a spreadsheet has formatted the ids as numbers. An import cannot
     /// match such ids, and rounding may have given several students the same id.
     fn mangled_ids(&self) -> Option<String> {
-        let mut first = None;
+        let mut first_mangled = None;
         for student in self
             .students
             .iter()
@@ -149,12 +149,12 @@ impl Gradebook {
         {
             // Some institutions really write their ids with dots. The students then type them that
             // way too.
-            let typed = student.progress().map(|code| Learner::of(&code.who).id);
-            if typed.as_deref() == Some(student.id()) {
+            let typed_id = student.progress().map(|code| Learner::of(&code.who).id);
+            if typed_id.as_deref() == Some(student.id()) {
                 return None;
             }
-            first.get_or_insert(student);
+            first_mangled.get_or_insert(student);
         }
-        first.map(|student| mangled_id(&place(&student.submission), student.id()))
+        first_mangled.map(|student| mangled_id(&place(&student.submission), student.id()))
     }
 }

@@ -70,6 +70,7 @@ impl Gradebook {
         };
         if self.has_worksheet() {
             Lms::MoodleWorksheet
+        // Entry 2 of `CANVAS` is the column of SIS user ids.
         } else if has(CANVAS[2].1) || self.students.iter().any(is_canvas) {
             Lms::Canvas
         } else if has(&ORG_DEFINED_ID) {
@@ -198,6 +199,7 @@ fn exported_columns(students: &[&Student]) -> Vec<Vec<String>> {
             head.push(heading);
         }
     }
+    // Add the columns `id` and `name` if the exported columns do not identify every student.
     let lacks_id = |student: &Student| {
         let mut columns = student.submission.columns.iter();
         !student.id().is_empty() && !columns.any(|(_, value)| value.trim() == student.id())
@@ -230,15 +232,15 @@ fn canvas_columns(students: &[&Student]) -> Vec<Vec<String>> {
     let mut rows = vec![CANVAS.map(|(heading, _)| heading.to_owned()).to_vec()];
     for student in students {
         let cells = CANVAS.map(|(_, headings)| column(student, headings).map(String::from));
-        let [listed, id, sis_id, login, section] = cells;
+        let [listed_name, id, sis_id, login, section] = cells;
         let id = id.or_else(|| is_canvas_download(student).then(|| student.id().into()));
         let section = section.or_else(|| Some(cell(student, &["section", "sectionnames"])?.into()));
         // An identifier of unknown origin could be another student's number within Canvas, so it
         // goes into the SIS column.
         let is_unknown = id.is_none() && !has_internal_id(student);
         let sis_id = sis_id.or_else(|| is_unknown.then(|| student.id().into()));
-        let listed = listed.or_else(|| Some(name(student)));
-        let cells = [listed, id, sis_id, login, section];
+        let listed_name = listed_name.or_else(|| Some(name(student)));
+        let cells = [listed_name, id, sis_id, login, section];
         rows.push(cells.map(Option::unwrap_or_default).to_vec());
     }
     rows

@@ -30,21 +30,25 @@ pub(super) fn tokenize(mut text: &str) -> Vec<&str> {
     let mut braces = Vec::new();
     loop {
         text = without_comments(text);
-        let Some(first) = text.chars().next() else {
+        let Some(first_character) = text.chars().next() else {
             return tokens;
         };
-        let resumes_template = first == '}' && braces.pop() == Some(true);
-        let length = if first == '`' || resumes_template {
+        // Every `}` pops the stack. If it closes a `${`, the template's text continues.
+        let resumes_template = first_character == '}' && braces.pop() == Some(true);
+        let length = if first_character == '`' || resumes_template {
             let (length, is_open) = template(text);
             braces.extend(is_open.then_some(true));
             length
-        } else if is_in_word(first) {
-            text.find(|sign| !is_in_word(sign)).unwrap_or(text.len())
-        } else if matches!(first, '"' | '\'') || first == '/' && expects_value(&tokens) {
-            delimited(text, first)
+        } else if is_in_word(first_character) {
+            text.find(|character| !is_in_word(character))
+                .unwrap_or(text.len())
+        } else if matches!(first_character, '"' | '\'')
+            || first_character == '/' && expects_value(&tokens)
+        {
+            delimited(text, first_character)
         } else {
-            braces.extend((first == '{').then_some(false));
-            first.len_utf8()
+            braces.extend((first_character == '{').then_some(false));
+            first_character.len_utf8()
         };
         let (token, rest) = text.split_at(length);
         tokens.push(token);
@@ -76,6 +80,7 @@ fn expects_value(tokens: &[&str]) -> bool {
     match tokens {
         [.., "+", "+"] | [.., "-", "-"] | [.., ")" | "]"] => false,
         [.., last] if last.starts_with(is_in_word) => BEFORE_EXPRESSION.contains(last),
+        // An expression may follow an operator or a `${`, but not a string or another literal.
         [.., last] => last.len() == 1 || last.ends_with("${"),
         [] => true,
     }
@@ -84,14 +89,14 @@ fn expects_value(tokens: &[&str]) -> bool {
 /// Returns the length of the string or regular expression that `delimiter` opens. An unclosed one
 /// ends with its line.
 fn delimited(text: &str, delimiter: char) -> usize {
-    let mut signs = text.char_indices().skip(1);
+    let mut characters = text.char_indices().skip(1);
     let mut is_in_class = false;
-    while let Some((at, sign)) = signs.next() {
-        match sign {
-            '\\' => drop(signs.next()),
+    while let Some((at, character)) = characters.next() {
+        match character {
+            '\\' => drop(characters.next()),
             '\n' => return at,
-            '[' | ']' if delimiter == '/' => is_in_class = sign == '[',
-            _ if sign == delimiter && !is_in_class => return at + 1,
+            '[' | ']' if delimiter == '/' => is_in_class = character == '[',
+            _ if character == delimiter && !is_in_class => return at + 1,
             _ => {}
         }
     }
@@ -101,10 +106,10 @@ fn delimited(text: &str, delimiter: char) -> usize {
 /// Returns the length of a template literal up to its end or its next `${`, and whether it stopped
 /// at a `${`.
 fn template(text: &str) -> (usize, bool) {
-    let mut signs = text.char_indices().skip(1);
-    while let Some((at, sign)) = signs.next() {
-        match sign {
-            '\\' => drop(signs.next()),
+    let mut characters = text.char_indices().skip(1);
+    while let Some((at, character)) = characters.next() {
+        match character {
+            '\\' => drop(characters.next()),
             '`' => return (at + 1, false),
             '$' if text[at..].starts_with("${") => return (at + 2, true),
             _ => {}

@@ -48,11 +48,11 @@ impl Gradebook {
             .iter()
             .flat_map(rows)
             .map(|(row, sheet)| row.cell(sheet.maximum));
-        let some = maximums.find(|maximum| Decimal::read(maximum).is_none())?;
-        Some(if Decimal::is_ambiguous(some) {
+        let unreadable = maximums.find(|maximum| Decimal::read(maximum).is_none())?;
+        Some(if Decimal::is_ambiguous(unreadable) {
             t!(
                 "The worksheet's maximum grade, {some}, may have decimals or a thousands separator. Write it with two decimals, such as 100.00.",
-                some
+                some = unreadable
             )
         } else {
             t!("The worksheet has no maximum grade in points. Set one in the assignment, and download it again.").into()
@@ -63,17 +63,18 @@ impl Gradebook {
     /// date. The feedback is left out, because uploading it would replace what has been written
     /// since.
     pub(super) fn worksheet_rows(&self) -> Vec<Vec<String>> {
-        let Some((first, sheet)) = self.worksheet() else {
+        let Some((first_row, sheet)) = self.worksheet() else {
             return Vec::new();
         };
-        let headings = &first.layout.headings;
-        let mut kept = Vec::from_iter(0..headings.len());
+        let headings = &first_row.layout.headings;
+        let mut kept_columns = Vec::from_iter(0..headings.len());
         // In Moodle's own order of the columns, the feedback comes after the grade.
-        let has_own_order = sheet.maximum == sheet.grade + 1;
+        let has_moodle_order = sheet.maximum == sheet.grade + 1;
         let needed = [sheet.id, sheet.grade, sheet.maximum, sheet.modified];
-        kept.retain(|column| has_own_order && *column < sheet.grade || needed.contains(column));
+        kept_columns
+            .retain(|column| has_moodle_order && *column < sheet.grade || needed.contains(column));
         let mut table = vec![Vec::from_iter(
-            kept.iter().map(|column| headings[*column].clone()),
+            kept_columns.iter().map(|column| headings[*column].clone()),
         )];
         for student in self.imported(Lms::MoodleWorksheet) {
             let row = rows(student).find(|(row, _)| row.layout.headings == *headings);
@@ -92,7 +93,7 @@ impl Gradebook {
                     row.cell(*column).into()
                 }
             };
-            table.push(kept.iter().map(cell).collect());
+            table.push(kept_columns.iter().map(cell).collect());
         }
         table
     }
@@ -105,22 +106,22 @@ impl Gradebook {
             let (Some(old), Some(new)) = (existing_grade(student), self.grade(student)) else {
                 continue;
             };
-            let by = student.label();
+            let label = student.label();
             if Decimal::read(old).is_some_and(|old| old.hundredths == new.hundredths) {
-                unchanged.push(by);
+                unchanged.push(label);
                 continue;
             }
             notes.push(if self.replaces_grades {
                 t!(
                     "The upload changes the grade of {by} from {old} to {new}.",
-                    by,
+                    by = label,
                     old,
                     new
                 )
             } else {
                 t!(
                     "{by} keeps the grade {old} that the worksheet has. The code earns {new}.",
-                    by,
+                    by = label,
                     old,
                     new
                 )
@@ -143,7 +144,8 @@ impl Gradebook {
         let maximum = Decimal::read(row.cell(sheet.maximum))?;
         Some(Decimal {
             // Cap the points. An earlier version of a chapter may have had more steps, and Moodle
-            // skips a grade above the maximum.
+            // skips a grade above the maximum. Adding half the divisor rounds to the nearest
+            // hundredth.
             hundredths: (points.min(possible) * maximum.hundredths + possible / 2) / possible,
             ..maximum
         })
@@ -190,10 +192,12 @@ pub(super) fn has_several_assignments(class: &[Vec<Student>]) -> bool {
                 }
             }
         }
+        // A student with two participant numbers appears in two assignments.
         if participants.len() > 1 {
             return true;
         }
     }
     let files = || lessons_by_file.values();
-    maximums.len() > 1 || files().any(|one| files().any(|other| one.is_disjoint(other)))
+    maximums.len() > 1
+        || files().any(|one| files().any(|other_lessons| one.is_disjoint(other_lessons)))
 }

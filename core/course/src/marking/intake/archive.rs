@@ -45,8 +45,8 @@ impl Archive<'_> {
 
     /// Returns the submissions in all files of the archive, in the order of the files' names.
     fn files(&mut self, file: &str) -> Result<Vec<Submission>, String> {
-        let left = self.reader.files_left.checked_sub(self.zip.len());
-        self.reader.files_left = left.ok_or_else(|| {
+        let files_left = self.reader.files_left.checked_sub(self.zip.len());
+        self.reader.files_left = files_left.ok_or_else(|| {
             t!(
                 "the archive has more than {most} files: split it",
                 most = MAX_FILES

@@ -16,6 +16,7 @@ const SAMPLE: usize = 200;
 /// of one cell.
 pub(super) fn rows(text: &str) -> Vec<TableRow> {
     let scored = SEPARATORS.map(|separator| (score(&split(text, separator, SAMPLE)), separator));
+    // `max_by_key` returns the last of equal maximums, so reversing favours the earlier separators.
     match scored.into_iter().rev().max_by_key(|(score, _)| *score) {
         Some((score, separator)) if score > (0, 0) => split(text, separator, usize::MAX),
         _ => (1..)
@@ -29,16 +30,16 @@ pub(super) fn rows(text: &str) -> Vec<TableRow> {
 /// code or student id.
 fn score(rows: &[TableRow]) -> (usize, usize) {
     let headers = rows.iter().filter_map(|row| Header::of(&row.cells));
-    let split = rows.iter().filter(|row| row.cells.len() > 1);
-    let cells = split.flat_map(|row| &row.cells);
-    let telling = cells.filter(|cell| scan::is_code_like(cell) || person::is_id(cell));
-    let known = headers.map(|header| header.known()).max();
-    (known.unwrap_or(0), telling.count())
+    let multi_cell_rows = rows.iter().filter(|row| row.cells.len() > 1);
+    let cells = multi_cell_rows.flat_map(|row| &row.cells);
+    let telling_cells = cells.filter(|cell| scan::is_code_like(cell) || person::is_id(cell));
+    let known_headings = headers.map(|header| header.known()).max();
+    (known_headings.unwrap_or(0), telling_cells.count())
 }
 
-/// Splits off the first `most` rows at `separator`. A quotation mark that is never closed affects
-/// only its own line.
-fn split(text: &str, separator: u8, most: usize) -> Vec<TableRow> {
+/// Splits off the first `max_rows` rows at `separator`. A quotation mark that is never closed
+/// affects only its own line.
+fn split(text: &str, separator: u8, max_rows: usize) -> Vec<TableRow> {
     let mut builder = ReaderBuilder::new();
     builder.has_headers(false).flexible(true);
     builder.delimiter(separator);
@@ -50,10 +51,11 @@ fn split(text: &str, separator: u8, most: usize) -> Vec<TableRow> {
     let mut origin = 0;
     let mut end = 0;
     let mut line = 1;
-    while rows.len() < most && reader.read_record(&mut record).unwrap_or(false) {
-        let read = &text[end..origin + reader.position().byte() as usize];
-        let mut raw = read.trim_start_matches('\n');
-        let empty_lines = read.len() - raw.len();
+    while rows.len() < max_rows && reader.read_record(&mut record).unwrap_or(false) {
+        let consumed = &text[end..origin + reader.position().byte() as usize];
+        let mut raw = consumed.trim_start_matches('\n');
+        let empty_lines = consumed.len() - raw.len();
+        // A cell may span lines only if the source has the whole cell between quotation marks.
         let is_closed = |cell: &str| raw.contains(&format!("\"{}\"", cell.replace('"', "\"\"")));
         if record
             .iter()

@@ -13,6 +13,7 @@ const HEAD_BYTES: usize = 4096;
 
 /// Decodes a text file and finds its submissions. An error is a message for the instructor.
 pub(super) fn read(finder: Finder, file: &str, bytes: &[u8]) -> Result<Vec<Submission>, String> {
+    // A text that is not UTF-8 and has no zero bytes, as UTF-16 would, is in some legacy encoding.
     if str::from_utf8(bytes).is_err() && !bytes.contains(&0) {
         if let Some(page) = as_declared(bytes) {
             return text(finder, file, &page);

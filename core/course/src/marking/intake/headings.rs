@@ -162,17 +162,20 @@ impl Header {
         cells.iter().filter(|cell| !cell.is_empty()).nth(1)?;
         let column = |(index, cell): (usize, &String)| {
             let folded = folded(cell);
-            let (kind, _) = HEADINGS.iter().find(|(_, all)| is_among(all, &folded))?;
+            let (kind, _) = HEADINGS
+                .iter()
+                .find(|(_, known_headings)| is_among(known_headings, &folded))?;
             Some((index, *kind, cell.clone()))
         };
         let mut columns: Vec<_> = cells.iter().enumerate().filter_map(column).collect();
+        // In a Microsoft Forms export, the column `ID` only numbers the rows.
         if !columns.is_empty()
             && FORMS
                 .iter()
                 .all(|headings| position(cells, headings).is_some())
         {
-            let serial = position(cells, "id");
-            columns.retain(|(index, ..)| Some(*index) != serial);
+            let row_number_column = position(cells, "id");
+            columns.retain(|(index, ..)| Some(*index) != row_number_column);
         }
         (!columns.is_empty()).then_some(Self(columns))
     }

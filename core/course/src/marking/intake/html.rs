@@ -19,7 +19,8 @@ pub(super) fn declared_charset(head: &str) -> Option<String> {
     head.split("<meta").skip(1).find_map(|rest| {
         let (_, value) = rest.split('>').next()?.split_once("charset")?;
         let value = value.trim_start().strip_prefix('=')?;
-        let mut words = value.split(|sign: char| sign.is_whitespace() || "\"';/".contains(sign));
+        let mut words =
+            value.split(|character: char| character.is_whitespace() || "\"';/".contains(character));
         words.find(|word| !word.is_empty()).map(String::from)
     })
 }
@@ -43,13 +44,15 @@ fn tag(text: &str) -> Option<(String, usize)> {
     if rest.starts_with("!--") {
         return Some(("!".into(), text.find("-->").map_or(text.len(), |at| at + 3)));
     }
+    // The tag must be closed before another `<` appears.
     let end = rest
         .find(['<', '>'])
         .filter(|at| rest[*at..].starts_with('>'))?;
     let name = rest[..end].split_whitespace().next()?.trim_end_matches('/');
-    let bare = name.trim_start_matches(['/', '!', '?']);
-    let fits = |c: char| c.is_ascii_alphanumeric() || c == ':';
-    let is_name = bare.starts_with(|c: char| c.is_ascii_alphabetic()) && bare.chars().all(fits);
+    let bare_name = name.trim_start_matches(['/', '!', '?']);
+    let is_name_character = |c: char| c.is_ascii_alphanumeric() || c == ':';
+    let is_name = bare_name.starts_with(|c: char| c.is_ascii_alphabetic())
+        && bare_name.chars().all(is_name_character);
     (is_name && rest.starts_with(name)).then(|| (name.to_ascii_lowercase(), end + 2))
 }
 
@@ -69,15 +72,16 @@ fn links(tag: &str) -> String {
 /// cells.
 fn convert(mut rest: &str, mut keeps_lines: bool) -> String {
     let mut out = String::new();
-    let mut link = String::new();
+    let mut pending_link = String::new();
     let mut in_cell = false;
-    let mut hidden = false;
+    let mut in_script_or_style = false;
     while !rest.is_empty() {
+        // If no tag comes next, copy the text up to the next `<`.
         let Some((name, length)) = tag(rest) else {
-            let next = rest.match_indices('<').map(|(at, _)| at).find(|at| *at > 0);
-            let (words, after) = rest.split_at(next.unwrap_or(rest.len()));
+            let next_bracket = rest.match_indices('<').map(|(at, _)| at).find(|at| *at > 0);
+            let (words, after) = rest.split_at(next_bracket.unwrap_or(rest.len()));
             let words = decode_html_entities(words);
-            match (hidden, keeps_lines && !in_cell) {
+            match (in_script_or_style, keeps_lines && !in_cell) {
                 (true, _) => {}
                 (false, true) => out += &words,
                 (false, false) => out += &words.replace(['\n', '\t', '\u{a0}'], " "),
@@ -86,16 +90,17 @@ fn convert(mut rest: &str, mut keeps_lines: bool) -> String {
             continue;
         };
         match name.as_str() {
-            "script" | "style" => hidden = true,
-            "/script" | "/style" => hidden = false,
+            "script" | "style" => in_script_or_style = true,
+            "/script" | "/style" => in_script_or_style = false,
             "pre" => keeps_lines = true,
             // Emit a link's URL after its text: at `</a>`, or at the next `<a>` if it is unclosed.
-            "a" | "/a" => out += &std::mem::replace(&mut link, links(&rest[..length])),
+            "a" | "/a" => out += &std::mem::replace(&mut pending_link, links(&rest[..length])),
             "td" | "th" if in_cell => out.push('\t'),
             "td" | "th" => in_cell = true,
             "tr" | "/tr" | "/table" => in_cell = false,
             _ => {}
         }
+        // A block element ends the line, except inside a cell, where it becomes a space.
         if BLOCKS
             .split(' ')
             .any(|part| part == name.trim_start_matches('/'))
@@ -109,5 +114,5 @@ fn convert(mut rest: &str, mut keeps_lines: bool) -> String {
         }
         rest = &rest[length..];
     }
-    out + link.as_str()
+    out + pending_link.as_str()
 }

@@ -55,6 +55,7 @@ impl Body<'_> {
                 decision.candidates.push(first);
                 continue;
             }
+            // Further columns of this kind are rivals only if their values differ from the first.
             columns.retain(|column| *column == first || self.differ(first, *column));
             if columns.len() + decision.candidates.len() > 1 {
                 decision.candidates.extend(columns);
@@ -67,41 +68,48 @@ impl Body<'_> {
 
     /// Chooses a column by the form of its values, when no heading names an identifier.
     fn by_shape(&self, has_header: bool) -> Decision {
+        // Classify the columns: mail addresses, other ids, and row numbers.
         let has_ids = |number: &usize| self.is_usual(|row, _| person::is_id(row.cell(*number)));
         let has_mail = |number: &usize| self.values(*number).any(|value| value.contains('@'));
-        let (mails, numbers): (Vec<_>, Vec<_>) =
+        let (mail_columns, number_columns): (Vec<_>, Vec<_>) =
             (0..MAX_COLUMNS).filter(has_ids).partition(has_mail);
-        let serials: Vec<_> = (0..MAX_COLUMNS)
+        let serial_columns: Vec<_> = (0..MAX_COLUMNS)
             .filter(|column| self.is_serial(*column))
             .collect();
-        let students = self.students();
+        let student_count = self.students();
         let is_plausible = |number: &usize| {
-            !serials.contains(number)
+            !serial_columns.contains(number)
                 && !self.values(*number).all(person::is_date)
-                && 2 * self.distinct(*number) > students
+                && 2 * self.distinct(*number) > student_count
         };
         // Below an unknown heading, a number may as well be a score.
-        let mut plausible = numbers.clone();
+        let mut plausible = number_columns.clone();
         plausible.retain(|column| !has_header && is_plausible(column));
         if plausible.is_empty() {
-            plausible.extend(mails.iter().copied().filter(is_plausible));
+            plausible.extend(mail_columns.iter().copied().filter(is_plausible));
         }
-        let confirmed = numbers
+        // A column that agrees with the ids in the codes wins. Otherwise the first plausible column
+        // is used, and any doubt is reported through the candidates.
+        let confirmed = number_columns
             .iter()
             .copied()
             .find(|number| self.is_in_codes(*number));
         let used = confirmed.or_else(|| plausible.first().copied());
         let candidates = match used {
             _ if confirmed.is_some() => Vec::new(),
-            None => numbers.clone(),
-            Some(used) if plausible.len() > 1 || self.distinct(used) < students => plausible,
+            None => number_columns.clone(),
+            Some(used) if plausible.len() > 1 || self.distinct(used) < student_count => plausible,
             Some(_) => Vec::new(),
         };
-        let shared = mails.into_iter().filter(|mail| !is_plausible(mail));
-        let others = numbers.into_iter().chain(shared).chain(serials.clone());
+        // In a table without a header, every other column that looks like ids is ignored.
+        let shared_mail_columns = mail_columns.into_iter().filter(|mail| !is_plausible(mail));
+        let rejected = number_columns
+            .into_iter()
+            .chain(shared_mail_columns)
+            .chain(serial_columns.clone());
         Decision {
             used,
-            ignored: others
+            ignored: rejected
                 .filter(|number| !has_header && Some(*number) != used)
                 .collect(),
             candidates,

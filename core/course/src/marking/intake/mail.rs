@@ -16,15 +16,19 @@ const MAX_PARTS: usize = 2_000;
 
 /// Returns whether a file is a mail or a mailbox, judging by its name and the headers at its start.
 pub(super) fn is_mail(file: &str, bytes: &[u8]) -> bool {
+    // The headers end at the first empty line, which is looked for in the first 32 KiB.
     let start = String::from_utf8_lossy(&bytes[..bytes.len().min(1 << 15)]).to_ascii_lowercase();
     let head: Vec<&str> = start.lines().take_while(|line| !line.is_empty()).collect();
     let has = |name: &str| head.iter().any(|line| line.starts_with(name));
-    let named = [".eml", ".mbox"].iter().any(|end| file.ends_with(end));
-    has("from:") && (named || has("mime-version:") || has("content-type:"))
+    let has_mail_extension = [".eml", ".mbox"]
+        .iter()
+        .any(|extension| file.ends_with(extension));
+    has("from:") && (has_mail_extension || has("mime-version:") || has("content-type:"))
 }
 
 /// Returns the submissions in a message, or in each message of a mailbox.
 pub(super) fn read(reader: &mut FileReader, file: &str, bytes: &[u8]) -> Vec<Submission> {
+    // Only a mailbox begins with `From` and a space.
     if !bytes.starts_with(b"From ") {
         return message(reader, file, bytes);
     }
@@ -117,12 +121,16 @@ fn message(reader: &mut FileReader, file: &str, bytes: &[u8]) -> Vec<Submission>
         }
     }
     // A mail with several codes is a collection, whose sender is not their author.
-    let is_own = found.is_empty() || person::is_one_without_id(&found);
+    let is_senders_work = found.is_empty() || person::is_one_without_id(&found);
     // Ignore unreadable attachments, such as a PDF report, if the sender's result code was found.
-    if !(is_own && found.iter().any(is_code)) {
+    if !(is_senders_work && found.iter().any(is_code)) {
         found.extend(unreadable);
     }
-    match mail.from().and_then(|from| from.first()).filter(|_| is_own) {
+    match mail
+        .from()
+        .and_then(|from| from.first())
+        .filter(|_| is_senders_work)
+    {
         Some(sender) => Person {
             id: sender.address().map(String::from),
             name: sender.name().map(String::from),

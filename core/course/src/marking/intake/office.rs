@@ -52,8 +52,8 @@ fn part(archive: &mut Archive<'_>, name: &str) -> Result<String, String> {
 
 /// Returns the targets of a part's relationships, which are its links and the other parts that it
 /// uses.
-fn relationships(archive: &mut Archive<'_>, of: &str) -> Result<Links, String> {
-    let (folder, name) = of.rsplit_once('/').unwrap_or_default();
+fn relationships(archive: &mut Archive<'_>, part_name: &str) -> Result<Links, String> {
+    let (folder, name) = part_name.rsplit_once('/').unwrap_or_default();
     let name = format!("{folder}/_rels/{name}.rels");
     if !archive.has(&name) {
         return Ok(Links::new());
@@ -89,6 +89,7 @@ impl Size {
     fn put(&mut self, cells: &mut Vec<String>, column: usize, value: &str) -> Result<(), String> {
         if !value.is_empty() {
             let column = column.min(MAX_COLUMNS).max(cells.len());
+            // Each skipped cell counts as four bytes.
             self.0 += value.len() + 4 * (column - cells.len());
             cells.resize(column, String::new());
             cells.push(value.into());
@@ -114,6 +115,7 @@ fn label(file: &str, sheet: Node<'_, '_>, sheets: usize) -> String {
 fn document(archive: &mut Archive<'_>, file: &str, name: &str) -> OfficeSubmissions {
     let xml = part(archive, name)?;
     let document = parse(&xml)?;
+    // A document without a spreadsheet is read as plain text.
     let Some(book) = elements(document.root(), "spreadsheet").pop() else {
         let links = links_with_codes(archive, name)?;
         return super::text(archive.reader.finder, file, &text(document.root(), &links)?);
@@ -139,7 +141,7 @@ fn open_rows(sheet: Node<'_, '_>, size: &mut Size) -> Result<Vec<TableRow>, Stri
         stated.unwrap_or(1_usize)
     };
     let mut rows = Vec::new();
-    let mut number = 1_usize;
+    let mut row_number = 1_usize;
     for row in elements(sheet, "table-row") {
         let mut cells = Vec::new();
         let mut column = 0;
@@ -151,8 +153,8 @@ fn open_rows(sheet: Node<'_, '_>, size: &mut Size) -> Result<Vec<TableRow>, Stri
             }
             column = end.min(MAX_COLUMNS);
         }
-        rows.push(TableRow::new(number, cells));
-        number = number.saturating_add(times(row, "number-rows-repeated"));
+        rows.push(TableRow::new(row_number, cells));
+        row_number = row_number.saturating_add(times(row, "number-rows-repeated"));
     }
     Ok(rows)
 }

@@ -83,9 +83,11 @@ fn canvas(file: &str) -> Option<Person> {
     let mut words = file.split('_').filter(|word| *word != "LATE");
     let name = words.next()?;
     let id = words.next()?;
-    let next = words.next()?;
-    let is_typed = ["text.html", "link.html"].contains(&next);
-    let is_upload = is_number(next) && next.len() >= 5 && !is_date(next) && words.next().is_some();
+    let third = words.next()?;
+    let is_typed = ["text.html", "link.html"].contains(&third);
+    // An upload has a file number of at least five digits, followed by the file's own name.
+    let is_upload =
+        is_number(third) && third.len() >= 5 && !is_date(third) && words.next().is_some();
     let is_name =
         !name.contains(|c: char| c.is_uppercase() || c.is_whitespace()) && !is_number(name);
     let is_student = is_name && is_number(id) && file.contains('.');

@@ -22,6 +22,8 @@ impl Person {
     /// Guesses the student in a row of a table without a header.
     pub(super) fn in_cells(cells: &[String]) -> Self {
         let mut names = cells.iter().filter(|cell| is_name(cell));
+        // A name of one word is joined with the next name, as for separate columns of first and
+        // last names.
         let name = names.next().map(|first| match names.next() {
             Some(second) if !first.contains(' ') => format!("{first} {second}"),
             _ => first.clone(),
@@ -38,18 +40,19 @@ impl Person {
     /// Parses words that consist only of a student id, a full name, or both. Any other words give
     /// an unknown person.
     pub(super) fn in_words(words: &[&str]) -> Self {
-        let (ids, rest): (Vec<&str>, Vec<&str>) = words.iter().partition(|word| is_id(word));
-        let name = rest.join(" ");
-        let named = is_name(&name) && (rest.len() > 1 || !ids.is_empty());
-        if !named && !rest.is_empty() {
+        let (ids, other_words): (Vec<&str>, Vec<&str>) = words.iter().partition(|word| is_id(word));
+        let name = other_words.join(" ");
+        let has_name = is_name(&name) && (other_words.len() > 1 || !ids.is_empty());
+        if !has_name && !other_words.is_empty() {
             return Self::default();
         }
+        // Among several ids, prefer one that does not look like a date.
         Self {
             id: ids
                 .iter()
                 .min_by_key(|id| is_date(id))
                 .map(|id| (*id).into()),
-            name: named.then_some(name),
+            name: has_name.then_some(name),
             columns: Vec::new(),
         }
     }
@@ -66,7 +69,7 @@ impl Person {
     /// Attributes all submissions in a file to this student. If there are none, returns one entry
     /// with `Content::Missing`.
     pub(super) fn owns(&self, file: &str, found: Vec<Submission>) -> Vec<Submission> {
-        let own = |submission: Submission| {
+        let attributed = |submission: Submission| {
             Submission::new(
                 &submission.file,
                 submission.row,
@@ -74,7 +77,7 @@ impl Person {
                 submission.content,
             )
         };
-        let found = found.into_iter().map(own);
+        let found = found.into_iter().map(attributed);
         let mut found: Vec<_> = found
             .filter(|submission| submission.content != Content::Missing)
             .collect();
@@ -89,16 +92,18 @@ impl Person {
 /// Returns whether a file holds a single submission, possibly repeated, and does not identify its
 /// student.
 pub(super) fn is_one_without_id(found: &[Submission]) -> bool {
-    let same =
+    let is_same_without_id =
         |submission: &Submission| submission.id.is_none() && submission.content == found[0].content;
-    !found.is_empty() && found.iter().all(same) && found[0].content != Content::Missing
+    !found.is_empty()
+        && found.iter().all(is_same_without_id)
+        && found[0].content != Content::Missing
 }
 
 /// Returns whether a text looks like a student number, a login with digits, or a mail address.
 pub(super) fn is_id(text: &str) -> bool {
     if let Some((user, host)) = text.split_once('@') {
-        let odd = |c: char| c.is_whitespace() || ",;|#".contains(c);
-        return !user.is_empty() && host.contains('.') && !text.contains(odd);
+        let is_separator = |c: char| c.is_whitespace() || ",;|#".contains(c);
+        return !user.is_empty() && host.contains('.') && !text.contains(is_separator);
     }
     let digits = text.bytes().filter(u8::is_ascii_digit).count();
     digits >= 3 && text.len() <= 16 && text.bytes().all(|byte| byte.is_ascii_alphanumeric())
@@ -107,12 +112,14 @@ pub(super) fn is_id(text: &str) -> bool {
 /// Returns whether a word looks like a date, such as `20261012`, `20261012T0805` or `12Oct2026`.
 pub(super) fn is_date(text: &str) -> bool {
     const MONTHS: &str = "jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec";
+    // A compact date has 8 digits, or 12 or 14 with a time. The month and the day follow the year.
     let digits = text.replace(['T', 'Z'], "");
     let is_compact = [8, 12, 14].contains(&digits.len())
         && digits.bytes().all(|byte| byte.is_ascii_digit())
         && text.starts_with("20")
         && ("01"..="12").contains(&&digits[4..6])
         && ("01"..="31").contains(&&digits[6..8]);
+    // The other form is the name of a month after some digits.
     let month = text.trim_matches(|c: char| c.is_ascii_digit());
     is_compact
         || !text.starts_with(month)
@@ -128,11 +135,12 @@ pub(super) fn is_name(text: &str) -> bool {
         "dear", "thanks",
     ];
     let words: Vec<&str> = text.split_whitespace().take(7).collect();
-    let capital = |word: &&str| word.starts_with(|c: char| c.is_alphabetic() && !c.is_lowercase());
+    let is_capitalised =
+        |word: &&str| word.starts_with(|c: char| c.is_alphabetic() && !c.is_lowercase());
     let accent = |c: char| ('\u{300}'..='\u{36f}').contains(&c);
-    let fits = |c: char| c.is_alphabetic() || accent(c) || " .,-'’".contains(c);
-    let common = |word: &&str| NO_NAMES.contains(&word.to_lowercase().as_str());
-    (words.len() < 7 && text.len() <= 120 && text.chars().all(fits))
-        && (words.first().is_some_and(capital) && words.last().is_some_and(capital))
-        && !words.iter().any(common)
+    let is_allowed = |c: char| c.is_alphabetic() || accent(c) || " .,-'’".contains(c);
+    let is_common_word = |word: &&str| NO_NAMES.contains(&word.to_lowercase().as_str());
+    (words.len() < 7 && text.len() <= 120 && text.chars().all(is_allowed))
+        && (words.first().is_some_and(is_capitalised) && words.last().is_some_and(is_capitalised))
+        && !words.iter().any(is_common_word)
 }

@@ -93,9 +93,9 @@ pub struct Column {
 
 impl Display for Column {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let some = self.name.clone();
-        let by = self.example.clone();
-        f.write_str(&t!("column {some} ({by})", some, by))
+        let name = self.name.clone();
+        let example = self.example.clone();
+        f.write_str(&t!("column {some} ({by})", some = name, by = example))
     }
 }
 
@@ -118,6 +118,8 @@ impl Ambiguity {
         let rows = submissions.iter();
         let rows = rows.filter_map(|row| Some((&row.file, row.record.as_deref()?)));
         let mut tables: Vec<_> = rows.collect();
+        // The rows of a table are adjacent and share one layout, so this keeps the first row of
+        // each table.
         tables.dedup_by(|(_, one), (_, other)| Arc::ptr_eq(&one.layout, &other.layout));
         let ambiguity = |(file, record): (&String, &TableRecord)| {
             let Decision {
@@ -139,26 +141,26 @@ impl Ambiguity {
 
 impl Display for Ambiguity {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let all: Vec<_> = self.candidates.iter().map(Column::to_string).collect();
-        let from = self.file.clone();
-        let some = all.join(", ");
+        let candidates: Vec<_> = self.candidates.iter().map(Column::to_string).collect();
+        let file = self.file.clone();
+        let listed = candidates.join(", ");
         f.write_str(
             &match self.used.as_ref().map(|column| column.name.clone()) {
                 None => t!(
                     "{from}: no column is used as the id. Possible: {some}.",
-                    from,
-                    some
+                    from = file,
+                    some = listed
                 ),
-                Some(_) if all.len() == 1 => t!(
+                Some(_) if candidates.len() == 1 => t!(
                     "{from}: {some} is used as the id, but different names share a value in it.",
-                    from,
-                    some
+                    from = file,
+                    some = listed
                 ),
-                Some(by) => t!(
+                Some(used) => t!(
                     "{from}: several columns may hold the id: {some}. Column {by} is used.",
-                    from,
-                    some,
-                    by
+                    from = file,
+                    some = listed,
+                    by = used
                 ),
             },
         )

@@ -45,11 +45,11 @@ impl ClassList {
     pub fn read(file: &str, bytes: &[u8]) -> Result<Self, String> {
         let mut list = Self::default();
         let mut known: BTreeMap<(String, String), Submission> = BTreeMap::new();
-        let all = FileReader::new(entries).file(file, bytes);
-        let ambiguous = Ambiguity::find(&all, None);
+        let found = FileReader::new(entries).file(file, bytes);
+        let ambiguous = Ambiguity::find(&found, None);
         list.skipped
             .extend(ambiguous.iter().map(Ambiguity::to_string));
-        for entry in all {
+        for entry in found {
             let learner = learner(&entry);
             if learner == Learner::default() {
                 let cause = match &entry.content {
@@ -62,19 +62,20 @@ impl ClassList {
             if is_mangled(&learner.id) {
                 return Err(mangled_id(&place(&entry), &learner.id));
             }
+            // Students are told apart by their ids, and by their names only if they have no id.
             let name = learner.id.is_empty().then_some(&learner.name);
             let name = name.map(|name| name.to_lowercase()).unwrap_or_default();
             let key = (learner.id.to_lowercase(), name);
             match known.get(&key) {
-                Some(first) if is_row(first) && is_row(&entry) => {
-                    let by = learner.who();
-                    let from = place(first);
-                    let to = place(&entry);
+                Some(first_entry) if is_row(first_entry) && is_row(&entry) => {
+                    let who = learner.who();
+                    let location = place(first_entry);
+                    let second_location = place(&entry);
                     return Err(t!(
                         "{by} is listed twice ({from} and {to}): remove one entry, or give each student an id of their own",
-                        by,
-                        from,
-                        to
+                        by = who,
+                        from = location,
+                        to = second_location
                     ));
                 }
                 Some(_) => {}
@@ -85,16 +86,16 @@ impl ClassList {
                 }
             }
         }
-        let from = file.to_owned();
-        let most = MAX_STUDENTS;
+        let location = file.to_owned();
+        let max_students = MAX_STUDENTS;
         match list.students.len() {
-            0 if list.skipped.is_empty() => Err(t!("{from} lists no student", from)),
+            0 if list.skipped.is_empty() => Err(t!("{from} lists no student", from = location)),
             0 => Err(list.skipped.swap_remove(0)),
             1..=MAX_STUDENTS => Ok(list),
             _ => Err(t!(
                 "{from} lists more than {most} students: split it",
-                from,
-                most
+                from = location,
+                most = max_students
             )),
         }
     }
@@ -138,13 +139,13 @@ fn is_grouped(text: &str) -> bool {
         && groups.concat().bytes().all(|byte| byte.is_ascii_digit())
 }
 
-/// Returns the error message for an identifier that a spreadsheet has changed. `some` is the
-/// identifier, and `from` is its place.
-pub(crate) fn mangled_id(from: &str, some: &str) -> String {
+/// Returns the error message for an identifier that a spreadsheet has changed. `location` is where
+/// the identifier was found.
+pub(crate) fn mangled_id(location: &str, id: &str) -> String {
     t!(
         "{from}: a spreadsheet has changed the id into {some}: export the list again, with the ids as text",
-        from,
-        some
+        from = location,
+        some = id
     )
 }
 
@@ -187,10 +188,10 @@ fn entries(file: &str, rows: &[TableRow]) -> Vec<Submission> {
 /// is no header.
 fn below_header(rows: &[&TableRow]) -> Option<Vec<(usize, Person)>> {
     let is_single = |row: &TableRow| row.filled().count() == 1;
-    let is_column = rows.iter().all(|row| is_single(row));
+    let is_single_column = rows.iter().all(|row| is_single(row));
     let header = |(index, row): (usize, &&TableRow)| {
         // A header needs two filled cells, so pad the rows of a single-column list.
-        let padding = is_column.then(|| "-".to_owned());
+        let padding = is_single_column.then(|| "-".to_owned());
         let cells: Vec<String> = row
             .cells
             .iter()
@@ -202,6 +203,7 @@ fn below_header(rows: &[&TableRow]) -> Option<Vec<(usize, Person)>> {
         let header = Header::of(&cells).filter(|header| header.known() > 1 || !is_data)?;
         Some((index, header))
     };
+    // Take the row with the most known headings. Reversing makes the earliest row win a tie.
     let headers = rows.iter().enumerate().rev().filter_map(header);
     let (index, header) = headers.max_by_key(|(_, header)| header.known())?;
     let person = |row: &&TableRow| {
@@ -210,14 +212,15 @@ fn below_header(rows: &[&TableRow]) -> Option<Vec<(usize, Person)>> {
         // A note below a table fills one cell, whatever that column is for.
         let is_note = is_single(row)
             && match &person.id {
-                Some(id) => id.contains(' ') || !is_column && !person::is_id(id),
-                None => !is_column && (header.has_id() || !person::is_name(&cells.concat())),
+                Some(id) => id.contains(' ') || !is_single_column && !person::is_id(id),
+                None => !is_single_column && (header.has_id() || !person::is_name(&cells.concat())),
             };
         if is_note || person.name.as_ref().is_some_and(|name| name.contains(':')) {
             person = Person::default();
         }
         (row.number, person)
     };
+    // Skip the header and any repetition of it.
     let below = rows[index..]
         .iter()
         .filter(|row| row.cells != rows[index].cells);
@@ -251,14 +254,17 @@ fn by_shape(rows: &[&TableRow]) -> Vec<(usize, Person)> {
     let is_usual = |has: &dyn Fn(&RowContents) -> bool| {
         rows.iter().filter(|(_, parts)| has(parts)).count() * 2 > rows.len()
     };
-    let is_split = is_usual(&|row| row.texts.first().is_some_and(|text| !text.contains(' ')));
+    let has_split_names =
+        is_usual(&|row| row.texts.first().is_some_and(|text| !text.contains(' ')));
     let has_ids = is_usual(&|row| !row.ids.is_empty());
     let is_table = is_usual(&|row| row.cells > 1);
     let is_title =
         |parts: &RowContents| has_ids && parts.ids.is_empty() || is_table && parts.cells == 1;
-    let titles = rows.iter().take_while(|(_, row)| is_title(row)).count();
+    let title_count = rows.iter().take_while(|(_, row)| is_title(row)).count();
     let person = |(index, (number, parts)): (usize, &(usize, RowContents))| {
-        let person = parts.person(is_split).filter(|_| index >= titles);
+        let person = parts
+            .person(has_split_names)
+            .filter(|_| index >= title_count);
         (*number, person.unwrap_or_default())
     };
     rows.iter().enumerate().map(person).collect()
@@ -280,15 +286,17 @@ impl RowContents {
             ..Self::default()
         };
         for cell in row.filled().flat_map(|cell| cell.split([';', '\t', '|'])) {
+            // A space after each comma makes the comma separate words.
             let cell = cell.replace(',', ", ").replace('"', " ");
             let words: Vec<&str> = cell.split_whitespace().collect();
-            let is_alone = parts.cells == 1 && words.len() == 1;
+            let is_only_word = parts.cells == 1 && words.len() == 1;
             let mut text = Vec::new();
             for word in words {
                 let bare = word.trim_matches([',', '<', '>', '(', ')', '[', ']']);
-                let has_digit = bare.contains(|sign: char| sign.is_ascii_digit());
-                let is_login = bare.starts_with(char::is_lowercase) && (has_digit || is_alone);
-                if person::is_id(bare) || is_mangled(bare) || is_login || is_alone && has_digit {
+                let has_digit = bare.contains(|character: char| character.is_ascii_digit());
+                let is_login = bare.starts_with(char::is_lowercase) && (has_digit || is_only_word);
+                if person::is_id(bare) || is_mangled(bare) || is_login || is_only_word && has_digit
+                {
                     parts.ids.push(bare.into());
                 } else if !has_digit && bare.contains(char::is_alphabetic) {
                     text.push(word);

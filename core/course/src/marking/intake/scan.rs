@@ -60,28 +60,32 @@ pub(super) fn codes(text: &str) -> Vec<FoundCode> {
 
 /// Returns whether a text is a single word that looks like a code, or like a link with a code.
 pub(super) fn is_code_like(text: &str) -> bool {
-    let bare = text.starts_with("1.") && text.len() > 2 * LONGER_THAN_A_WORD;
-    let marked = ["r=1.", "R=1.", "#R="]
+    let is_bare = text.starts_with("1.") && text.len() > 2 * LONGER_THAN_A_WORD;
+    let has_prefix = ["r=1.", "R=1.", "#R="]
         .iter()
         .any(|prefix| text.starts_with(prefix));
-    (bare || marked || text.contains(code::MARK)) && !text.contains([' ', '\t', ',', ';', '|'])
+    (is_bare || has_prefix || text.contains(code::MARK))
+        && !text.contains([' ', '\t', ',', ';', '|'])
 }
 
 /// Parses a code's version digit and optional prefix from the end of the text before its dot.
 fn opening(before: &str) -> Option<(char, Option<CodePrefix>)> {
-    let near = before.chars().rev().take(24).collect::<Vec<_>>();
-    let near: String = near.into_iter().rev().collect();
-    let mut near = near.replace("=\n", "").to_ascii_lowercase();
-    near.retain(|c| !c.is_whitespace() && c != '>');
-    let digit = near.pop().filter(char::is_ascii_digit)?;
+    // Look only at the last characters, and remove the line breaks and quote marks that mail may
+    // have inserted.
+    let tail = before.chars().rev().take(24).collect::<Vec<_>>();
+    let tail: String = tail.into_iter().rev().collect();
+    let mut tail = tail.replace("=\n", "").to_ascii_lowercase();
+    tail.retain(|c| !c.is_whitespace() && c != '>');
+    let digit = tail.pop().filter(char::is_ascii_digit)?;
     // Quoted-printable text writes `=` as `=3D`.
-    let near = near.strip_suffix("3d").unwrap_or(&near);
-    let mut marks = [CodePrefix::Link, CodePrefix::Plain, CodePrefix::Run].into_iter();
-    Some((digit, marks.find(|mark| near.ends_with(mark.text()))))
+    let tail = tail.strip_suffix("3d").unwrap_or(&tail);
+    let mut prefixes = [CodePrefix::Link, CodePrefix::Plain, CodePrefix::Run].into_iter();
+    Some((digit, prefixes.find(|prefix| tail.ends_with(prefix.text()))))
 }
 
 /// Returns whether the `word` after `r=1.` is meant as a code, unlike in `r=1.5ms` or `ver=1.beta`.
 fn is_plain_code(before: &str, word: &str) -> bool {
+    // `before` ends with `r=1`, so the fourth character from the end is the one before the `r`.
     let is_apart = !before
         .chars()
         .nth_back(3)
@@ -102,7 +106,7 @@ fn has_lost_case(data: &str) -> bool {
 /// Reads the code whose version digit stands just before the dot at offset `dot`. Returns `None` if
 /// the text there is not meant as a code.
 fn at(text: &str, dot: usize) -> Option<FoundCode> {
-    let (digit, mark) = opening(&text[..dot])?;
+    let (digit, prefix) = opening(&text[..dot])?;
     let pieces = pieces(text, dot + 1);
     let joined = |count: usize| -> String {
         let pieces = pieces[..count].iter();
@@ -112,37 +116,39 @@ fn at(text: &str, dot: usize) -> Option<FoundCode> {
         span: dot..pieces[count - 1].end,
         data,
         content,
-        is_run: mark == Some(CodePrefix::Run),
+        is_run: prefix == Some(CodePrefix::Run),
     };
-    let all = joined(pieces.len());
-    let long = digit == '1' && all.len() >= LONGER_THAN_A_WORD;
-    if pieces.is_empty() || mark.is_none() && !long {
+    let all_data = joined(pieces.len());
+    let is_long = digit == '1' && all_data.len() >= LONGER_THAN_A_WORD;
+    if pieces.is_empty() || prefix.is_none() && !is_long {
         return None;
     }
-    let stream = Stream::of(&all);
-    let candidates = stream.candidates(&all, &pieces).into_iter();
-    for data in candidates.filter(|_| mark != Some(CodePrefix::Run)) {
+    // Try each possible end of the code, and accept the first that decodes.
+    let stream = Stream::of(&all_data);
+    let candidates = stream.candidates(&all_data, &pieces).into_iter();
+    for data in candidates.filter(|_| prefix != Some(CodePrefix::Run)) {
         if let Ok((progress, engine)) = code::decode(&format!("{digit}.{data}")) {
-            let length = data.len().min(all.len());
+            let length = data.len().min(all_data.len());
             let count = 1 + ends(&pieces).take_while(|end| *end < length).count();
             return Some(found(count, data, Content::Code(progress, engine)));
         }
     }
     // Nothing decodes, so report a damaged code only if one was evidently meant. The prefix alone,
     // as in "it begins with #r=1.", is not an attempt at a code.
-    let attempted = pieces[0].start == dot + 1 || pieces[0].len() >= LONGER_THAN_A_WORD;
+    let is_attempt = pieces[0].start == dot + 1 || pieces[0].len() >= LONGER_THAN_A_WORD;
     let word = &text[pieces[0].clone()];
-    let is_evident = match mark {
+    let is_evident = match prefix {
         Some(CodePrefix::Link | CodePrefix::Run) => true,
         Some(CodePrefix::Plain) => is_plain_code(&text[..dot], word),
         None => word.len() > 5 * LONGER_THAN_A_WORD && has_lost_case(word),
     };
-    if !attempted || !is_evident && !stream.text.starts_with(b"{\"course\":") {
+    // Data that decompresses to the start of a progress document is evidently a code too.
+    if !is_attempt || !is_evident && !stream.text.starts_with(b"{\"course\":") {
         return None;
     }
     let count = wrapped(text, &pieces);
     let data = joined(count);
-    let cause = cause(digit, mark, &data);
+    let cause = cause(digit, prefix, &data);
     Some(found(count, data, Content::Unreadable(cause)))
 }
 
@@ -150,6 +156,8 @@ fn at(text: &str, dot: usize) -> Option<FoundCode> {
 fn wrapped(text: &str, pieces: &[Range<usize>]) -> usize {
     let is_long = |piece: &&Range<usize>| piece.len() >= LONGER_THAN_A_WORD;
     let count = 1 + pieces[1..].iter().take_while(is_long).count();
+    // The last line of a wrapped code may be short. Such a piece counts if it fills the next line
+    // by itself.
     let is_last_line = |piece: &Range<usize>| {
         let gap = &text[pieces[count - 1].end..piece.start];
         gap.matches('\n').count() == 1 && text[piece.end..].starts_with('\n')
@@ -158,8 +166,8 @@ fn wrapped(text: &str, pieces: &[Range<usize>]) -> usize {
 }
 
 /// Explains to the instructor why a code cannot be read, and what to do about it.
-fn cause(digit: char, mark: Option<CodePrefix>, data: &str) -> String {
-    if mark == Some(CodePrefix::Run) {
+fn cause(digit: char, code_prefix: Option<CodePrefix>, data: &str) -> String {
+    if code_prefix == Some(CodePrefix::Run) {
         return t!("this is a link to a run, not a result code: ask for the result code")
             .to_owned();
     }
@@ -176,7 +184,7 @@ fn cause(digit: char, mark: Option<CodePrefix>, data: &str) -> String {
     let stream = Stream::of(data);
     let json = serde_json::from_slice::<IgnoredAny>(&stream.text);
     let intact_so_far = json.as_ref().err().is_none_or(serde_json::Error::is_eof);
-    let cut = stream.is_cut(data.len());
+    let is_cut = stream.is_cut(data.len());
     match link::read_packed(&format!("{head}{data}")) {
         Ok(document) => {
             let problem = Progress::from_value(&document).err();
@@ -185,9 +193,9 @@ fn cause(digit: char, mark: Option<CodePrefix>, data: &str) -> String {
                 .unwrap_or_default();
             t!("the code holds no valid result: {problem}", problem)
         }
-        Err(_) if cut && intact_so_far => t!(
+        Err(_) if is_cut && intact_so_far => t!(
             "the code is cut short after {count} characters: ask for it again, in full",
-            count = mark.map_or(0, |prefix| prefix.text().len()) + head.len() + data.len()
+            count = code_prefix.map_or(0, |prefix| prefix.text().len()) + head.len() + data.len()
         ),
         Err(_) => t!("the code is damaged: some of its characters were changed or lost").to_owned(),
     }

@@ -75,8 +75,8 @@ impl TableRow {
 
     /// Guesses the student from the cells' contents, for a row with a result code but no header.
     fn person_by_shape(&self) -> Person {
-        let telling = |cell: &String| scan::is_code_like(cell) || person::is_id(cell);
-        if self.filled().count() > 1 && self.filled().any(telling) {
+        let is_code_or_id = |cell: &String| scan::is_code_like(cell) || person::is_id(cell);
+        if self.filled().count() > 1 && self.filled().any(is_code_or_id) {
             Person::in_cells(&self.cells)
         } else {
             Person::before_code(&self.text())
@@ -86,11 +86,11 @@ impl TableRow {
     /// Returns the student in this row according to `header`, or `None` for a note, a total or a
     /// repeated header.
     fn listed(&self, header: &Header, headings: &Self) -> Option<Person> {
-        let first = self.filled().next()?;
-        let alone = person::is_id(first)
-            || !header.has_id() && self.cells.len() > 1 && person::is_name(first);
-        let is_student = (alone || self.filled().count() > 1)
-            && !headings::is_summary(first)
+        let first_cell = self.filled().next()?;
+        let may_stand_alone = person::is_id(first_cell)
+            || !header.has_id() && self.cells.len() > 1 && person::is_name(first_cell);
+        let is_student = (may_stand_alone || self.filled().count() > 1)
+            && !headings::is_summary(first_cell)
             && self.cells != headings.cells;
         Some(header.person(&self.cells)).filter(|person| is_student && person.is_known())
     }
@@ -110,9 +110,11 @@ impl RowCodes {
         let intact = self.found.iter().filter(|code| is_intact(code));
         let mut intact: Vec<&String> = intact.map(|code| &code.data).collect();
         intact.sort_unstable();
+        // In sorted order, an intact code that begins with this code comes directly at or after its
+        // position.
         let shortened = |code: &FoundCode| {
-            let next = intact.get(intact.partition_point(|whole| **whole < code.data));
-            next.is_some_and(|whole| whole.starts_with(&code.data))
+            let next = intact.get(intact.partition_point(|intact_data| **intact_data < code.data));
+            next.is_some_and(|intact_data| intact_data.starts_with(&code.data))
         };
         let has_intact = !intact.is_empty();
         let counts = |code: &&FoundCode| {
@@ -140,16 +142,16 @@ fn codes(rows: &[TableRow]) -> Vec<RowCodes> {
         text.push('\n');
     }
     let row_at = |offset: usize| starts.partition_point(|start| *start <= offset) - 1;
-    let mut all: Vec<RowCodes> = rows.iter().map(|_| RowCodes::default()).collect();
+    let mut by_row: Vec<RowCodes> = rows.iter().map(|_| RowCodes::default()).collect();
     for found in scan::codes(&text) {
-        let first = row_at(found.span.start);
-        let last = row_at(found.span.end);
-        for codes in &mut all[first + 1..=last] {
+        let first_row = row_at(found.span.start);
+        let last_row = row_at(found.span.end);
+        for codes in &mut by_row[first_row + 1..=last_row] {
             codes.continued = true;
         }
-        all[first].found.push(found);
+        by_row[first_row].found.push(found);
     }
-    all
+    by_row
 }
 
 /// Finds the header: the row with the most known headings above the first intact code. Returns it
@@ -158,6 +160,7 @@ fn header(rows: &[TableRow], codes: &[RowCodes]) -> Option<(usize, Header)> {
     let above = codes
         .iter()
         .take_while(|code| !code.found.iter().any(is_intact));
+    // Reversing makes the earliest row win a tie.
     let rows = rows[..above.count()].iter().enumerate().rev();
     let headers = rows.filter_map(|(index, row)| Some((index, Header::of(&row.cells)?)));
     headers.max_by_key(|(_, header)| header.known())
@@ -165,8 +168,8 @@ fn header(rows: &[TableRow], codes: &[RowCodes]) -> Option<(usize, Header)> {
 
 /// Works out a table's layout, and corrects `header` by what the rows below it hold.
 fn layout(rows: &[TableRow], codes: &[RowCodes], header: &mut Option<(usize, Header)>) -> Layout {
-    let skipped = header.as_ref().map_or(0, |(index, _)| index + 1);
-    let below = rows.iter().zip(codes).skip(skipped);
+    let body_start = header.as_ref().map_or(0, |(index, _)| index + 1);
+    let below = rows.iter().zip(codes).skip(body_start);
     let with_code = below
         .filter(|(row, _)| row.cells.len() > 1)
         .filter_map(|(row, codes)| {
@@ -176,7 +179,7 @@ fn layout(rows: &[TableRow], codes: &[RowCodes], header: &mut Option<(usize, Hea
             })
         });
     let body = Body {
-        rows: &rows[skipped..],
+        rows: &rows[body_start..],
         with_code: with_code.collect(),
     };
     let decision = body.decide(header.as_ref().map(|(_, header)| header));
@@ -184,10 +187,12 @@ fn layout(rows: &[TableRow], codes: &[RowCodes], header: &mut Option<(usize, Hea
     if let Some((index, header)) = header {
         header.apply(&decision, &rows[*index]);
         headings.clone_from(&rows[*index].cells);
-    } else if let Some((first, _)) = body.with_code.first() {
+    } else if let Some((first_code_row, _)) = body.with_code.first() {
         // Keep a header in an unknown language, because it still lets the instructor name a column.
-        let mut above = rows.iter().take_while(|row| row.number < first.number);
-        let width = first.filled().count();
+        let mut above = rows
+            .iter()
+            .take_while(|row| row.number < first_code_row.number);
+        let width = first_code_row.filled().count();
         let head = above.find(|row| row.filled().count() >= width);
         let head = head.filter(|head| !head.filled().any(|cell| person::is_id(cell)));
         headings.extend(head.into_iter().flat_map(|row| row.cells.clone()));
@@ -214,10 +219,12 @@ pub(super) fn submissions(file: &str, rows: &[TableRow]) -> Vec<Submission> {
         let id = row.without(ignored).person_by_shape().id?;
         row.cells.iter().position(|cell| *cell == id)
     });
-    let skipped = header.as_ref().map_or(0, |(index, _)| index + 1);
-    let mut all = Vec::new();
-    for (row, codes) in rows.iter().zip(&codes).skip(skipped) {
+    let body_start = header.as_ref().map_or(0, |(index, _)| index + 1);
+    let mut found = Vec::new();
+    for (row, codes) in rows.iter().zip(&codes).skip(body_start) {
         let mut contents = codes.contents();
+        // Find the row's student. The cases depend on whether there is a header, and on whether the
+        // row lacks a code.
         let person = match (&header, contents.is_empty()) {
             (_, true) if codes.continued => None,
             (Some((index, header)), true) => row.listed(header, &rows[*index]),
@@ -244,7 +251,7 @@ pub(super) fn submissions(file: &str, rows: &[TableRow]) -> Vec<Submission> {
             record: record.clone(),
             ..Submission::new(file, Some(row.number), person.clone(), content)
         };
-        all.extend(contents.into_iter().map(submission));
+        found.extend(contents.into_iter().map(submission));
     }
-    all
+    found
 }

@@ -46,6 +46,7 @@ impl Decimal {
         {
             return None;
         }
+        // Pad or cut the fraction to exactly two digits.
         let fraction: u64 = format!("{fraction:0<2.2}").parse().ok()?;
         let hundredths = u64::from(digits.parse::<u32>().ok()?) * 100 + fraction;
         Some(Self { hundredths, sign })
@@ -82,19 +83,21 @@ fn is_digits(text: &str) -> bool {
 /// read for 1970. The rewritten date still protects a grade that was changed after the download.
 pub(super) fn portable_date(text: &str) -> Option<String> {
     let text = text.to_lowercase();
-    let words = text.split(|sign: char| !sign.is_alphanumeric() && sign != ':');
+    let words = text.split(|character: char| !character.is_alphanumeric() && character != ':');
     let words = Vec::from_iter(words.filter(|word| !word.is_empty()));
-    let is_named = |names: &&str| names.split('|').any(|name| words.contains(&name));
-    let month = 1 + MONTHS.iter().position(is_named)?;
+    let names_month = |names: &&str| names.split('|').any(|name| words.contains(&name));
+    let month = 1 + MONTHS.iter().position(names_month)?;
     let numbers = || words.iter().filter_map(|word| word.parse::<u32>().ok());
     let day = numbers().find(|number| (1..=31).contains(number))?;
     let year = numbers().find(|number| *number >= 1970)?;
-    let time = words.iter().position(|word| word.contains(':'))?;
-    let mut parts = words[time].split(':').map(|part| part.parse::<u32>().ok());
+    let time_index = words.iter().position(|word| word.contains(':'))?;
+    let mut parts = words[time_index]
+        .split(':')
+        .map(|part| part.parse::<u32>().ok());
     let mut hour = parts.next()??;
     let minute = parts.next()??;
     // Spanish writes "p. m." where English writes "PM".
-    match words.get(time + 1).copied() {
+    match words.get(time_index + 1).copied() {
         Some("am" | "a") => hour %= 12,
         Some("pm" | "p") => hour = hour % 12 + 12,
         _ => {}

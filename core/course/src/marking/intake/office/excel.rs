@@ -29,6 +29,7 @@ struct Workbook {
 /// Returns the submissions in all sheets. A sheet that cannot be read gives one unreadable entry.
 pub(super) fn workbook(archive: &mut Archive<'_>, file: &str) -> OfficeSubmissions {
     let mut book = Workbook::default();
+    // Load the shared strings, the number formats and the epoch of dates.
     if archive.has(STRINGS) {
         for string in elements(parse(&part(archive, STRINGS)?)?.root(), "si") {
             book.strings.push(text(string, &Links::new())?);
@@ -38,12 +39,13 @@ pub(super) fn workbook(archive: &mut Archive<'_>, file: &str) -> OfficeSubmissio
         book.formats = NumberFormat::of_styles(parse(&part(archive, STYLES)?)?.root());
     }
     let xml = part(archive, WORKBOOK)?;
-    let index = parse(&xml)?;
-    let mut properties = elements(index.root(), "workbookPr").into_iter();
+    let workbook_xml = parse(&xml)?;
+    let mut properties = elements(workbook_xml.root(), "workbookPr").into_iter();
     book.date1904 =
         properties.any(|property| matches!(attribute(property, "date1904"), Some("1" | "true")));
+    // Each sheet names its XML part through a relationship.
     let mut targets = relationships(archive, WORKBOOK)?;
-    let sheets = elements(index.root(), "sheet");
+    let sheets = elements(workbook_xml.root(), "sheet");
     let mut found = Vec::new();
     for sheet in &sheets {
         let target = attribute(*sheet, "id").and_then(|id| targets.remove(id));
@@ -62,6 +64,7 @@ pub(super) fn workbook(archive: &mut Archive<'_>, file: &str) -> OfficeSubmissio
 
 /// Returns the index of the column in a reference such as `AB12`.
 fn column(reference: &str) -> usize {
+    // The letters are a number in base 26, with A as 1. A column has at most three letters.
     let letters = reference.bytes().take_while(u8::is_ascii_uppercase).take(3);
     let number = letters.fold(0, |sum, letter| 26 * sum + usize::from(letter - b'A') + 1);
     number.saturating_sub(1)
@@ -74,30 +77,34 @@ impl Workbook {
         let xml = part(archive, name)?;
         let targets = links_with_codes(archive, name)?;
         let sheet = parse(&xml)?;
+        // Index the hyperlinks by the first cell of their range.
         let mut links: BTreeMap<_, _> = elements(sheet.root(), "hyperlink")
             .into_iter()
             .filter_map(|element| Some((attribute(element, "ref")?.split(':').next()?, element)))
             .collect();
         let mut rows = Vec::new();
-        let mut number = 0_usize;
+        let mut row_number = 0_usize;
         for row in elements(sheet.root(), "row") {
-            let stated = attribute(row, "r").and_then(|number| number.parse().ok());
-            number = stated.unwrap_or(number.saturating_add(1));
+            // Rows and cells may state their position in the attribute `r`. Otherwise each follows
+            // the previous one.
+            let stated = attribute(row, "r").and_then(|row_number| row_number.parse().ok());
+            row_number = stated.unwrap_or(row_number.saturating_add(1));
             let mut cells = Vec::new();
-            for (place, cell) in elements(row, "c").into_iter().enumerate() {
+            for (position, cell) in elements(row, "c").into_iter().enumerate() {
                 let reference = attribute(cell, "r");
                 let mut value = self.value(cell)?;
-                let own = cell
+                let link_nodes = cell
                     .children()
                     .chain(reference.and_then(|reference| links.remove(reference)));
                 value.extend(
-                    own.map(|node| link(node, &targets))
+                    link_nodes
+                        .map(|node| link(node, &targets))
                         .find(|target| !target.is_empty()),
                 );
                 self.size
-                    .put(&mut cells, reference.map_or(place, column), &value)?;
+                    .put(&mut cells, reference.map_or(position, column), &value)?;
             }
-            rows.push(TableRow::new(number, cells));
+            rows.push(TableRow::new(row_number, cells));
         }
         Ok(rows)
     }
@@ -106,6 +113,7 @@ impl Workbook {
     fn value(&self, cell: Node<'_, '_>) -> Result<String, String> {
         let stored = text(cell, &Links::new())?;
         let index = |text: &str| text.trim().parse::<usize>().ok();
+        // The type `s` marks an index into the shared strings, and `n` or no type marks a number.
         Ok(match attribute(cell, "t") {
             Some("s") => index(&stored)
                 .and_then(|at| self.strings.get(at).cloned())

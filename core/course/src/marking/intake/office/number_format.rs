@@ -58,8 +58,8 @@ impl NumberFormat {
         while let Some(next) = rest.next() {
             match next {
                 ';' => break,
-                '"' => _ = rest.find(|sign| *sign == '"'),
-                '[' => _ = rest.find(|sign| *sign == ']'),
+                '"' => _ = rest.find(|character| *character == '"'),
+                '[' => _ = rest.find(|character| *character == ']'),
                 '\\' | '_' | '*' => _ = rest.next(),
                 _ => symbols.push(next.to_ascii_lowercase()),
             }
@@ -82,6 +82,8 @@ impl NumberFormat {
             (Self::Date, Ok(days)) if (0.0..END_OF_CALENDAR).contains(&days) => {
                 let days = days - UNIX_EPOCH + if date1904 { OFFSET_OF_1904 } else { 0.0 };
                 let date = DateTime::from_timestamp((days * 86_400.0).round() as i64);
+                // The first 16 characters hold the date, the hours and the minutes. Midnight is
+                // omitted.
                 format!("{:.16}", date.to_rfc3339())
                     .replace("T00:00", "")
                     .replace('T', " ")

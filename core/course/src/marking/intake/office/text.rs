@@ -17,6 +17,7 @@ const HIDDEN: [&str; 6] = ["rPh", "del", "tracked-changes", "f", "annotation", "
 pub(super) fn text(node: Node<'_, '_>, links: &Links) -> Result<String, String> {
     let mut text = String::new();
     append(&mut text, node, links, false)?;
+    // Office Open XML escapes a carriage return as `_x000D_`, and an underscore as `_x005F_`.
     Ok(text.replace("_x000D_", "").replace("_x005F_", "_"))
 }
 

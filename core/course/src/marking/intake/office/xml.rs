@@ -22,7 +22,7 @@ pub(super) fn parse(xml: &str) -> Result<Document<'_>, String> {
 fn check_limits(mut rest: &str) -> Option<()> {
     const SKIPPED: [(&str, &str); 3] = [("!--", "-->"), ("![CDATA[", "]]>"), ("?", "?>")];
     // For each open element, the attribute count of that element and its ancestors.
-    let mut open: Vec<usize> = Vec::new();
+    let mut open_elements: Vec<usize> = Vec::new();
     while let Some((_, tag)) = rest.split_once('<') {
         rest = tag;
         if let Some((start, end)) = SKIPPED
@@ -32,7 +32,8 @@ fn check_limits(mut rest: &str) -> Option<()> {
             rest = tag[start.len()..].split_once(end)?.1;
             continue;
         }
-        let mut attributes = open.last().copied().unwrap_or(0);
+        // Count the attributes by skipping each quoted value, up to the `>` that ends the tag.
+        let mut attributes = open_elements.last().copied().unwrap_or(0);
         let mut at = rest.find(['"', '\'', '>'])?;
         while &rest[at..=at] != ">" {
             attributes += 1;
@@ -40,11 +41,11 @@ fn check_limits(mut rest: &str) -> Option<()> {
             at = rest.find(['"', '\'', '>'])?;
         }
         if tag.starts_with('/') {
-            open.pop();
+            open_elements.pop();
         } else if !rest[..at].ends_with('/') {
-            open.push(attributes);
+            open_elements.push(attributes);
         }
-        if open.len() > MAX_DEPTH || attributes > MAX_ATTRIBUTES {
+        if open_elements.len() > MAX_DEPTH || attributes > MAX_ATTRIBUTES {
             return None;
         }
         rest = &rest[at..];
@@ -58,9 +59,9 @@ pub(super) fn elements<'a, 'x>(node: Node<'a, 'x>, name: &str) -> Vec<Node<'a, '
     let mut pending = vec![node];
     while let Some(node) = pending.pop() {
         if node.tag_name().name() == name {
-            found.push(node)
+            found.push(node);
         } else {
-            pending.extend(node.children().rev())
+            pending.extend(node.children().rev());
         }
     }
     found
