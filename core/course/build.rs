@@ -42,17 +42,17 @@ fn main() -> Result<(), Box<dyn Error>> {
         }
     }
     files.sort();
-    let mut list = String::from("&[\n");
+    let mut source = String::from("&[\n");
     for (id, name) in files {
         let path = format!("/{folder}/{name}");
         writeln!(
-            list,
+            source,
             "({id:?}, {name:?}, include_str!(concat!(env!(\"CARGO_MANIFEST_DIR\"), {path:?}))),"
         )?;
     }
     fs::write(
         PathBuf::from(env::var("OUT_DIR")?).join("course.rs"),
-        list + "]",
+        source + "]",
     )?;
     Ok(())
 }
