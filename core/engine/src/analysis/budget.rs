@@ -43,9 +43,9 @@ impl Budget {
     /// exceeds the default, which also applies if the memory is unknown.
     #[must_use]
     pub fn on_device(self, gigabytes: Option<f64>) -> Self {
-        let part =
+        let device_share =
             gigabytes.map(|gigabytes| (gigabytes * DEVICE_FRACTION * f64::from(1 << 30)) as usize);
-        self.of(part.unwrap_or(DEFAULT_BYTES).min(DEFAULT_BYTES))
+        self.of(device_share.unwrap_or(DEFAULT_BYTES).min(DEFAULT_BYTES))
     }
 
     /// Returns this budget with a limit of `bytes`.

@@ -41,23 +41,25 @@ const fn at_node(what: &EventKind) -> bool {
 /// Returns `None` if the event is not in `events`, or does not occur at a node.
 #[must_use]
 pub fn cone(events: &[Event], id: EventId, nodes: usize) -> Option<Cone> {
-    let at = event_index(events, id);
+    let position = event_index(events, id);
     let event = events
-        .get(at)
+        .get(position)
         .filter(|event| event.id == id && at_node(&event.kind))?;
-    let own = Some((event.id, event.at));
+    // The event itself belongs to both its past and its future.
+    let origin = Some((event.id, event.at));
     let mut cone = Cone {
         past: vec![None; nodes],
         future: vec![None; nodes],
     };
-    *cone.past.get_mut(event.node.index())? = own;
-    cone.future[event.node.index()] = own;
+    *cone.past.get_mut(event.node.index())? = origin;
+    cone.future[event.node.index()] = origin;
     // Scan backwards. A delivery in the causal past adds the matching send to the past.
-    for event in events[..=at].iter().rev().take(MAX_SCANNED_EVENTS) {
-        let known = cone.past[event.node.index()];
-        if known.is_some_and(|(last, _)| event.id <= last)
+    for event in events[..=position].iter().rev().take(MAX_SCANNED_EVENTS) {
+        let past_boundary = cone.past[event.node.index()];
+        if past_boundary.is_some_and(|(last, _)| event.id <= last)
             && let Some(sender) = sender(event)
         {
+            // The cause of a delivery is its send, which `events` may no longer hold.
             let sent = events.get(event_index(events, event.cause));
             let sent = sent.filter(|sent| sent.id == event.cause);
             let sent = sent.map(|sent| (sent.id, sent.at));
@@ -66,17 +68,17 @@ pub fn cone(events: &[Event], id: EventId, nodes: usize) -> Option<Cone> {
     }
     // Scan forwards. A node enters the causal future when it first receives a message that was sent
     // from within that future.
-    for event in events[at + 1..].iter().take(MAX_SCANNED_EVENTS) {
-        let slot = event.node.index();
-        if cone.future[slot].is_some() {
+    for event in events[position + 1..].iter().take(MAX_SCANNED_EVENTS) {
+        let node_index = event.node.index();
+        if cone.future[node_index].is_some() {
             continue;
         }
-        let knew = |sender: NodeId| {
-            let since = cone.future[sender.index()];
-            since.is_some_and(|(first, _)| event.cause >= first)
+        let sent_from_future = |sender: NodeId| {
+            let future_boundary = cone.future[sender.index()];
+            future_boundary.is_some_and(|(first, _)| event.cause >= first)
         };
-        if sender(event).is_some_and(knew) {
-            cone.future[slot] = Some((event.id, event.at));
+        if sender(event).is_some_and(sent_from_future) {
+            cone.future[node_index] = Some((event.id, event.at));
         }
     }
     Some(cone)
@@ -96,9 +98,9 @@ impl Cone {
     #[must_use]
     pub fn side(&self, event: &Event) -> u8 {
         let node = event.node.index();
-        let before = self.past[node].is_some_and(|(last, _)| event.id <= last);
-        let after = self.future[node].is_some_and(|(first, _)| event.id >= first);
-        match (at_node(&event.kind), before, after) {
+        let is_past = self.past[node].is_some_and(|(last, _)| event.id <= last);
+        let is_future = self.future[node].is_some_and(|(first, _)| event.id >= first);
+        match (at_node(&event.kind), is_past, is_future) {
             (true, true, _) => 1,
             (true, _, true) => 2,
             _ => 0,

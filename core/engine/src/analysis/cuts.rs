@@ -48,31 +48,34 @@ impl Cuts {
     #[must_use]
     pub fn of(events: &[Event], scenario: &Scenario) -> Self {
         let mut cuts = Self::default();
-        let Some(wanted) = scenario.spec.cuts else {
+        let Some(declared) = scenario.spec.cuts else {
             return cuts;
         };
+        // Find the point at which each node recorded its state. The label's view is the number of
+        // the cut.
         for event in events {
             if let EventKind::Claimed(Claim::Reached { stage, label, .. }) = &event.kind
-                && *stage == wanted.stage
+                && *stage == declared.stage
             {
                 cuts.add(label.view.into(), event, scenario.total_nodes().into());
             }
         }
+        // Find the messages that cross those cuts.
         let is_from_start = events.first().is_some_and(|first| first.id == 0);
         for event in events {
             if let EventKind::Delivered(transit) = &event.kind
-                && transit.kind == wanted.kind
+                && transit.kind == declared.kind
             {
                 let crosses = |cut: &Cut| cut.crossing(transit.from, event.cause, event);
                 // If `events` starts mid-run, a recipient without a cut point may have recorded
                 // earlier.
                 let is_known =
                     |cut: &&Cut| is_from_start || cut.points[event.node.index()].is_some();
-                let all = cuts.all.iter().filter(is_known).filter_map(crosses);
+                let crossings = cuts.all.iter().filter(is_known).filter_map(crosses);
                 // A message can cross several cuts. Prefer a backward crossing, which shows an
                 // inconsistency.
-                let crossing = all.max_by_key(|how| *how == Crossing::Backward);
-                (cuts.crossings).extend(crossing.map(|how| (transit.message, how)));
+                let crossing = crossings.max_by_key(|direction| *direction == Crossing::Backward);
+                (cuts.crossings).extend(crossing.map(|direction| (transit.message, direction)));
             }
         }
         cuts
@@ -108,16 +111,17 @@ impl Cuts {
 impl Cut {
     /// Returns each node that has recorded its state, with the time at which it did so.
     pub fn corners(&self) -> impl Iterator<Item = (NodeId, Time)> {
-        let all = (0..).map(NodeId).zip(&self.points);
-        all.filter_map(|(node, point)| Some((node, point.as_ref()?.1)))
+        let node_points = (0..).map(NodeId).zip(&self.points);
+        node_points.filter_map(|(node, point)| Some((node, point.as_ref()?.1)))
     }
 
     /// Returns how a message crosses this cut, given its sender and its send and receive events.
     fn crossing(&self, from: NodeId, sent: EventId, received: &Event) -> Option<Crossing> {
-        let (sender, _) = self.points[from.index()]?;
-        let recipient = self.points[received.node.index()];
-        let is_received_before = recipient.is_none_or(|(point, _)| received.id < point);
-        match (sent < sender, is_received_before) {
+        let (sender_point, _) = self.points[from.index()]?;
+        let recipient_point = self.points[received.node.index()];
+        // A recipient that has not recorded its state yet is still before the cut.
+        let is_received_before = recipient_point.is_none_or(|(point, _)| received.id < point);
+        match (sent < sender_point, is_received_before) {
             (true, false) => Some(Crossing::Forward),
             (false, true) => Some(Crossing::Backward),
             _ => None,

@@ -60,7 +60,8 @@ struct OperationCost {
 #[must_use]
 pub fn forecast(scenario: &Scenario) -> Forecast {
     if scenario.spec.is_programmable() {
-        // A trial run of a user's program can be slow, so assume one round trip to each server.
+        // A trial run of a user's program can be slow, so assume one round trip to each server. A
+        // round trip is four events: two sends and two deliveries.
         let servers = u64::from(scenario.servers());
         return Forecast {
             events: requests(scenario) * servers * 4,
@@ -78,9 +79,9 @@ pub fn forecast(scenario: &Scenario) -> Forecast {
 /// the lower of the two estimates is used.
 #[must_use]
 pub fn beyond(scenario: &Scenario, measure: Measure, limit: u64) -> Option<u64> {
-    let actions = scenario.script.iter().map(|action| action.at);
+    let action_times = scenario.script.iter().map(|action| action.at);
     let fault_free = Scenario {
-        until: actions.fold(scenario.until, Time::min),
+        until: action_times.fold(scenario.until, Time::min),
         script: Vec::new(),
         ..scenario.clone()
     };
@@ -90,17 +91,18 @@ pub fn beyond(scenario: &Scenario, measure: Measure, limit: u64) -> Option<u64> 
     {
         return None;
     }
-    let too_much = |estimate: &u64| *estimate > limit.saturating_mul(MARGIN);
+    let exceeds_limit = |estimate: &u64| *estimate > limit.saturating_mul(MARGIN);
+    // Give up if the cost is only a guess, or if either estimate is within the margin of the limit.
     let cost = Some(cost(&fault_free, measure)).filter(|cost| !cost.guessed)?;
-    let by_trials = Some(total(&fault_free, cost).events).filter(too_much)?;
-    Some(by_trials.min(by_pilot(&fault_free, measure))).filter(too_much)
+    let by_trials = Some(total(&fault_free, cost).events).filter(exceeds_limit)?;
+    Some(by_trials.min(by_pilot(&fault_free, measure))).filter(exceeds_limit)
 }
 
 /// Returns the number of requests in a scenario's workload, summed over all clients.
 #[must_use]
 pub fn requests(scenario: &Scenario) -> u64 {
-    let each = scenario.workload.number(REQUESTS.name).unwrap_or(0);
-    each.unsigned_abs() * u64::from(scenario.clients())
+    let per_client = scenario.workload.number(REQUESTS.name).unwrap_or(0);
+    per_client.unsigned_abs() * u64::from(scenario.clients())
 }
 
 /// Runs the beginning of the scenario as a pilot, and extrapolates `measure` to the time limit or
@@ -108,41 +110,43 @@ pub fn requests(scenario: &Scenario) -> u64 {
 fn by_pilot(scenario: &Scenario, measure: Measure) -> u64 {
     let mut world = open(scenario);
     while world.stats().events() < PILOT_EVENTS {
+        // A run that ends within the pilot needs no extrapolation.
         if world.run_until(Time::NEVER, 64) {
             return measure(world.as_ref());
         }
     }
     let so_far = u128::from(measure(world.as_ref()));
     let scaled = |part: u64, whole: u64| so_far * u128::from(whole) / u128::from(part.max(1));
-    let done = issued_requests(world.as_ref()).filter_map(ended).count() as u64;
+    let ended_requests = issued_requests(world.as_ref()).filter_map(ended).count() as u64;
     let by_time = scaled(world.now().0, scenario.until.0);
-    let estimate = match done {
+    let estimate = match ended_requests {
         0 => by_time,
-        _ => by_time.min(scaled(done, requests(scenario))),
+        _ => by_time.min(scaled(ended_requests, requests(scenario))),
     };
     u64::try_from(estimate).unwrap_or(u64::MAX)
 }
 
 /// Returns the size of a run in which each operation has the given cost.
 fn total(scenario: &Scenario, cost: OperationCost) -> Forecast {
-    let whole = i128::from(scenario.until.0);
+    let duration = i128::from(scenario.until.0);
     let number = |name| scenario.workload.number(name).unwrap_or(0);
     let clients = i128::from(scenario.clients()) * i128::from(scenario.concurrency());
-    let asked = i128::from(requests(scenario));
+    let requested = i128::from(requests(scenario));
     // A closed-loop client waits for each response, so the period of an operation limits its
     // throughput. Otherwise the arrival rate decides how many operations there are.
-    let (operations, at_once) = match scenario.workload.name(ARRIVALS.name) {
-        None | Some("closed") => (clients * (whole / cost.period.max(1) + 1), clients),
+    let (operations, concurrent) = match scenario.workload.name(ARRIVALS.name) {
+        None | Some("closed") => (clients * (duration / cost.period.max(1) + 1), clients),
         _ => {
             let rate = i128::from(number(RATE.name));
+            // The rate is per second, and spans are in microseconds.
             let within = |span: i128| rate * span / 1_000_000 + 1;
-            (within(whole), within(cost.latency))
+            (within(duration), within(cost.latency))
         }
     };
     let sized = |count: i128| u64::try_from(count).unwrap_or(0);
     Forecast {
-        events: sized(operations.min(asked) * cost.events),
-        in_flight: sized(at_once.min(asked) * cost.in_flight),
+        events: sized(operations.min(requested) * cost.events),
+        in_flight: sized(concurrent.min(requested) * cost.in_flight),
     }
 }
 
@@ -150,22 +154,25 @@ fn total(scenario: &Scenario, cost: OperationCost) -> Forecast {
 /// a trial run, the cost is extrapolated from smaller clusters.
 fn cost(scenario: &Scenario, measure: Measure) -> OperationCost {
     let membership = scenario.membership;
-    let largest = (0..membership.roles().len())
+    let largest_role = (0..membership.roles().len())
         .filter(|role| membership.roles()[*role].serves)
         .max_by_key(|role| membership.count(*role));
-    let max = largest.map_or(0, |role| membership.count(role));
-    let Some(role) = largest.filter(|_| max > TRIAL_SIZES[2]) else {
+    let node_count = largest_role.map_or(0, |role| membership.count(role));
+    // A cluster that is no larger than the largest trial is measured directly.
+    let Some(role) = largest_role.filter(|_| node_count > TRIAL_SIZES[2]) else {
         return run_trial(scenario, membership, measure);
     };
-    let tried = TRIAL_SIZES.map(|count| run_trial(scenario, membership.with(role, count), measure));
-    let grown =
-        |part: fn(&OperationCost) -> i128| extrapolate(tried.each_ref().map(part), max.into());
+    let trial_costs =
+        TRIAL_SIZES.map(|count| run_trial(scenario, membership.with(role, count), measure));
+    let grown = |part: fn(&OperationCost) -> i128| {
+        extrapolate(trial_costs.each_ref().map(part), node_count.into())
+    };
     OperationCost {
         events: grown(|cost| cost.events),
         in_flight: grown(|cost| cost.in_flight),
-        period: tried[2].period,
-        latency: tried[2].latency,
-        guessed: tried.iter().any(|cost| cost.guessed),
+        period: trial_costs[2].period,
+        latency: trial_costs[2].latency,
+        guessed: trial_costs.iter().any(|cost| cost.guessed),
     }
 }
 
@@ -178,65 +185,72 @@ fn extrapolate(found: [i128; 3], at: i128) -> i128 {
     let ab = b - a;
     let ac = c - a;
     let bc = c - b;
-    let over = ab * ac * bc;
-    let sum =
+    let denominator = ab * ac * bc;
+    let numerator =
         x * (at - b) * (at - c) * bc - y * (at - a) * (at - c) * ac + z * (at - a) * (at - b) * ab;
-    (sum / over).max(0)
+    (numerator / denominator).max(0)
 }
 
 /// Runs a few operations of one client against the given servers, and returns their average cost.
 fn run_trial(scenario: &Scenario, membership: Membership, measure: Measure) -> OperationCost {
+    // Clients are numbered after the servers, so the server count is the ID of the only client.
     let client = usize::from(membership.servers());
     let mut world = open(&single_client(scenario, membership));
-    let mut peak = 0;
-    let mut first = 0;
-    let mut answers = 0;
-    let mut waited = 0;
-    while waited < MAX_STEPS_PER_OPERATION && peak < MAX_IN_FLIGHT {
-        peak = peak.max(world.in_flight_count());
+    let mut peak_in_flight = 0;
+    let mut first_operation_cost = 0;
+    let mut previously_done = 0;
+    let mut steps_waited = 0;
+    while steps_waited < MAX_STEPS_PER_OPERATION && peak_in_flight < MAX_IN_FLIGHT {
+        peak_in_flight = peak_in_flight.max(world.in_flight_count());
         let done = requests_of(world.as_ref(), client)
             .iter()
-            .filter(|asked| ended(asked).is_some())
+            .filter(|request| ended(request).is_some())
             .count();
         // Keep the measure up to the end of the first operation, which the average leaves out.
         if done == 0 {
-            first = measure(world.as_ref());
+            first_operation_cost = measure(world.as_ref());
         }
         if done > OPERATIONS || !world.step() {
             break;
         }
-        waited = if done > answers { 0 } else { waited + 1 };
-        answers = done;
+        steps_waited = if done > previously_done {
+            0
+        } else {
+            steps_waited + 1
+        };
+        previously_done = done;
     }
-    let asked = requests_of(world.as_ref(), client);
-    let done: Vec<(Time, Time)> = asked
+    let request = requests_of(world.as_ref(), client);
+    let done: Vec<(Time, Time)> = request
         .iter()
-        .filter_map(|asked| Some((asked.at, ended(asked)?)))
+        .filter_map(|request| Some((request.at, ended(request)?)))
         .collect();
-    let (Some((begun, _)), Some((last, answered))) = (done.first(), done.last()) else {
+    let (Some((first_issued, _)), Some((last_issued, answered))) = (done.first(), done.last())
+    else {
         // No operation completed: charge all events to the first, and assume that their rate
         // continues.
         let so_far = i128::from(measure(world.as_ref()));
-        let passed = i128::from(world.now().0.max(1));
+        let elapsed = i128::from(world.now().0.max(1));
         let events = if world.ended() {
             so_far
         } else {
-            so_far * i128::from(scenario.until.0).max(passed) / passed
+            so_far * i128::from(scenario.until.0).max(elapsed) / elapsed
         };
         return OperationCost {
             events,
-            in_flight: peak as i128,
+            in_flight: peak_in_flight as i128,
             period: i128::MAX,
             latency: 0,
             guessed: true,
         };
     };
-    let more = (done.len() as i128 - 1).max(1);
+    let measured_operations = (done.len() as i128 - 1).max(1);
     OperationCost {
-        events: i128::from(measure(world.as_ref()).saturating_sub(first)) / more,
-        in_flight: peak as i128,
-        period: i128::from(last.since(*begun).0) / more,
-        latency: answered.since(*last).0.into(),
+        events: i128::from(measure(world.as_ref()).saturating_sub(first_operation_cost))
+            / measured_operations,
+        in_flight: peak_in_flight as i128,
+        period: i128::from(last_issued.since(*first_issued).0) / measured_operations,
+        latency: answered.since(*last_issued).0.into(),
         guessed: done.len() <= OPERATIONS,
     }
 }
@@ -251,9 +265,9 @@ fn requests_of(world: &dyn World, client: usize) -> &[RequestRecord] {
 }
 
 /// Returns when a request was answered or failed, or `None` if it is still open.
-fn ended(asked: &RequestRecord) -> Option<Time> {
-    let answered = asked.response.map(|(at, _)| at);
-    let failed = asked.failed.map(|(at, _)| at);
+fn ended(request: &RequestRecord) -> Option<Time> {
+    let answered = request.response.map(|(at, _)| at);
+    let failed = request.failed.map(|(at, _)| at);
     answered.or(failed)
 }
 
@@ -265,8 +279,13 @@ fn single_client(scenario: &Scenario, mut membership: Membership) -> Scenario {
         }
     }
     let spec = scenario.spec;
-    let asked = Some(Value::Number(OPERATIONS as i64 + 1));
-    let workload = parameter::with(spec.workload, &scenario.workload, REQUESTS.name, asked);
+    let request_count = Some(Value::Number(OPERATIONS as i64 + 1));
+    let workload = parameter::with(
+        spec.workload,
+        &scenario.workload,
+        REQUESTS.name,
+        request_count,
+    );
     let workload = parameter::with(spec.workload, &workload, CONCURRENCY.name, None);
     Scenario {
         membership,

@@ -54,6 +54,7 @@ pub fn throughput(world: &dyn World) -> Option<f64> {
     let (end, responses) = to.map_or((world.now(), 0), |reading| {
         (reading.at, reading.responses - from.responses)
     });
+    // Convert responses per millisecond to responses per second.
     (end > from.at).then(|| responses as f64 * 1000.0 / end.since(from.at).ms())
 }
 
@@ -73,10 +74,11 @@ pub fn busiest(world: &dyn World, device: Device) -> Option<(NodeId, Usage)> {
 /// Returns the device and the server with the longest backlog, if that backlog counts as overload.
 #[must_use]
 pub fn overloaded(world: &dyn World) -> Option<(Device, (NodeId, Usage))> {
-    let all = Device::ALL
+    let device_usages = Device::ALL
         .into_iter()
         .flat_map(|device| usages(world, device).map(move |usage| (device, usage)));
-    all.max_by_key(|(_, server)| server.1.backlog)
+    device_usages
+        .max_by_key(|(_, server)| server.1.backlog)
         .filter(|(_, server)| server.1.backlog >= LONG_BACKLOG)
 }
 

@@ -70,30 +70,34 @@ impl LogicalTime {
 
     /// Gives `event` the next timestamp of its node, if it is a send, a receive or a local event.
     fn add(&mut self, event: &Event) {
-        let own = self.by_node[event.node.index()].last().copied();
-        let last = own.map_or(0, |stamp| stamp.number);
+        let previous = self.by_node[event.node.index()].last().copied();
+        let previous_number = previous.map_or(0, |stamp| stamp.number);
         let (number, is_local) = match &event.kind {
             EventKind::Delivered(transit) => {
-                let sent = self.number(transit.from, event.cause);
-                (last.max(sent.unwrap_or(0)) + 1, false)
+                let send_number = self.number(transit.from, event.cause);
+                (previous_number.max(send_number.unwrap_or(0)) + 1, false)
             }
             EventKind::Sent { .. } => {
-                let with = own.filter(|stamp| stamp.is_local && stamp.event == event.cause);
-                if with.is_none() && self.scripted == Some(event.cause) {
+                // A send may be caused by the node's latest event, if that event is still local.
+                let local_cause =
+                    previous.filter(|stamp| stamp.is_local && stamp.event == event.cause);
+                if local_cause.is_none() && self.scripted == Some(event.cause) {
                     return;
                 }
-                if with.is_some() {
+                if local_cause.is_some() {
                     // A local event and the send that it causes count as one event.
                     self.by_node[event.node.index()].pop();
                     self.count -= 1;
                 }
-                (last + u32::from(with.is_none()), false)
+                (previous_number + u32::from(local_cause.is_none()), false)
             }
             EventKind::Scripted => {
                 self.scripted = Some(event.id);
-                (last + 1, true)
+                (previous_number + 1, true)
             }
-            EventKind::TimerFired { .. } | EventKind::WorkDone { .. } => (last + 1, true),
+            EventKind::TimerFired { .. } | EventKind::WorkDone { .. } => {
+                (previous_number + 1, true)
+            }
             _ => return,
         };
         self.count += 1;
@@ -111,16 +115,17 @@ impl LogicalTime {
     /// Stores the vector clock for the latest timestamp of the event's node.
     fn add_vector(&mut self, event: &Event) {
         let node = event.node.index();
-        let count = self.by_node[node].len();
-        self.vectors[node].truncate(count - 1);
+        let event_count = self.by_node[node].len();
+        // If a send has replaced a local event, drop the vector of that local event.
+        self.vectors[node].truncate(event_count - 1);
         let mut vector = self.vectors[node].last().copied().unwrap_or_default();
         if let EventKind::Delivered(transit) = &event.kind {
             let sent = self.kept_vector(transit.from, event.cause);
-            for (own, sent) in vector.iter_mut().zip(sent.unwrap_or_default()) {
-                *own = (*own).max(*sent);
+            for (entry, sent) in vector.iter_mut().zip(sent.unwrap_or_default()) {
+                *entry = (*entry).max(*sent);
             }
         }
-        vector[node] = count as u32;
+        vector[node] = event_count as u32;
         self.vectors[node].push(vector);
     }
 
@@ -144,20 +149,20 @@ impl LogicalTime {
     /// Returns the timestamps of a node between two instants, inclusive.
     #[must_use]
     pub fn within(&self, node: NodeId, from: Time, to: Time) -> &[LamportTimestamp] {
-        let all = self
+        let stamps = self
             .by_node
             .get(node.index())
             .map_or(&[][..], Vec::as_slice);
-        let first = all.partition_point(|stamp| stamp.at < from);
-        let after = all.partition_point(|stamp| stamp.at <= to);
-        &all[first..after.max(first)]
+        let start = stamps.partition_point(|stamp| stamp.at < from);
+        let end = stamps.partition_point(|stamp| stamp.at <= to);
+        &stamps[start..end.max(start)]
     }
 
     /// Returns the Lamport timestamp of an event, or of its node's latest event before it.
     #[must_use]
     pub fn number(&self, node: NodeId, event: EventId) -> Option<u32> {
-        let known = self.count_through(node, event);
-        let stamp = known
+        let stamp_count = self.count_through(node, event);
+        let stamp = stamp_count
             .checked_sub(1)
             .map(|last| self.by_node[node.index()][last]);
         stamp.map(|stamp| stamp.number)
@@ -167,18 +172,18 @@ impl LogicalTime {
     #[must_use]
     pub fn vector(&self, cone: &Cone) -> Vec<usize> {
         let past = (0..).map(NodeId).zip(&cone.past);
-        let known =
+        let counts =
             past.map(|(node, last)| last.map_or(0, |(event, _)| self.count_through(node, event)));
-        known.collect()
+        counts.collect()
     }
 
     /// Returns how many timestamped events a node has, up to and including `event`.
     fn count_through(&self, node: NodeId, event: EventId) -> usize {
-        let all = self
+        let stamps = self
             .by_node
             .get(node.index())
             .map_or(&[][..], Vec::as_slice);
-        all.partition_point(|stamp| stamp.event <= event)
+        stamps.partition_point(|stamp| stamp.event <= event)
     }
 }
 
@@ -189,11 +194,11 @@ pub fn name_of(
     event_log: &EventLog,
     scenario: &Scenario,
 ) -> Option<&'static str> {
-    let own = event_log.event(stamp.event)?;
-    let received = matches!(own.kind, EventKind::Delivered(_));
+    let stamped = event_log.event(stamp.event)?;
+    let is_receive = matches!(stamped.kind, EventKind::Delivered(_));
     let cause = |event: &Event| event_log.event(event.cause);
     // Follow the causes back: from a delivery to its send, and from a send to the scripted event.
-    let mut event = if received { cause(own)? } else { own };
+    let mut event = if is_receive { cause(stamped)? } else { stamped };
     if matches!(event.kind, EventKind::Sent { .. }) {
         event = cause(event)?;
     }
@@ -202,8 +207,8 @@ pub fn name_of(
         return None;
     };
     let scripted = ScriptedEvent::of(&scenario.script.get(*index as usize)?.args);
-    if received {
-        scripted.receive_name(own.node)
+    if is_receive {
+        scripted.receive_name(stamped.node)
     } else {
         scripted.name
     }

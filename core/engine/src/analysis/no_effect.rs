@@ -39,13 +39,13 @@ fn reason(world: &dyn World, index: u32, action: &FaultInjection) -> Option<Stri
         let end = scenario.until;
         return Some(t!("No effect: the run ends before it, at {end}.", end));
     }
-    if let Some(idle) = log.no_effect.get(&index) {
-        return Some(idle.why().into());
+    if let Some(cause) = log.no_effect.get(&index) {
+        return Some(cause.why().into());
     }
     let mut parameters = action.fault.parameters.iter();
-    let asks = parameters
+    let needs_client = parameters
         .any(|parameter| parameter.value_type == ParameterType::Node(NodeFilter::Requesting));
-    if asks
+    if needs_client
         && scenario
             .membership
             .matching(NodeFilter::Requesting)
@@ -54,9 +54,10 @@ fn reason(world: &dyn World, index: u32, action: &FaultInjection) -> Option<Stri
     {
         return Some(t!("No effect: there is no client.").into());
     }
-    let everybody = usize::from(scenario.total_nodes());
+    // The remaining cases come from the warnings in the log. Some faults have their own wording.
+    let node_count = usize::from(scenario.total_nodes());
     let why = match (log.warnings.get(&index)?, action.args.groups("groups")) {
-        (ActionWarning::NoMessage, [group]) if group.len() == everybody => {
+        (ActionWarning::NoMessage, [group]) if group.len() == node_count => {
             t!("No effect: its one group contains every node.")
         }
         (ActionWarning::NoMessage, _) if action.fault.name == names::WEAKEN => {

@@ -72,6 +72,8 @@ impl<'a> Operations<'a> {
         let client = [transit.from, transit.to]
             .into_iter()
             .find(|node| self.membership.role(*node).issues_requests);
+        // A request to or from a client is identified by its number. Otherwise the digest names a
+        // batch.
         match (about, client) {
             (About::Request, Some(client)) => Some(Op::plain(client, label.sequence as u32, false)),
             (About::Request | About::Number, _) => self.run?.value(label.digest)?.first().copied(),
@@ -105,12 +107,18 @@ impl<'a> Operations<'a> {
                 .role_ranges()
                 .filter(|(role, _)| role.issues_requests)
         };
-        let first = asking().next().map_or(0, |(_, nodes)| nodes.start);
-        let end = asking().last().map_or(0, |(_, nodes)| nodes.end);
-        let place = u64::from(client.0.saturating_sub(first));
-        let turn = u64::from(number.saturating_sub(1)) * u64::from(end - first) + place + 1;
+        let first_client = asking().next().map_or(0, |(_, nodes)| nodes.start);
+        let clients_end = asking().last().map_or(0, |(_, nodes)| nodes.end);
+        let client_index = u64::from(client.0.saturating_sub(first_client));
+        let number_in_turn = u64::from(number.saturating_sub(1))
+            * u64::from(clients_end - first_client)
+            + client_index
+            + 1;
         let reserved = self.run.map_or(&[][..], |run| &run.reserved);
-        (reserved.iter()).fold(turn, |value, taken| value + u64::from(*taken <= value))
+        // Move the number up by one for each reserved value that it has reached.
+        (reserved.iter()).fold(number_in_turn, |value, taken| {
+            value + u64::from(*taken <= value)
+        })
     }
 
     /// Returns the translated text for the value of a key that was never written.
@@ -124,6 +132,7 @@ impl<'a> Operations<'a> {
     pub fn result(&self, op: Op, result: u64) -> Option<String> {
         let key = key_name(self.keyed(op).filter(|op| op.read)?.key);
         let value = self.stored(result);
+        // The low 32 bits hold the write's number, which is 0 for the initial value.
         Some(if has_siblings(result) && result as u32 > 0 {
             t!("{key} = {value} and its siblings", key, value)
         } else {
@@ -136,6 +145,8 @@ impl<'a> Operations<'a> {
     #[must_use]
     pub fn stored(&self, result: u64) -> String {
         let write = value_of(result);
+        // A write's ID holds the client in its high 32 bits, and the write's number in its low 32
+        // bits.
         match (NodeId((write >> 32) as u16), write as u32) {
             (_, 0) => self.initial_value().into(),
             (client, _) if client.0 >= self.membership.total() => t!("forged").into(),
@@ -162,13 +173,14 @@ impl<'a> Operations<'a> {
     #[must_use]
     pub fn witness(&self, witness: &Witness) -> String {
         let listed = |op: Op| witness.values.contains(&op.to_string());
-        let says = witness.says.as_str();
-        let mut mentioned = says
+        let description = witness.says.as_str();
+        let mut mentioned = description
             .char_indices()
-            .filter_map(|(at, _)| self.parse(&says[at..]));
-        let seen = self.scenario.stores_keys() && mentioned.any(|(op, _)| !listed(op));
-        self.with_keys(self.replace(says, |op| {
-            if seen && listed(op) {
+            .filter_map(|(at, _)| self.parse(&description[at..]));
+        let lists_observed_values =
+            self.scenario.stores_keys() && mentioned.any(|(op, _)| !listed(op));
+        self.with_keys(self.replace(description, |op| {
+            if lists_observed_values && listed(op) {
                 Form::Compact
             } else {
                 Form::Full
@@ -182,33 +194,38 @@ impl<'a> Operations<'a> {
         if !self.scenario.stores_keys() {
             return text;
         }
-        let word = t!("key {key}", key = String::new());
-        let mut parts = text.split(word.as_str());
+        let prefix = t!("key {key}", key = String::new());
+        let mut parts = text.split(prefix.as_str());
         let first = parts.next().unwrap_or_default().to_owned();
         parts.fold(first, |text, part| match digits(part) {
-            Some((key, rest)) => format!("{text}{word}{}{rest}", key_name(key)),
-            None => format!("{text}{word}{part}"),
+            Some((key, rest)) => format!("{text}{prefix}{}{rest}", key_name(key)),
+            None => format!("{text}{prefix}{part}"),
         })
     }
 
     /// Returns the operation as the run issued it, or `None` unless it reads or writes a key.
     fn keyed(&self, op: Op) -> Option<Op> {
-        let asked = self.run?.requests.get(op.client.index())?;
-        let issued = asked.get((op.number as usize).checked_sub(1)?)?.op;
+        let client_requests = self.run?.requests.get(op.client.index())?;
+        let issued = client_requests
+            .get((op.number as usize).checked_sub(1)?)?
+            .op;
         (issued.number == op.number && self.scenario.stores_keys()).then_some(issued)
     }
 
     /// Returns the display name of an operation in the given form.
     fn named(&self, op: Op, form: Form) -> String {
+        // A conflicting variant gets a letter: `b` for variant 1, and so on up to `z`.
         let variant = match op.variant {
             0 => String::new(),
             other => char::from(b'a' + other.min(25)).into(),
         };
         let keyed = self.keyed(op);
+        // Prefer a name that the scenario gives, or else a run-wide number such as `m3`.
         if self.spec.numbers_requests {
             let value = self.value(op.client, op.number);
-            let given = (self.membership.shown_request_names()).find(|(own, _)| *own == value);
-            let number = match given {
+            let custom_name = (self.membership.shown_request_names())
+                .find(|(named_value, _)| *named_value == value);
+            let number = match custom_name {
                 Some((_, name)) if op.variant == 0 => Some(name),
                 _ => keyed.is_none().then(|| format!("m{value}{variant}")),
             };
@@ -218,6 +235,7 @@ impl<'a> Operations<'a> {
                 (None, _) => {}
             }
         }
+        // An operation on a key is named by its verb and key.
         if let Some(issued) = keyed {
             let key = key_name(issued.key);
             let value = self.written(op.client, op.number);
@@ -227,6 +245,7 @@ impl<'a> Operations<'a> {
                 (false, _) => format!("{key} = {value}{variant}"),
             };
         }
+        // Any other operation is named by its client and number.
         let client = self.membership.short(op.client);
         let number = format!("{}{variant}", op.number);
         match (self.spec.words.jobs, form) {
@@ -246,6 +265,7 @@ impl<'a> Operations<'a> {
         let mut resolved = String::new();
         let mut rest = text;
         while let Some(letter) = rest.chars().next() {
+            // An identifier cannot begin in the middle of a word. Any other character is copied.
             let in_word = resolved.ends_with(char::is_alphanumeric);
             let Some((op, after)) = self.parse(rest).filter(|_| !in_word) else {
                 resolved.push(letter);
@@ -284,6 +304,7 @@ impl<'a> Operations<'a> {
         let client = u16::try_from(client).ok();
         let client = client.filter(|client| *client < self.membership.total())?;
         let op = Op::plain(NodeId(client), number, false);
+        // A letter after the number names a conflicting variant.
         Some(match rest.bytes().next() {
             Some(letter @ b'b'..=b'z') => {
                 let variant = letter - b'a';

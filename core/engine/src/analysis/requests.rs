@@ -58,26 +58,26 @@ impl Requests {
     /// Counts the requests of a run at its present instant.
     #[must_use]
     pub fn of(world: &dyn World) -> Self {
-        let mut all = Self::default();
+        let mut counts = Self::default();
         let now = world.now();
-        all.unsent = unissued(world);
-        all.asked = all.unsent;
+        counts.unsent = unissued(world);
+        counts.asked = counts.unsent;
         for request in issued_requests(world) {
-            all.asked += 1;
+            counts.asked += 1;
             if let Some((at, _)) = request.response.filter(|response| response.0 <= now) {
-                all.answered += 1;
-                all.last_response = all.last_response.max(Some(at));
+                counts.answered += 1;
+                counts.last_response = counts.last_response.max(Some(at));
                 let latency = (at.since(request.at), request.at, request.op.client);
-                all.slowest = all.slowest.max(Some(latency));
+                counts.slowest = counts.slowest.max(Some(latency));
             } else if let Some((at, is_fallback)) =
                 request.failed.filter(|failure| failure.0 <= now)
             {
-                all.failed += 1;
-                all.degraded += usize::from(is_fallback);
-                all.first_failure = Some(at.min(all.first_failure.unwrap_or(at)));
+                counts.failed += 1;
+                counts.degraded += usize::from(is_fallback);
+                counts.first_failure = Some(at.min(counts.first_failure.unwrap_or(at)));
             }
         }
-        all
+        counts
     }
 }
 
@@ -161,14 +161,14 @@ pub(super) fn are_more_planned(world: &dyn World) -> bool {
 fn is_paused_for_good(world: &dyn World) -> bool {
     let script = &world.scenario().script;
     script.iter().enumerate().any(|(index, pause)| {
-        let mut all = script.iter().enumerate();
+        let mut actions = script.iter().enumerate();
         // A pause is a surge to zero load. It is permanent if it has no end and no later action
         // heals it.
         pause.fault.name == names::SURGE
             && pause.args.number("per_mille") == Some(0)
             && pause.at <= world.now()
             && pause.until.is_none()
-            && !all.any(|(other, action)| {
+            && !actions.any(|(other, action)| {
                 action.fault.name == names::HEAL && (action.at, other) > (pause.at, index)
             })
     })
@@ -181,9 +181,10 @@ pub fn unissued(world: &dyn World) -> usize {
     if is_paused_for_good(world) {
         return 0;
     }
-    let each = per_client(world);
+    let requests_per_client = per_client(world);
     let clients = world.scenario().membership.matching(NodeFilter::Requesting);
-    let clients = clients.filter(|client| each < STEADY_LOAD && world.node_status(*client).honest);
+    let clients = clients
+        .filter(|client| requests_per_client < STEADY_LOAD && world.node_status(*client).honest);
     let left = |client| planned(world, client).saturating_sub(world.request_count(client));
     clients.map(left).sum()
 }

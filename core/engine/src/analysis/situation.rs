@@ -49,14 +49,22 @@ impl<'a> FirstViolation<'a> {
     /// Returns the most severe violation that `counts` accepts. In a tie, the property listed first
     /// wins.
     #[must_use]
-    pub fn gravest(all: &'a [PropertyStatus], counts: &dyn Fn(&Self) -> bool) -> Option<Self> {
-        let violations = all.iter().enumerate().rev().filter_map(|(index, status)| {
-            Some(Self {
-                index,
-                property: status.promise,
-                witness: status.witnesses.first()?,
-            })
-        });
+    pub fn gravest(
+        properties: &'a [PropertyStatus],
+        counts: &dyn Fn(&Self) -> bool,
+    ) -> Option<Self> {
+        // On a tie, `max_by_key` returns the last item, so the order is reversed.
+        let violations = properties
+            .iter()
+            .enumerate()
+            .rev()
+            .filter_map(|(index, status)| {
+                Some(Self {
+                    index,
+                    property: status.promise,
+                    witness: status.witnesses.first()?,
+                })
+            });
         violations
             .filter(counts)
             .max_by_key(|violation| violation.property.severity)

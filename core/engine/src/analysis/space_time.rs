@@ -61,10 +61,10 @@ impl Grid {
         let step = round_step(self.span / self.width * apart) as u64;
         let from = self.from as u64;
         let end = self.from + self.span;
-        let first = from.div_ceil(step) * step;
-        let all = iter::successors(Some(first), move |at: &u64| at.checked_add(step));
-        let seen = all.take_while(move |at| *at as f64 <= end);
-        (step, seen.map(Time))
+        let first_tick = from.div_ceil(step) * step;
+        let multiples = iter::successors(Some(first_tick), move |at: &u64| at.checked_add(step));
+        let visible = multiples.take_while(move |at| *at as f64 <= end);
+        (step, visible.map(Time))
     }
 }
 
@@ -72,6 +72,7 @@ impl Grid {
 /// of [`MINUTES`], or else 1, 2 or 5 times a power of ten.
 fn round_step(min: f64) -> f64 {
     let minutes = MINUTES.iter().map(|minutes| minutes * MINUTE);
+    // Above 20 seconds, prefer a round number of minutes.
     if min > 2e7
         && let Some(step) = minutes.into_iter().find(|step| *step >= min)
     {
@@ -250,11 +251,11 @@ pub fn stage_labels<'a>(
         let Some(text) = stage_label(event, scenario) else {
             continue;
         };
-        let mut together = labels
+        let mut simultaneous = labels
             .iter_mut()
             .rev()
             .take_while(|label| label.0.at == event.at);
-        match together.find(|label| label.0.node == event.node) {
+        match simultaneous.find(|label| label.0.node == event.node) {
             Some(label) => *label = (event, format!("{}, {text}", label.1)),
             None => labels.push((event, text)),
         }
@@ -320,6 +321,7 @@ fn claim_texts(claim: &Claim, scenario: &Scenario) -> Option<(String, String)> {
     ) = (claim, kind)
         && let Some(mark) = (scenario.spec.mark)(*stage, *label)
     {
+        // Add the stage's name unless the system's label already contains it.
         let description = if mark.contains(t(name)) {
             mark.clone()
         } else {

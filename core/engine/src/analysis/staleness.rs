@@ -19,10 +19,10 @@ pub fn lags(world: &dyn World, node: NodeId, at: Time) -> Option<bool> {
         return None;
     }
     let mut decided = world.event_log().decided.iter().rev();
-    let last = decided
+    let last_decided = decided
         .find(|(_, decision)| decision.at <= at)
         .map_or(0, |entry| *entry.0);
-    Some(world.summary(node).done < last)
+    Some(world.summary(node).done < last_decided)
 }
 
 /// Returns whether a server that lost state in a restart has since executed everything that was

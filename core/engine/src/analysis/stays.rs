@@ -38,6 +38,7 @@ pub fn find(events: &[Event], scenario: &Scenario, now: Time) -> Vec<Stay> {
     for event in events {
         let leaving = match &event.kind {
             EventKind::Claimed(Claim::Reached { stage, .. }) if *stage == stages.enter => {
+                // The new stay overlaps every stay that is still open.
                 open.iter_mut().for_each(|stay| stay.overlaps = true);
                 open.push(Stay {
                     node: event.node,

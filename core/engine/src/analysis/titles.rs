@@ -21,8 +21,13 @@ impl Spec {
     /// for `progress`.
     #[must_use]
     pub fn property_title(&self, name: &str) -> String {
-        let own = self.properties.iter().find(|own| own.name == name);
-        let title = own.map(|own| own.title).or_else(|| lookup(AUDITED, name));
+        let property = self
+            .properties
+            .iter()
+            .find(|property| property.name == name);
+        let title = property
+            .map(|property| property.title)
+            .or_else(|| lookup(AUDITED, name));
         capital(t(title.filter(|title| !title.is_empty()).unwrap_or(name)))
     }
 

@@ -64,8 +64,10 @@ pub fn verdicts(world: &dyn World) -> Vec<Verdict> {
             (false, _) => Status::Violated,
             (true, true) => Status::Holds,
             (true, false) => {
-                let own = world.why_unchecked(index);
-                Status::NotChecked(own.unwrap_or_else(|| default_reason(property, &guarantee)))
+                let checker_reason = world.why_unchecked(index);
+                Status::NotChecked(
+                    checker_reason.unwrap_or_else(|| default_reason(property, &guarantee)),
+                )
             }
         };
         Verdict {
@@ -132,12 +134,14 @@ pub fn stall_so_far(world: &dyn World) -> Option<Stall> {
     let oldest = requests::waiting(world).map(|request| request.at).min()?;
     let waiting = requests::waiting(world).count();
     let ends = issued_requests(world).filter_map(|request| request.end().filter(|at| *at <= now));
+    // The wait began with the oldest waiting request, or with the last request that ended,
+    // whichever is later.
     let since = ends.fold(oldest, Time::max);
     let waited = now.since(since);
     let alert = obstacle(world);
-    let overdue = (scenario.spec.response_bound)(scenario).is_some_and(|bound| waited > bound);
-    let stuck = alert.is_some() && waited >= SHORTEST_STALL;
-    (world.is_drained() || overdue || stuck).then(|| Stall {
+    let is_overdue = (scenario.spec.response_bound)(scenario).is_some_and(|bound| waited > bound);
+    let is_stuck = alert.is_some() && waited >= SHORTEST_STALL;
+    (world.is_drained() || is_overdue || is_stuck).then(|| Stall {
         since,
         waiting,
         why: alert.map(|alert| alert.full),

@@ -84,6 +84,7 @@ const MAX_COLLECTORS: usize = 16;
 pub fn roll(world: &dyn World, collector: NodeId, group: &Electorate) -> VoterRoll {
     let network = Connectivity::of(world);
     let garbled = garbled_senders(world);
+    // The collector's own vote needs no message, so corruption cannot affect it.
     let is_understood = |node: NodeId| {
         node == collector || !garbled.contains(&node) && !garbled.contains(&collector)
     };
@@ -105,8 +106,9 @@ pub fn roll(world: &dyn World, collector: NodeId, group: &Electorate) -> VoterRo
 
 /// Returns the nodes whose every message arrives corrupted, so that none of their votes counts.
 fn garbled_senders(world: &dyn World) -> Vec<NodeId> {
-    let lasting = world.ongoing_faults().into_iter();
-    let total = lasting.map(|(_, action)| action).filter(|action| {
+    let ongoing = world.ongoing_faults().into_iter();
+    // Keep the faults that corrupt all outgoing messages, whatever their recipient and kind.
+    let full_corruptions = ongoing.map(|(_, action)| action).filter(|action| {
         let args = &action.args;
         action.delivers_corruption(world.scenario().spec)
             && args.name("direction") != Some("receive")
@@ -114,7 +116,7 @@ fn garbled_senders(world: &dyn World) -> Vec<NodeId> {
             && args.node("peer").is_none()
             && args.names("kinds").is_empty()
     });
-    total
+    full_corruptions
         .filter_map(|action| action.args.node("node"))
         .collect()
 }
@@ -129,6 +131,8 @@ fn rolls(
 ) -> impl Iterator<Item = VoterRoll> {
     let network = Connectivity::of(world);
     let mut unreached = untried.clone();
+    // If every collector can be tried, `unreached` is left empty, and the collectors are taken in
+    // order.
     unreached.retain(|node| untried.len() > MAX_COLLECTORS && network.connected(*node, *node));
     (0..untried.len().min(MAX_COLLECTORS)).map(move |_| {
         let collector = unreached.pop().unwrap_or_else(|| untried.remove(0));
@@ -166,12 +170,15 @@ pub fn best_roll_by(
     let best = |group: Electorate| {
         let mut collectors = group.0.clone();
         collectors.retain(|node| network.connected(asker.unwrap_or(*node), *node));
+        // The asker is also the collector when it can reach no voter. Node 0 stands in if there is
+        // no asker.
         if asker_collects && asker.is_some() || collectors.is_empty() {
             collectors = vec![asker.unwrap_or_default()];
         }
         rolls(world, collectors, &group).max_by_key(count)
     };
     let rolls = groups.into_iter().filter_map(best);
+    // Return the roll with the fewest votes to spare.
     rolls.min_by_key(|roll| count(roll) as i64 - roll.needed as i64)
 }
 
@@ -182,9 +189,9 @@ pub fn is_lone_client(world: &dyn World, node: NodeId) -> bool {
     let scenario = world.scenario();
     let network = Connectivity::of(world);
     let is_struck = || {
-        let mut lasting = world.ongoing_faults().into_iter();
+        let mut ongoing = world.ongoing_faults().into_iter();
         !world.node_status(node).up
-            || lasting.any(|(_, action)| action.is_failure() && action.subjects().contains(&node))
+            || ongoing.any(|(_, action)| action.is_failure() && action.subjects().contains(&node))
     };
     scenario.membership.is_client(node)
         && (0..scenario.servers()).all(|server| !network.connected(node, NodeId(server)))
@@ -206,16 +213,19 @@ pub fn lacks_quorum(world: &dyn World, members: &[NodeId], needed: usize) -> boo
 #[must_use]
 pub(crate) fn is_advancing(world: &dyn World) -> bool {
     let scenario = world.scenario();
-    let (Some(quorums), [_, later @ ..]) = (scenario.quorums(), scenario.spec.normal_path) else {
+    let (Some(quorums), [_, kinds_after_request @ ..]) =
+        (scenario.quorums(), scenario.spec.normal_path)
+    else {
         return false;
     };
     let servers = Vec::from_iter((0..scenario.servers()).map(NodeId));
     let has_quorum = !lacks_quorum(world, &servers, quorums.quorum as usize);
-    let kinds = scenario.spec.mask_of(later);
-    let mut found = false;
+    let kind_mask = scenario.spec.mask_of(kinds_after_request);
+    let mut has_progress = false;
+    // Look for a message of such a kind that will arrive, and whose two ends are correct.
     world.in_flight(&mut |flight| {
-        found = found
-            || kinds >> flight.transit.kind & 1 == 1
+        has_progress = has_progress
+            || kind_mask >> flight.transit.kind & 1 == 1
                 && flight.lost.is_none()
                 && flight.arrives_at < Time::NEVER
                 && (has_quorum || scenario.membership.is_client(flight.transit.to))
@@ -223,7 +233,7 @@ pub(crate) fn is_advancing(world: &dyn World) -> bool {
                     .iter()
                     .all(|node| NodeCondition::of(world, *node).is_correct());
     });
-    found && scenario.clients() > 0
+    has_progress && scenario.clients() > 0
 }
 
 /// Returns the headline's alert for a system in which all servers vote, if they [lack a
@@ -258,10 +268,11 @@ pub fn shortage(
         .membership
         .role(roll.members.first()?.0)
         .nouns();
-    let lies = |member: &(NodeId, Presence)| {
+    let is_active_traitor = |member: &(NodeId, Presence)| {
         member.1 == Presence::Traitor && NodeCondition::of(world, member.0).takes_part()
     };
-    let full = if roll.members.iter().any(lies) {
+    // An active traitor answers but is not counted, which needs a different sentence.
+    let full = if roll.members.iter().any(is_active_traitor) {
         t!(
             "Only {count} of {n} {many} {count:is|are} correct and reachable, but a quorum needs {needed}",
             count,

@@ -127,22 +127,23 @@ impl<'a> Audit<'a> {
     /// Returns a node's transcript, in the order in which the node came to hold the statements [1].
     #[must_use]
     pub fn transcript(&self, node: NodeId) -> Vec<Receipt> {
-        let own = self.transcripts.holdings.iter();
-        let own = own.filter(|holding| holding.holder == node);
-        own.filter_map(|holding| Some(receipt(self.transcripts.entry(holding.entry)?, holding)))
+        let holdings = self.transcripts.holdings.iter();
+        let holdings = holdings.filter(|holding| holding.holder == node);
+        holdings
+            .filter_map(|holding| Some(receipt(self.transcripts.entry(holding.entry)?, holding)))
             .collect()
     }
 
     /// Returns whether the transcript of any of `nodes` holds a statement.
     pub(super) fn holds_statements(&self, nodes: Servers) -> bool {
-        let mut all = self.transcripts.holdings.iter();
-        all.any(|holding| nodes.contains(holding.holder))
+        let mut holdings = self.transcripts.holdings.iter();
+        holdings.any(|holding| nodes.contains(holding.holder))
     }
 
     /// Returns a node's first suspicion of each other node, earliest first [2].
     pub fn suspicions(&self, node: NodeId) -> impl Iterator<Item = &'a Suspicion> + use<'a> {
-        let all = self.transcripts.suspicions.iter();
-        all.filter(move |suspicion| suspicion.by == node)
+        let suspicions = self.transcripts.suspicions.iter();
+        suspicions.filter(move |suspicion| suspicion.by == node)
     }
 
     /// Returns the nodes that `node` suspects [2].
@@ -296,13 +297,17 @@ impl<'a> Audit<'a> {
         }
         // Find the nodes that hold at least one of the case's statements, and those that hold at
         // least two.
-        let mut one = Servers::NONE;
-        let mut two = Servers::NONE;
+        let mut hold_one = Servers::NONE;
+        let mut hold_two = Servers::NONE;
         for entry in self.transcripts.entries_of(case) {
-            two = two | (one & entry.holders);
-            one = one | entry.holders;
+            hold_two = hold_two | (hold_one & entry.holders);
+            hold_one = hold_one | entry.holders;
         }
-        if case.needs() == 1 { one } else { two }
+        if case.needs() == 1 {
+            hold_one
+        } else {
+            hold_two
+        }
     }
 
     /// Returns the statements of a case that `pool` held first, or `None` if it holds too few.
@@ -318,6 +323,7 @@ impl<'a> Audit<'a> {
             evidence.insert(place, next);
             evidence.truncate(case.needs());
         }
+        // The proof is complete once the last of its statements has arrived.
         let event = evidence
             .iter()
             .map(|(_, holding)| holding.when.event)
@@ -333,23 +339,24 @@ impl<'a> Audit<'a> {
     /// Returns the earliest proof for each signer and offence in the transcripts of `pool`,
     /// considering only the cases that `counts` accepts.
     fn offences(&self, pool: Servers, counts: impl Fn(&Case) -> bool) -> Vec<Proof> {
+        // The findings are kept sorted by this key, with one finding for each key.
         let key = |finding: &Finding<'_>| (finding.case.signer, finding.case.offence);
-        let mut first: Vec<Finding<'_>> = Vec::new();
+        let mut earliest: Vec<Finding<'_>> = Vec::new();
         let cases = self.transcripts.cases.iter().filter(|case| counts(case));
-        for found in cases.filter_map(|case| self.finding(case, pool)) {
-            match first.binary_search_by_key(&key(&found), key) {
-                Err(place) => first.insert(place, found),
+        for finding_of_case in cases.filter_map(|case| self.finding(case, pool)) {
+            match earliest.binary_search_by_key(&key(&finding_of_case), key) {
+                Err(place) => earliest.insert(place, finding_of_case),
                 Ok(place) => {
                     // Keep the earlier evidence, but combine the witnesses of both cases.
-                    let witnesses = first[place].witnesses | found.witnesses;
-                    if found.event < first[place].event {
-                        first[place] = found;
+                    let witnesses = earliest[place].witnesses | finding_of_case.witnesses;
+                    if finding_of_case.event < earliest[place].event {
+                        earliest[place] = finding_of_case;
                     }
-                    first[place].witnesses = witnesses;
+                    earliest[place].witnesses = witnesses;
                 }
             }
         }
-        first
+        earliest
             .iter()
             .map(|finding| self.proof(finding, pool))
             .collect()

@@ -38,12 +38,12 @@ fn proof(audit: &Audit<'_>, proof: &Proof) -> Value {
 fn statement(audit: &Audit<'_>, exhibit: &Exhibit) -> Value {
     let statement = &exhibit.receipt.statement;
     let kind = audit.kind(statement);
-    let mut all = audit.details(statement);
-    all["signer"] = statement.signer.0.into();
-    all["kind"] = kind.name.into();
-    all["view"] = statement.view.into();
-    all["sequence"] = kind.has_sequence.then_some(statement.sequence).into();
-    all["value"] = audit.value_name(statement).into();
-    all["held_by"] = exhibit.held_by.iter().map(|node| node.0).collect();
-    all
+    let mut fields = audit.details(statement);
+    fields["signer"] = statement.signer.0.into();
+    fields["kind"] = kind.name.into();
+    fields["view"] = statement.view.into();
+    fields["sequence"] = kind.has_sequence.then_some(statement.sequence).into();
+    fields["value"] = audit.value_name(statement).into();
+    fields["held_by"] = exhibit.held_by.iter().map(|node| node.0).collect();
+    fields
 }

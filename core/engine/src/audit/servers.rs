@@ -49,8 +49,8 @@ impl Servers {
 
     /// Iterates over the nodes in ascending order.
     pub fn iter(self) -> impl Iterator<Item = NodeId> + Clone {
-        let all = (0..MAX_SERVERS).map(NodeId);
-        all.filter(move |node| self.contains(*node))
+        let nodes = (0..MAX_SERVERS).map(NodeId);
+        nodes.filter(move |node| self.contains(*node))
     }
 }
 

@@ -152,6 +152,8 @@ impl Transcripts {
 
     /// Returns the entries of a case.
     pub(super) fn entries_of(&self, case: &Case) -> impl Iterator<Item = &HeldStatement> {
+        // A case names either a slot or single entries. The unused part is `END`, which yields
+        // nothing.
         let (slot, listed) = match case.entries {
             Entries::Slot(first) => (first, [END, END]),
             Entries::One(only) => (END, [only, END]),
@@ -166,16 +168,18 @@ impl Transcripts {
     /// Returns whether the transcripts of `pool` hold a quorum that justifies the second statement
     /// of a [`Pattern::Unjustified`] case.
     pub(super) fn justifies(&self, case: &Case, pool: Servers, quorum: u32) -> bool {
-        let mut both = self.entries_of(case).map(|entry| &entry.statement);
-        let (Some(first), Some(second)) = (both.next(), both.next()) else {
+        let mut statements = self.entries_of(case).map(|entry| &entry.statement);
+        let (Some(first), Some(second)) = (statements.next(), statements.next()) else {
             return false;
         };
         let has_said = |view, signer| {
-            let mut all = self.in_slot((second.sequence, view, second.kind, signer));
-            all.any(|(_, entry)| {
+            let mut slot_entries = self.in_slot((second.sequence, view, second.kind, signer));
+            slot_entries.any(|(_, entry)| {
                 entry.statement.value == second.value && !(entry.holders & pool).is_empty()
             })
         };
+        // Look for one view, from the first statement's view up to but excluding the second's, in
+        // which a quorum stated the second value.
         (first.view..second.view).rev().any(|view| {
             let signers = (0..self.servers).filter(|signer| has_said(view, NodeId(*signer)));
             signers.count() >= quorum as usize
@@ -202,32 +206,38 @@ impl Transcripts {
     fn intern(&mut self, statement: Statement, scenario: &Scenario) -> u32 {
         let signer = statement.signer;
         let kind = statement.kind;
-        let new = self.entries.len() as u32;
+        let new_index = self.entries.len() as u32;
         let slot = (statement.sequence, statement.view, kind, signer);
-        let first = match self.slots.get(slot) {
-            Some(first) => *first,
-            None => *self.slots.get_or_insert_with(slot, || new),
+        let first_in_slot = match self.slots.get(slot) {
+            Some(first_in_slot) => *first_in_slot,
+            None => *self.slots.get_or_insert_with(slot, || new_index),
         };
-        let mut last = END;
-        for (index, entry) in self.chain(first, |entry| entry.next_in_slot) {
+        // Return an existing entry with the same value, or else find the end of the slot's list.
+        let mut last_in_slot = END;
+        for (index, entry) in self.chain(first_in_slot, |entry| entry.next_in_slot) {
             if entry.statement.value == statement.value {
                 return index;
             }
-            last = index;
+            last_in_slot = index;
         }
-        if let Some(last) = self.entries.get_mut(last as usize) {
-            last.next_in_slot = new;
+        if let Some(last_in_slot) = self.entries.get_mut(last_in_slot as usize) {
+            last_in_slot.next_in_slot = new_index;
         }
-        self.add_cases(&statement, (last == first).then_some(first), scenario);
+        // The slot had exactly one entry if its first and last entries are the same.
+        self.add_cases(
+            &statement,
+            (last_in_slot == first_in_slot).then_some(first_in_slot),
+            scenario,
+        );
         let place = self.place(signer, kind);
         self.entries.push(HeldStatement {
             statement,
             holders: Servers::NONE,
             holding: END,
             next_in_slot: END,
-            previous_of_kind: std::mem::replace(&mut self.latest[place], new),
+            previous_of_kind: std::mem::replace(&mut self.latest[place], new_index),
         });
-        new
+        new_index
     }
 
     /// Returns the index into `latest` for a signer and kind.
@@ -240,60 +250,74 @@ impl Transcripts {
     /// `rival` is set if the statement's slot has exactly one other entry. A slot thus gets a
     /// single case of equivocation, however many values follow.
     fn add_cases(&mut self, statement: &Statement, rival: Option<u32>, scenario: &Scenario) {
-        let new = self.entries.len() as u32;
+        let new_index = self.entries.len() as u32;
         let signer = statement.signer;
         let kind = statement.kind;
         let sequence = statement.sequence;
         let view = statement.view;
+        // This closure lists the signer's earlier statements of a kind, the newest first.
         let earlier = |kind| {
             let latest = self.latest[self.place(signer, kind)];
             self.chain(latest, |entry| entry.previous_of_kind)
         };
-        let mut found = Vec::new();
+        let mut completed = Vec::new();
         for (offence, declared) in (0..).zip(self.declared.offences) {
             match declared.pattern {
                 Pattern::Equivocation(kinds) if kinds.contains(&kind) => {
-                    found.extend(rival.map(|first| (offence, Entries::Slot(first))));
+                    completed.extend(rival.map(|first| (offence, Entries::Slot(first))));
                 }
-                Pattern::Invalid(of, is_invalid)
-                    if of == kind
+                Pattern::Invalid(checked_kind, is_invalid)
+                    if checked_kind == kind
                         && is_invalid(statement, scenario.votes(), &scenario.settings) =>
                 {
-                    found.push((offence, Entries::One(new)));
+                    completed.push((offence, Entries::One(new_index)));
                 }
                 // The two statements of a pair can be sent in either order, so the new one may play
                 // either part.
                 Pattern::Contradiction([first, second], contradict) if first == kind => {
-                    let all = earlier(second)
+                    let conflicting = earlier(second)
                         .filter(|(_, entry)| contradict(statement, &entry.statement));
-                    found.extend(all.map(|(index, _)| (offence, Entries::Two(new, index))));
+                    completed.extend(
+                        conflicting.map(|(index, _)| (offence, Entries::Two(new_index, index))),
+                    );
                 }
                 Pattern::Contradiction([first, second], contradict) if second == kind => {
-                    let all =
+                    let conflicting =
                         earlier(first).filter(|(_, entry)| contradict(&entry.statement, statement));
-                    found.extend(all.map(|(index, _)| (offence, Entries::Two(index, new))));
+                    completed.extend(
+                        conflicting.map(|(index, _)| (offence, Entries::Two(index, new_index))),
+                    );
                 }
                 Pattern::Unjustified([first, second], contradict) if first == kind => {
-                    let later = self.slots.since((sequence, view + 1, 0, NodeId(0)));
-                    let later = later
+                    // Slots are sorted by sequence number and then by view, so the later views of
+                    // this sequence number are adjacent.
+                    let later_slots = self.slots.since((sequence, view + 1, 0, NodeId(0)));
+                    let later_slots = later_slots
                         .map(|pair| pair.0)
                         .take_while(|slot| slot.0 == sequence);
-                    let own = later.filter(|slot| (slot.2, slot.3) == (second, signer));
-                    let all = own.flat_map(|slot| self.in_slot(slot));
-                    let all = all.filter(|(_, entry)| contradict(statement, &entry.statement));
-                    found.extend(all.map(|(index, _)| (offence, Entries::Two(new, index))));
+                    let signer_slots =
+                        later_slots.filter(|slot| (slot.2, slot.3) == (second, signer));
+                    let conflicting = signer_slots.flat_map(|slot| self.in_slot(slot));
+                    let conflicting =
+                        conflicting.filter(|(_, entry)| contradict(statement, &entry.statement));
+                    completed.extend(
+                        conflicting.map(|(index, _)| (offence, Entries::Two(new_index, index))),
+                    );
                 }
                 Pattern::Unjustified([first, second], contradict) if second == kind => {
-                    let all = (0..view).flat_map(|earlier_view| {
+                    let conflicting = (0..view).flat_map(|earlier_view| {
                         self.in_slot((sequence, earlier_view, first, signer))
                     });
-                    let all = all.filter(|(_, entry)| contradict(&entry.statement, statement));
-                    found.extend(all.map(|(index, _)| (offence, Entries::Two(index, new))));
+                    let conflicting =
+                        conflicting.filter(|(_, entry)| contradict(&entry.statement, statement));
+                    completed.extend(
+                        conflicting.map(|(index, _)| (offence, Entries::Two(index, new_index))),
+                    );
                 }
                 _ => {}
             }
         }
-        for (offence, entries) in found {
+        for (offence, entries) in completed {
             self.cases.push(Case {
                 offence,
                 signer,
@@ -350,10 +374,12 @@ impl Statements<'_> {
     /// Adds a statement that the message contains. Without signatures, only the sender's own
     /// statements count [3].
     pub fn add(&mut self, statement: Statement) {
-        let all = &mut *self.transcripts;
-        if statement.signer.0 < all.servers && (all.is_signed || statement.signer == self.sender) {
-            let entry = all.intern(statement, self.scenario);
-            all.hold(entry, self.sender, self.sender, self.when);
+        let transcripts = &mut *self.transcripts;
+        if statement.signer.0 < transcripts.servers
+            && (transcripts.is_signed || statement.signer == self.sender)
+        {
+            let entry = transcripts.intern(statement, self.scenario);
+            transcripts.hold(entry, self.sender, self.sender, self.when);
             match self.first {
                 None => self.first = Some(entry),
                 Some(_) => self.others.push(entry),

@@ -18,6 +18,8 @@ fn rounded(micros: f64) -> Span {
 pub(crate) fn normal(mean: Span, sd: Span, mut bits: u64) -> Span {
     const TURN: f64 = 2.0 * std::f64::consts::PI;
     for _ in 0..32 {
+        // The transform turns two uniform samples into one sample of the standard normal
+        // distribution.
         let u = unit(bits);
         let v = unit(mix(bits ^ 1));
         let deviate = libm::sqrt(-2.0 * libm::log(u)) * libm::cos(TURN * v);

@@ -5,10 +5,10 @@ use std::sync::{Mutex, PoisonError};
 /// Interns a string: each distinct text is stored once and never freed.
 pub(crate) fn interned(text: &str) -> &'static str {
     static SORTED: Mutex<Vec<&'static str>> = Mutex::new(Vec::new());
-    let mut known = SORTED.lock().unwrap_or_else(PoisonError::into_inner);
-    let place = known.partition_point(|other| *other < text);
-    if known.get(place) != Some(&text) {
-        known.insert(place, text.to_owned().leak());
+    let mut sorted = SORTED.lock().unwrap_or_else(PoisonError::into_inner);
+    let place = sorted.partition_point(|other| *other < text);
+    if sorted.get(place) != Some(&text) {
+        sorted.insert(place, text.to_owned().leak());
     }
-    known[place]
+    sorted[place]
 }

@@ -101,14 +101,15 @@ impl<'a> Field<'a> {
     /// Reads an integer, which may be written with a decimal point.
     fn number(&self) -> Option<i64> {
         let exact = |float: &f64| *float == libm::trunc(*float) && float.abs() <= MAX_WHOLE as f64;
-        let written = self.value.as_f64().filter(exact).map(|float| float as i64);
-        self.value.as_i64().or(written)
+        let from_float = self.value.as_f64().filter(exact).map(|float| float as i64);
+        self.value.as_i64().or(from_float)
     }
 
     /// Reads milliseconds with up to three decimals.
     pub fn span(&self) -> Result<Span, Problem> {
         let ms = self.value.as_f64();
         let ms = ms.ok_or_else(|| self.must_be("a number of milliseconds"))?;
+        // The limit depends on the field's name, which is the last part of the path.
         let max = max_ms_of(self.path.rsplit('.').next().unwrap_or_default());
         Span::try_from_ms_up_to(ms, max).map_err(|message| self.refuse(message))
     }
@@ -200,6 +201,7 @@ impl<'a> Object<'a> {
 
 /// Converts a duration to a JSON number of milliseconds, which is an integer if possible.
 pub fn ms(span: Span) -> Value {
+    // A span is in microseconds.
     if span.0.is_multiple_of(1000) {
         return (span.0 / 1000).into();
     }
@@ -222,13 +224,13 @@ pub fn is_numeral(text: &str) -> bool {
 pub fn unknown(what: &str, text: &str, names: &[&str]) -> String {
     let name = quoted(&clipped(text));
     match closest(text, names) {
-        Some(meant) => {
-            let meant = quoted(meant);
+        Some(suggestion) => {
+            let suggestion = quoted(suggestion);
             t!(
                 "unknown {what} {name}; did you mean {meant}?",
                 what,
                 name,
-                meant
+                meant = suggestion
             )
         }
         None => {

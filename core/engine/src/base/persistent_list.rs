@@ -55,6 +55,7 @@ impl<T: Clone> PersistentList<T> {
         if index >= self.paged {
             return self.rest.get(index - self.paged);
         }
+        // An index beyond the full books lies in the pages that do not yet fill a book.
         let pages = self
             .books
             .get(index / BOOK)
@@ -68,6 +69,7 @@ impl<T: Clone> PersistentList<T> {
         if index >= self.paged {
             return self.rest.get_mut(index - self.paged);
         }
+        // An index beyond the full books lies in the pages that do not yet fill a book.
         let pages = self
             .books
             .get_mut(index / BOOK)
@@ -105,10 +107,10 @@ impl<T: Clone> PersistentList<T> {
             self.pages = book.to_vec();
             self.books.truncate(len / BOOK);
         }
-        let pages = len / PAGE - self.books.len() * PAGE;
-        if let Some(page) = self.pages.get(pages) {
+        let full_pages = len / PAGE - self.books.len() * PAGE;
+        if let Some(page) = self.pages.get(full_pages) {
             self.rest = page.to_vec();
-            self.pages.truncate(pages);
+            self.pages.truncate(full_pages);
         }
         self.paged = self.books.len() * BOOK + self.pages.len() * PAGE;
         self.rest.truncate(len - self.paged);
@@ -127,9 +129,9 @@ impl<T: Clone> PersistentList<T> {
 
 impl<T: Clone> FromIterator<T> for PersistentList<T> {
     fn from_iter<I: IntoIterator<Item = T>>(items: I) -> Self {
-        let mut rows = Self::default();
-        items.into_iter().for_each(|item| rows.push(item));
-        rows
+        let mut list = Self::default();
+        items.into_iter().for_each(|item| list.push(item));
+        list
     }
 }
 

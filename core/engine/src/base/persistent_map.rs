@@ -48,11 +48,11 @@ impl<K: Copy + Ord, T: Clone> PersistentMap<K, T> {
     #[inline]
     fn find(&self, key: K) -> (usize, Result<usize, usize>) {
         // Fast path: most lookups are for the last key.
-        if let [before @ .., (_, entries)] = &self.pages[..]
-            && let [older @ .., (last, _)] = &entries[..]
-            && *last == key
+        if let [earlier_pages @ .., (_, entries)] = &self.pages[..]
+            && let [earlier_entries @ .., (last_key, _)] = &entries[..]
+            && *last_key == key
         {
-            return (before.len(), Ok(older.len()));
+            return (earlier_pages.len(), Ok(earlier_entries.len()));
         }
         self.search(key)
     }
@@ -62,19 +62,25 @@ impl<K: Copy + Ord, T: Clone> PersistentMap<K, T> {
     fn search(&self, key: K) -> (usize, Result<usize, usize>) {
         let page = match self.pages.last() {
             // Most other lookups are for recent keys, on the last page.
-            Some((first, _)) if *first <= key => self.pages.len() - 1,
+            Some((first_key, _)) if *first_key <= key => self.pages.len() - 1,
             _ => {
+                // A key that precedes all pages belongs at the start of the first page.
                 self.pages
-                    .partition_point(|(first, _)| *first <= key)
+                    .partition_point(|(first_key, _)| *first_key <= key)
                     .max(1)
                     - 1
             }
         };
         let entries = self.pages.get(page).map_or(&[][..], |(_, entries)| entries);
+        // Try the two positions at the end of the page before the binary search.
         let index = match entries {
-            [.., (last, _)] if *last < key => Err(entries.len()),
-            [.., (before, _), (last, _)] if *before < key && key < *last => Err(entries.len() - 1),
-            _ => entries.binary_search_by(|(known, _)| known.cmp(&key)),
+            [.., (last_key, _)] if *last_key < key => Err(entries.len()),
+            [.., (second_last_key, _), (last_key, _)]
+                if *second_last_key < key && key < *last_key =>
+            {
+                Err(entries.len() - 1)
+            }
+            _ => entries.binary_search_by(|(entry_key, _)| entry_key.cmp(&key)),
         };
         (page, index)
     }
@@ -92,8 +98,8 @@ impl<K: Copy + Ord, T: Clone> PersistentMap<K, T> {
             (page, Ok(index)) => (page, index),
             (page, Err(index)) => {
                 let (page, index) = self.make_room(page, index, key);
-                let (first, entries) = &mut self.pages[page];
-                *first = key.min(*first);
+                let (first_key, entries) = &mut self.pages[page];
+                *first_key = key.min(*first_key);
                 Rc::make_mut(entries).insert(index, (key, new()));
                 self.len += 1;
                 (page, index)
@@ -114,10 +120,10 @@ impl<K: Copy + Ord, T: Clone> PersistentMap<K, T> {
 
     /// Removes the entries for which `stays` is false; unaffected pages remain shared.
     pub fn retain(&mut self, stays: impl Fn(&K, &T) -> bool) {
-        for (first, entries) in &mut self.pages {
+        for (first_key, entries) in &mut self.pages {
             if !entries.iter().all(|(key, value)| stays(key, value)) {
                 Rc::make_mut(entries).retain(|(key, value)| stays(key, value));
-                *first = entries.first().map_or(*first, |(key, _)| *key);
+                *first_key = entries.first().map_or(*first_key, |(key, _)| *key);
             }
         }
         self.pages.retain(|(_, entries)| !entries.is_empty());
@@ -130,6 +136,7 @@ impl<K: Copy + Ord, T: Clone> PersistentMap<K, T> {
     /// A full page is split in half, unless the entry goes after its end. In that case the entry
     /// starts a new page.
     fn make_room(&mut self, page: usize, index: usize, key: K) -> (usize, usize) {
+        // Only an empty map has no such page.
         let Some((_, entries)) = self.pages.get_mut(page) else {
             self.pages.push((key, Rc::default()));
             return (0, 0);
@@ -143,8 +150,9 @@ impl<K: Copy + Ord, T: Clone> PersistentMap<K, T> {
             return (page + 1, 0);
         }
         let half = PAGE / 2;
-        let rest = Rc::make_mut(entries).split_off(half);
-        self.pages.insert(page + 1, (rest[0].0, Rc::new(rest)));
+        let upper_half = Rc::make_mut(entries).split_off(half);
+        self.pages
+            .insert(page + 1, (upper_half[0].0, Rc::new(upper_half)));
         if index > half {
             (page + 1, index - half)
         } else {
@@ -175,11 +183,13 @@ impl<K: Copy + Ord, T: Clone> PersistentMap<K, T> {
         let (page, index) = self.find(key);
         let (Ok(index) | Err(index)) = index;
         self.pages.drain(..page);
-        if let Some((first, entries)) = self.pages.first_mut() {
+        // The page of `key` is now the first page. Trim that page, and remove it if nothing is
+        // left.
+        if let Some((first_key, entries)) = self.pages.first_mut() {
             let entries = Rc::make_mut(entries);
             entries.drain(..index);
             match entries.first() {
-                Some((next, _)) => *first = *next,
+                Some((remaining_key, _)) => *first_key = *remaining_key,
                 None => drop(self.pages.remove(0)),
             }
         }

@@ -1,14 +1,14 @@
-//! Counter-based pseudo-random numbers, where each draw is a pure function of its coordinates.
+//! Counter-based pseudo-random numbers, where each number is a pure function of its coordinates.
 //!
-//! An ordinary generator has a state, so one extra draw shifts all later numbers. Here, the k-th
-//! draw on the link from i to j depends only on (seed, stream, i, j, k). Adding a fault therefore
-//! changes only what the fault causes, and a forked run draws the same numbers as its parent.
+//! An ordinary generator has a state, so one extra sample shifts all later numbers. Here, the k-th
+//! sample on the link from i to j depends only on (seed, stream, i, j, k). Adding a fault therefore
+//! changes only what the fault causes, and a forked run gets the same numbers as its parent.
 //!
 //! The mixer is the finaliser of SplitMix64 (Steele, Lea & Flood, *Fast Splittable Pseudorandom
 //! Number Generators*, OOPSLA 2014). Published links depend on these exact numbers, so the golden
 //! vectors in the tests must never change.
 
-/// The purpose of a draw; each purpose has an independent stream.
+/// The purpose of a random number. Each purpose has an independent stream.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u64)]
 pub enum Stream {
@@ -16,7 +16,7 @@ pub enum Stream {
     Latency = 1,
     /// Random link faults, such as message loss; the fault's index is mixed in.
     Loss = 2,
-    /// Reserved for duplication, reordering and corruption; the engine does not draw from it.
+    /// Reserved for duplication, reordering and corruption. The engine does not use this stream.
     Mangle = 3,
     /// Random choices of Byzantine nodes.
     Byzantine = 4,
@@ -55,12 +55,12 @@ impl Rng {
         }
     }
 
-    /// Returns the `k`-th draw of the sequence `(i, j)`, as 64 random bits.
+    /// Returns the `k`-th sample of the sequence `(i, j)`, as 64 random bits.
     #[must_use]
     pub const fn draw(self, i: u32, j: u32, k: u64) -> u64 {
-        let name = ((i as u64) << 32) | j as u64;
-        let row = mix(self.key ^ name.wrapping_mul(GOLDEN));
-        mix(row.wrapping_add(k.wrapping_add(1).wrapping_mul(GOLDEN)))
+        let sequence_id = ((i as u64) << 32) | j as u64;
+        let sequence_seed = mix(self.key ^ sequence_id.wrapping_mul(GOLDEN));
+        mix(sequence_seed.wrapping_add(k.wrapping_add(1).wrapping_mul(GOLDEN)))
     }
 }
 
@@ -77,6 +77,7 @@ pub const fn below(bits: u64, bound: u64) -> u64 {
 /// Maps 64 random bits onto the open unit interval, on a grid of 2^-53.
 #[must_use]
 pub fn unit(bits: u64) -> f64 {
+    // Keep the top 53 bits and divide by 2^53. Adding a half keeps the result away from 0.
     ((bits >> 11) as f64 + 0.5) * (1.0 / 9_007_199_254_740_992.0)
 }
 

@@ -7,9 +7,9 @@ use std::collections::BinaryHeap;
 
 /// Returns the numbers in ascending order.
 pub fn ascending(numbers: impl Iterator<Item = u64>) -> Vec<u64> {
-    let mut all: Vec<u64> = numbers.collect();
-    all.sort_unstable();
-    all
+    let mut sorted: Vec<u64> = numbers.collect();
+    sorted.sort_unstable();
+    sorted
 }
 
 /// Sorts indices by `key`. The sort is stable.
@@ -37,6 +37,7 @@ pub fn insertion_sort_by_key<T, K: PartialOrd>(list: &mut [T], key: impl Fn(&T) 
 /// Returns a list of any length, sorted by `key`. The sort is stable.
 pub fn sorted_by_key<T>(list: Vec<T>, key: impl Fn(&T) -> u64) -> Vec<T> {
     let order = by((0..list.len()).collect(), &|index| [key(&list[index]), 0]);
+    // Wrap the items in options, so that each can be moved out in the sorted order.
     let mut items = Vec::from_iter(list.into_iter().map(Some));
     Vec::from_iter(order.into_iter().filter_map(|index| items[index].take()))
 }
@@ -49,9 +50,9 @@ pub fn few_ascending(numbers: impl Iterator<Item = u64>) -> Vec<u64> {
 
 /// Returns the number of distinct values.
 pub fn distinct(numbers: impl Iterator<Item = u64>) -> usize {
-    let mut all = few_ascending(numbers);
-    all.dedup();
-    all.len()
+    let mut sorted = few_ascending(numbers);
+    sorted.dedup();
+    sorted.len()
 }
 
 #[cfg(test)]

@@ -79,8 +79,8 @@ impl Span {
     /// Rounds this span for display: to 0.1 ms if it is below 10 ms, and to 1 ms otherwise.
     #[must_use]
     pub const fn rounded(self) -> Self {
-        let fine = if self.0 < 10_000 { 100 } else { 1000 };
-        Self((self.0 + fine / 2) / fine * fine)
+        let step_micros = if self.0 < 10_000 { 100 } else { 1000 };
+        Self((self.0 + step_micros / 2) / step_micros * step_micros)
     }
 
     /// Multiplies this span by `times`, saturating on overflow.
@@ -109,6 +109,7 @@ impl Span {
                 given
             ));
         }
+        // The number has at most three decimals if converting it back gives the same number.
         let micros = libm::round(ms * 1000.0) as u64;
         if micros as f64 / 1000.0 == ms {
             Ok(Self(micros))
@@ -178,11 +179,12 @@ impl fmt::Display for Span {
 fn ms(micros: u64, f: &mut fmt::Formatter<'_>) -> fmt::Result {
     let whole = micros / 1000;
     let micros = micros % 1000;
+    // The decimal separator is translated.
     let point = t!(".");
     match micros {
         0 => write!(f, "{whole} ms"),
-        _ if micros % 100 == 0 => write!(f, "{whole}{point}{} ms", micros / 100),
-        _ if micros % 10 == 0 => write!(f, "{whole}{point}{:02} ms", micros / 10),
+        _ if micros.is_multiple_of(100) => write!(f, "{whole}{point}{} ms", micros / 100),
+        _ if micros.is_multiple_of(10) => write!(f, "{whole}{point}{:02} ms", micros / 10),
         _ => write!(f, "{whole}{point}{micros:03} ms"),
     }
 }

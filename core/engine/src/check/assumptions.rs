@@ -135,16 +135,19 @@ impl FaultAssumptions {
         let mut state_loss_nodes = Vec::new();
         let mut correct = Vec::new();
         let mut down = 0;
-        let mut lost = false;
+        let mut any_state_lost = false;
+        // Count the faults of each server.
         for node in (0..scenario.servers()).map(NodeId) {
             let status = world.node_status(node);
             let behaviour = scenario.behaviour_of(node, now);
             byzantine += u32::from(behaviour.is_some());
             faulty_clocks += u32::from(status.ahead != 0 || clock_changed(scenario, node, now));
-            lost |= status.stale;
+            any_state_lost |= status.stale;
             down += u32::from(behaviour.is_none() && !status.up);
+            // A server falls into at most one of these groups. A silent traitor is not active, but
+            // is not correct either.
             match behaviour {
-                Some(lie) if lie != "silent" => active_byzantine += 1,
+                Some(behaviour_name) if behaviour_name != "silent" => active_byzantine += 1,
                 _ if status.stale => state_loss_nodes.push(node),
                 None if NodeCondition::of(world, node).is_correct() => correct.push(node),
                 _ => {}
@@ -158,7 +161,7 @@ impl FaultAssumptions {
             byzantine,
             state_loss_count: state_loss_nodes.len() as u32,
             state_loss_nodes,
-            lost,
+            lost: any_state_lost,
             down,
             disturbed: acted.iter().any(|begun| disturbs(begun.action)),
             changed: acted.iter().any(|begun| {
@@ -307,15 +310,15 @@ impl FaultAssumptions {
 
     /// Explains why correct nodes may execute different requests, or returns `None` if they cannot.
     fn safety_warning(&self) -> Option<String> {
-        let apart = self.quorums.overlap() <= 0;
-        if self.safe() || !apart && self.unreliable() == 0 {
+        let may_be_disjoint = self.quorums.overlap() <= 0;
+        if self.safe() || !may_be_disjoint && self.unreliable() == 0 {
             return None;
         }
         // If standard Byzantine quorums would tolerate these faults, blame the quorum size.
         // Otherwise, blame the number of faults.
-        let by_theory = Quorums::byzantine(self.quorums.n);
-        let template = match by_theory.safe_with(self.unreliable()) {
-            _ if apart => {
+        let standard = Quorums::byzantine(self.quorums.n);
+        let template = match standard.safe_with(self.unreliable()) {
+            _ if may_be_disjoint => {
                 "Two quorums of {quorum} out of {n} need not intersect: correct {many} may execute different \
                     requests."
             }
@@ -429,7 +432,7 @@ impl FaultAssumptions {
     /// Fills a template with the numbers of this run.
     fn render(&self, template: &str) -> String {
         let (one, many) = self.names;
-        let state_loss_nodes = if self.state_loss_count == 1 {
+        let state_loss_noun = if self.state_loss_count == 1 {
             one
         } else {
             many
@@ -442,7 +445,7 @@ impl FaultAssumptions {
             .number("shared", shared)
             .number("liars", self.active_byzantine)
             .number("forgetful", self.state_loss_count)
-            .text("forgot", state_loss_nodes)
+            .text("forgot", state_loss_noun)
             .text("one", one)
             .text("many", many);
         say(template, &fields).text
@@ -453,11 +456,11 @@ impl FaultAssumptions {
 /// variant.
 fn void_reason(scenario: &Scenario) -> Option<&'static str> {
     let mut parameters = scenario.spec.parameters.iter();
-    let set = parameters.find(|parameter| match parameter.name {
+    let voiding = parameters.find(|parameter| match parameter.name {
         removable::SETTING => removable::removed(&scenario.settings).is_some(),
         name => !parameter.voids_guarantees.is_empty() && scenario.settings.flag(name),
     });
-    set.map(|parameter| parameter.voids_guarantees)
+    voiding.map(|parameter| parameter.voids_guarantees)
 }
 
 /// Returns the reason why nothing is guaranteed, if undetected corruption affects the messages of
@@ -476,11 +479,13 @@ fn unbounded_corruption(
         .map(|begun| begun.action)
         .filter(|action| action.delivers_corruption(scenario.spec))
     {
+        // A corruption that names no node may affect the messages of every node.
         let Some(node) = action.args.node("node") else {
             return Some(UNDETECTED_CORRUPTION);
         };
         affected.extend(Some(node).filter(|node| !affected.contains(node)));
     }
+    // Count each faulty node once, even if it is both Byzantine and affected by corruption.
     let others = || {
         scenario
             .byzantine_by(now)
@@ -506,13 +511,18 @@ fn one_way_delay(acted: &[BegunAction<'_>]) -> Option<Span> {
 /// again.
 fn clock_changed(scenario: &Scenario, node: NodeId, now: Time) -> bool {
     scenario.script.iter().any(|action| {
-        let changes = |parameter| action.args.number(parameter).is_some_and(|by| by != 0);
-        let clock = match action.fault.name {
+        let changes = |parameter| {
+            action
+                .args
+                .number(parameter)
+                .is_some_and(|amount| amount != 0)
+        };
+        let changes_clock = match action.fault.name {
             names::DRIFT => changes("ppm"),
             names::SET_CLOCK => changes("offset_ms"),
             _ => false,
         };
-        clock && action.at <= now && action.args.node("node") == Some(node)
+        changes_clock && action.at <= now && action.args.node("node") == Some(node)
     })
 }
 
@@ -546,15 +556,18 @@ fn largest_connected(world: &dyn World, correct: &[NodeId]) -> u32 {
     let side = |node: &NodeId| world.node_status(*node).side;
     let mut impairments = world.impairments().into_iter();
     // A cut that holds back some kinds of message appears as a slow link, but counts as severed.
-    let broken = impairments.any(|i| matches!(i.kind, LinkFaultKind::Cut | LinkFaultKind::Lossy))
+    let has_broken_links = impairments
+        .any(|impairment| matches!(impairment.kind, LinkFaultKind::Cut | LinkFaultKind::Lossy))
         || (world.ongoing_faults().iter()).any(|(_, action)| action.fault.name == names::CUT);
-    if !broken && correct.iter().all(|node| side(node).is_none()) {
+    if !has_broken_links && correct.iter().all(|node| side(node).is_none()) {
         return correct.len() as u32;
     }
+    // In a large cluster, compare only the sides of the partition, instead of examining each link.
     let reach = |a: NodeId, b: NodeId| match correct.len() {
         ..=MAX_PAIRS => !world.severed(a, b) && !world.severed(b, a),
         _ => side(&a).is_none() || side(&b).is_none() || side(&a) == side(&b),
     };
+    // Grow a group from `start` by adding each node that is connected to all members so far.
     let around = |start: &NodeId| {
         let mut group = vec![*start];
         for node in correct {
@@ -564,6 +577,7 @@ fn largest_connected(world: &dyn World, correct: &[NodeId]) -> u32 {
         }
         group.len() as u32
     };
+    // Spread the starting nodes evenly over the list.
     let starts = correct.iter().step_by(correct.len().div_ceil(8).max(1));
     starts.map(around).max().unwrap_or(0)
 }

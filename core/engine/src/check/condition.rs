@@ -74,16 +74,16 @@ impl NodeCondition {
 
 /// Returns a function that tells whether a node was silent at a given instant of the run so far.
 pub fn silences(world: &dyn World) -> impl Fn(NodeId, Time) -> bool {
-    let mut all = world.begun_actions();
-    all.retain(|begun| {
+    let mut silencing = world.begun_actions();
+    silencing.retain(|begun| {
         begun.action.fault.name == names::SILENCE
             || begun.action.args.name("behaviour") == Some(SILENT.name)
     });
     move |node, at| {
-        let mut own = all
+        let mut of_node = silencing
             .iter()
             .filter(|begun| begun.action.args.node("node") == Some(node));
-        own.any(|begun| (begun.action.at..begun.ended.unwrap_or(Time::NEVER)).contains(&at))
+        of_node.any(|begun| (begun.action.at..begun.ended.unwrap_or(Time::NEVER)).contains(&at))
     }
 }
 
@@ -99,6 +99,8 @@ impl<'a> FailedNodes<'a> {
     #[must_use]
     pub fn of(world: &'a dyn World) -> Self {
         let begun = world.begun_actions();
+        // A restart ends the failure of every earlier crash, so find each node's last restart
+        // first.
         let mut last_restarts = vec![None; world.nodes()];
         for BegunAction { action, .. } in &begun {
             if let (names::RESTART, [node]) = (action.fault.name, &action.subjects()[..]) {
@@ -106,7 +108,7 @@ impl<'a> FailedNodes<'a> {
             }
         }
         let is_restarted = |node: NodeId, since| last_restarts[node.index()] >= Some(since);
-        let mut all = Vec::new();
+        let mut failures = Vec::new();
         for BegunAction { action, ended, .. } in &begun {
             for node in action.subjects() {
                 let is_in_effect = match action.fault.name {
@@ -114,20 +116,20 @@ impl<'a> FailedNodes<'a> {
                     names::CRASH => !world.node_status(node).up && !is_restarted(node, action.at),
                     _ => action.is_failure() && action.fault.has_duration && ended.is_none(),
                 };
-                all.extend(is_in_effect.then_some((node, action.at)));
+                failures.extend(is_in_effect.then_some((node, action.at)));
             }
         }
         Self {
             cast: &world.scenario().membership,
-            all,
+            all: failures,
         }
     }
 
     /// Returns when the node's failure began, or `None` if it has not failed.
     #[must_use]
     pub fn since(&self, node: NodeId) -> Option<Time> {
-        let first = self.all.iter().find(|(other, _)| *other == node);
-        first.map(|(_, at)| *at)
+        let earliest = self.all.iter().find(|(other, _)| *other == node);
+        earliest.map(|(_, at)| *at)
     }
 
     /// Returns how many nodes of a role have not failed.

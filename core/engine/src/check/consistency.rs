@@ -43,9 +43,9 @@ pub struct Operation {
 
 impl Operation {
     /// Converts a request of a run into an operation, as far as it is known at `now`.
-    pub fn of(asked: &RequestRecord, now: Time) -> Self {
-        let RequestRecord { op, at, .. } = *asked;
-        let answered = asked.response.filter(|(at, _)| *at <= now);
+    pub fn of(request: &RequestRecord, now: Time) -> Self {
+        let RequestRecord { op, at, .. } = *request;
+        let answered = request.response.filter(|(at, _)| *at <= now);
         Self {
             client: op.client,
             number: op.number,
@@ -63,9 +63,11 @@ impl Operation {
     /// Returns whether this operation precedes `other`. It does if it completed before `other`
     /// began, or at the very instant when its client invoked `other` as the next operation.
     pub(crate) fn before(&self, other: &Self) -> bool {
-        let next = self.client == other.client && self.number.checked_add(1) == Some(other.number);
-        let at_once = next && self.returned == Some(other.called) && self.called < other.called;
-        at_once || self.completed_before(other.called)
+        let is_next_of_client =
+            self.client == other.client && self.number.checked_add(1) == Some(other.number);
+        let follows_at_once =
+            is_next_of_client && self.returned == Some(other.called) && self.called < other.called;
+        follows_at_once || self.completed_before(other.called)
     }
 
     fn completed_before(&self, instant: Time) -> bool {
@@ -127,13 +129,13 @@ pub enum Conformance {
 /// counterexample is reported.
 #[must_use]
 pub fn check(history: &[Operation], model: Model) -> Conformance {
-    let places = by_key(history);
-    let mut open = false;
+    let indices = by_key(history);
+    let mut is_undecided = false;
     let mut counterexample: Option<Vec<usize>> = None;
-    for key in places.chunk_by(|one, other| history[*one].key == history[*other].key) {
-        match check_key(history, key, model) {
+    for key_indices in indices.chunk_by(|one, other| history[*one].key == history[*other].key) {
+        match check_key(history, key_indices, model) {
             Conformance::Holds => {}
-            Conformance::NotYet => open = true,
+            Conformance::NotYet => is_undecided = true,
             // The smallest counterexample is the clearest.
             Conformance::Fails(witness) => {
                 if counterexample
@@ -152,28 +154,28 @@ pub fn check(history: &[Operation], model: Model) -> Conformance {
             witness.dedup();
             Conformance::Fails(witness)
         }
-        None if open => Conformance::NotYet,
+        None if is_undecided => Conformance::NotYet,
         None => Conformance::Holds,
     }
 }
 
-/// Checks one key; `places` holds the indices of its operations in invocation order.
-fn check_key(history: &[Operation], places: &[usize], model: Model) -> Conformance {
+/// Checks one key. `indices` holds the indices of its operations in invocation order.
+fn check_key(history: &[Operation], indices: &[usize], model: Model) -> Conformance {
     if model == Model::Eventual {
-        return eventual(history, places);
+        return eventual(history, indices);
     }
-    let blocks = match Blocks::of(history, places) {
+    let blocks = match Blocks::of(history, indices) {
         Ok(blocks) => blocks,
         Err(read) => return Conformance::Fails(vec![read]),
     };
     let witness = match model {
         Model::Linearizable => blocks
             .find_cycle(history)
-            .or_else(|| stale_reads(history, places, &blocks).next()),
-        Model::Sequential => order::find_cycle(history, places, &blocks),
+            .or_else(|| stale_reads(history, indices, &blocks).next()),
+        Model::Sequential => order::find_cycle(history, indices, &blocks),
         _ => blocks
             .early()
-            .or_else(|| stale_reads(history, places, &blocks).next()),
+            .or_else(|| stale_reads(history, indices, &blocks).next()),
     };
     witness.map_or(Conformance::Holds, Conformance::Fails)
 }
@@ -182,76 +184,92 @@ fn check_key(history: &[Operation], places: &[usize], model: Model) -> Conforman
 /// returned the initial value), the write that overwrote it, and the read itself.
 fn stale_reads<'a>(
     history: &'a [Operation],
-    places: &'a [usize],
+    indices: &'a [usize],
     blocks: &'a Blocks,
 ) -> impl Iterator<Item = Vec<usize>> + 'a {
-    let done = |index: &usize| history[*index].writes && history[*index].returned.is_some();
+    // Sort the completed writes by response time.
+    let is_completed_write =
+        |index: &usize| history[*index].writes && history[*index].returned.is_some();
     let returned = |index: usize| [0, history[index].returned.map_or(0, |at| at.0)];
-    let writes = by(places.iter().copied().filter(done).collect(), &returned);
+    let writes = by(
+        indices.iter().copied().filter(is_completed_write).collect(),
+        &returned,
+    );
     // For each prefix of `writes`, the write that was invoked last.
     let mut newest: Vec<usize> = Vec::with_capacity(writes.len());
     for write in &writes {
-        let last = newest.last().copied().unwrap_or(*write);
-        let later = history[*write].called >= history[last].called;
-        newest.push(if later { *write } else { last });
+        let latest = newest.last().copied().unwrap_or(*write);
+        let is_later = history[*write].called >= history[latest].called;
+        newest.push(if is_later { *write } else { latest });
     }
+    // Also sort the writes by client and number, so that a client's neighbouring write can be
+    // found.
     let name = |index: usize| [history[index].client.0.into(), history[index].number.into()];
-    let by_name = by(writes.clone(), &name);
-    let reads = places
+    let by_id = by(writes.clone(), &name);
+    let reads = indices
         .iter()
         .copied()
         .filter(|index| !history[*index].writes && history[*index].returned.is_some());
     reads.filter_map(move |read| {
         let called = history[read].called;
-        let before = writes.partition_point(|write| history[*write].completed_before(called));
-        let wrote = blocks.writer(history[read].value);
+        let completed_count =
+            writes.partition_point(|write| history[*write].completed_before(called));
+        let observed_write = blocks.writer(history[read].value);
         // A client may invoke an operation at the instant when its previous one returns. Only
         // program order then separates the two, so a client's neighbouring operations are
         // candidates too.
         let neighbour = |index: usize, step: i64| {
             let [client, number] = name(index);
             let wanted = [client, number.checked_add_signed(step)?];
-            let found = by_name.binary_search_by_key(&wanted, |write| name(*write));
-            Some(by_name[found.ok()?])
+            let found = by_id.binary_search_by_key(&wanted, |write| name(*write));
+            Some(by_id[found.ok()?])
         };
         let candidates = [
-            before.checked_sub(1).map(|last| newest[last]),
+            completed_count
+                .checked_sub(1)
+                .map(|position| newest[position]),
             neighbour(read, -1),
-            wrote.and_then(|wrote| neighbour(wrote, 1)),
+            observed_write.and_then(|observed_write| neighbour(observed_write, 1)),
         ];
+        // The read is stale if a candidate lies between the observed write and the read.
         let newer = candidates.into_iter().flatten().find(|newer| {
             history[*newer].before(&history[read])
-                && wrote.is_none_or(|wrote| history[wrote].before(&history[*newer]))
+                && observed_write
+                    .is_none_or(|observed_write| history[observed_write].before(&history[*newer]))
         })?;
-        Some(wrote.into_iter().chain([newer, read]).collect())
+        Some(observed_write.into_iter().chain([newer, read]).collect())
     })
 }
 
 /// Checks eventual consistency: after the last write, the final reads of all clients must return
 /// the same value.
-fn eventual(history: &[Operation], places: &[usize]) -> Conformance {
-    let writes = places.iter().filter(|index| history[**index].writes);
-    let mut quiet = Time::ZERO;
+fn eventual(history: &[Operation], indices: &[usize]) -> Conformance {
+    let writes = indices.iter().filter(|index| history[**index].writes);
+    let mut last_write_end = Time::ZERO;
     for write in writes {
         match history[*write].returned {
-            Some(returned) => quiet = quiet.max(returned),
+            Some(returned) => last_write_end = last_write_end.max(returned),
             // A pending write may take effect at any time.
             None => return Conformance::NotYet,
         }
     }
-    let mut last: Vec<(NodeId, u64)> = Vec::new();
-    for index in places {
+    // Collect the value of each client's last completed read that began after all writes had ended.
+    let mut final_reads: Vec<(NodeId, u64)> = Vec::new();
+    for index in indices {
         let read = &history[*index];
-        if read.writes || read.called <= quiet || read.returned.is_none() {
+        if read.writes || read.called <= last_write_end || read.returned.is_none() {
             continue;
         }
-        match last.iter_mut().find(|(client, _)| *client == read.client) {
-            Some(known) => known.1 = read.value,
-            None => last.push((read.client, read.value)),
+        match final_reads
+            .iter_mut()
+            .find(|(client, _)| *client == read.client)
+        {
+            Some(final_read) => final_read.1 = read.value,
+            None => final_reads.push((read.client, read.value)),
         }
     }
-    let agree = last.windows(2).all(|pair| pair[0].1 == pair[1].1);
-    if agree && !last.is_empty() {
+    let agree = final_reads.windows(2).all(|pair| pair[0].1 == pair[1].1);
+    if agree && !final_reads.is_empty() {
         Conformance::Holds
     } else {
         Conformance::NotYet
@@ -288,16 +306,22 @@ pub const fn has_siblings(result: u64) -> bool {
 #[must_use]
 pub fn of_run(world: &dyn World) -> Vec<Operation> {
     let now = world.now();
-    let several = |(at, result): (Time, u64)| at <= now && has_siblings(result);
-    let single = issued_requests(world).filter(|asked| !asked.response.is_some_and(several));
-    let mut history: Vec<Operation> = single.map(|asked| Operation::of(asked, now)).collect();
+    let returned_siblings = |(at, result): (Time, u64)| at <= now && has_siblings(result);
+    let single_valued =
+        issued_requests(world).filter(|request| !request.response.is_some_and(returned_siblings));
+    let mut history: Vec<Operation> = single_valued
+        .map(|request| Operation::of(request, now))
+        .collect();
     if history
         .iter()
-        .any(|one| one.writes && one.returned.is_none())
+        .any(|operation| operation.writes && operation.returned.is_none())
     {
-        let writes = history.iter().filter(|one| one.writes);
-        let written = ascending(writes.map(|one| one.value).chain([0]));
-        history.retain(|one| one.writes || written.binary_search(&one.value).is_ok());
+        // The initial value, 0, counts as written.
+        let writes = history.iter().filter(|operation| operation.writes);
+        let written = ascending(writes.map(|operation| operation.value).chain([0]));
+        history.retain(|operation| {
+            operation.writes || written.binary_search(&operation.value).is_ok()
+        });
     }
     history
 }
@@ -306,10 +330,12 @@ pub fn of_run(world: &dyn World) -> Vec<Operation> {
 #[must_use]
 pub fn stale(history: &[Operation]) -> Vec<usize> {
     let mut stale = Vec::new();
-    for key in by_key(history).chunk_by(|one, other| history[*one].key == history[*other].key) {
-        if let Ok(blocks) = Blocks::of(history, key) {
+    for key_indices in
+        by_key(history).chunk_by(|one, other| history[*one].key == history[*other].key)
+    {
+        if let Ok(blocks) = Blocks::of(history, key_indices) {
             stale.extend(
-                stale_reads(history, key, &blocks)
+                stale_reads(history, key_indices, &blocks)
                     .filter_map(|counterexample| counterexample.last().copied()),
             );
         }
@@ -319,8 +345,8 @@ pub fn stale(history: &[Operation]) -> Vec<usize> {
 
 /// Returns the indices of all operations, sorted by key and then by invocation time.
 fn by_key(history: &[Operation]) -> Vec<usize> {
-    let called = |index: usize| [history[index].key.into(), history[index].called.0];
-    by((0..history.len()).collect(), &called)
+    let sort_key = |index: usize| [history[index].key.into(), history[index].called.0];
+    by((0..history.len()).collect(), &sort_key)
 }
 
 #[cfg(test)]

@@ -28,13 +28,16 @@ fn light_load(scenario: &Scenario) -> Option<Span> {
             && matches!(effect(action), None | Some(FaultEffect::Loss))
     });
     let servers = u64::from(scenario.servers());
+    // This is the time to send some bytes to every server. The factor 8000 turns bytes per kbit/s
+    // into microseconds.
     let multicast = |bytes: u64| match scenario.bandwidth_kbit() {
         Some(rate) => Span(bytes.saturating_mul(servers * 8000) / u64::from(rate)).min(Span::MAX),
         None => Span::ZERO,
     };
-    let request = multicast(Sizes::of(scenario).requests(1) + servers * SIGNED);
+    let request_time = multicast(Sizes::of(scenario).requests(1) + servers * SIGNED);
     let in_flight = u64::from(scenario.clients()) * u64::from(scenario.concurrency());
-    let load = (request + scenario.queue_allowance()).times(in_flight.max(1));
+    let load = (request_time + scenario.queue_allowance()).times(in_flight.max(1));
+    // A timer is too short if the load takes more than a third of its period.
     let is_hasty =
         |value: &Value| matches!(value, Value::Span(timer @ Span(1..)) if timer.0 / 3 < load.0);
     let window = scenario

@@ -42,7 +42,7 @@ pub(crate) struct Monitor {
 impl Monitor {
     pub(crate) fn new(scenario: &Scenario) -> Self {
         let properties = scenario.properties();
-        let standing = |property: &'static Property| PropertyStatus {
+        let initial_status = |property: &'static Property| PropertyStatus {
             promise: property,
             checked: false,
             witnesses: Vec::new(),
@@ -54,7 +54,7 @@ impl Monitor {
             }
         }
         Self {
-            statuses: properties.clone().map(standing).collect(),
+            statuses: properties.clone().map(initial_status).collect(),
             claim_witness_counts: vec![0; properties.clone().count()],
             checkers: properties
                 .map(|property| (property.checker)(scenario))
@@ -189,19 +189,21 @@ impl Monitor {
         let checkers = self.checkers.as_mut_slice();
         let statuses = &mut self.statuses[..checkers.len()];
         for &index in &self.listeners[ClaimFilter::of(claim) as usize] {
-            let place = usize::from(index);
-            statuses[place].checked = true;
-            checkers[place].claim(claim, &mut context);
+            let checker_index = usize::from(index);
+            statuses[checker_index].checked = true;
+            checkers[checker_index].claim(claim, &mut context);
             if !context.breaks.is_empty() {
-                if self.claim_witness_counts[place] >= MAX_WITNESSES {
+                // No more witnesses can be stored for this property, so the event log notes the
+                // violation instead.
+                if self.claim_witness_counts[checker_index] >= MAX_WITNESSES {
                     context.event_log.note_later_violation(now, node);
                 }
-                let new = store_witnesses(
-                    &mut statuses[place],
-                    &mut self.claim_witness_counts[place],
+                let stored = store_witnesses(
+                    &mut statuses[checker_index],
+                    &mut self.claim_witness_counts[checker_index],
                     &mut context.breaks,
                 );
-                new.for_each(|number| self.violations.push((index, number as u32)));
+                stored.for_each(|number| self.violations.push((index, number as u32)));
             }
         }
     }
@@ -228,14 +230,18 @@ impl Monitor {
             waiting,
             event_log,
         };
-        let all = self.statuses.iter_mut().zip(&mut self.checkers);
-        for ((standing, checker), kept) in all.zip(&self.claim_witness_counts) {
+        let properties = self.statuses.iter_mut().zip(&mut self.checkers);
+        for ((property_status, checker), claim_witnesses) in
+            properties.zip(&self.claim_witness_counts)
+        {
             checker.observe(status);
             if let Some(evaluation) = checker.evaluate(&context) {
                 // Receiving a `Claim` does not by itself mark the property as checked.
-                standing.checked = evaluation.checked || *kept > 0;
-                standing.witnesses.truncate(*kept);
-                standing.witnesses.extend(evaluation.violations);
+                property_status.checked = evaluation.checked || *claim_witnesses > 0;
+                // Replace the witnesses of the previous evaluation, but keep those that claims
+                // produced.
+                property_status.witnesses.truncate(*claim_witnesses);
+                property_status.witnesses.extend(evaluation.violations);
             }
         }
     }
@@ -247,16 +253,16 @@ impl Monitor {
 #[inline(never)]
 fn store_witnesses(
     status: &mut PropertyStatus,
-    kept: &mut usize,
+    stored_count: &mut usize,
     witnesses: &mut Vec<Witness>,
 ) -> Range<usize> {
-    let first = *kept;
+    let first_new = *stored_count;
     for witness in std::mem::take(witnesses) {
-        if *kept < MAX_WITNESSES {
-            status.witnesses.truncate(*kept);
+        if *stored_count < MAX_WITNESSES {
+            status.witnesses.truncate(*stored_count);
             status.witnesses.push(witness);
-            *kept += 1;
+            *stored_count += 1;
         }
     }
-    first..*kept
+    first_new..*stored_count
 }

@@ -77,11 +77,11 @@ pub struct LogicalTimeline {
 impl LogicalTimeline {
     /// Creates an empty timeline, or returns `None` if the system does not support scripted events.
     pub fn new(scenario: &Scenario) -> Option<Self> {
-        let scripted = scenario.script.iter();
-        let names = scripted.flat_map(|action| {
+        let actions = scenario.script.iter();
+        let names = actions.flat_map(|action| {
             let event = ScriptedEvent::of(&action.args);
-            let own = event.name.into_iter().chain(event.message_name);
-            own.chain(event.received_as)
+            let sender_names = event.name.into_iter().chain(event.message_name);
+            sender_names.chain(event.received_as)
         });
         scenario.spec.uses.events.then(|| Self {
             latest: vec![None; scenario.total_nodes().into()],
@@ -122,8 +122,8 @@ impl LogicalTimeline {
                     Recipients::One(node) => vec![*node],
                     Recipients::These(nodes) => nodes.to_vec(),
                     Recipients::Role { role, .. } => {
-                        let all = scenario.membership.nodes_of((*role).into()).map(NodeId);
-                        all.filter(|node| *node != record.node).collect()
+                        let role_nodes = scenario.membership.nodes_of((*role).into()).map(NodeId);
+                        role_nodes.filter(|node| *node != record.node).collect()
                     }
                 };
                 self.send(record, *message, &to);
@@ -142,12 +142,12 @@ impl LogicalTimeline {
         let mut events = Vec::from_iter(&self.events);
         events.sort_by_key(|event| event.node);
         let generated = (1_u64..).map(|number| format!("e{number}"));
-        let mut free = generated.filter(|name| !self.reserved.contains(name.as_str()));
-        let named = events.into_iter().map(|event| {
-            let name = event.name.map(String::from).or_else(|| free.next());
+        let mut unused_names = generated.filter(|name| !self.reserved.contains(name.as_str()));
+        let named_events = events.into_iter().map(|event| {
+            let name = event.name.map(String::from).or_else(|| unused_names.next());
             (name.unwrap_or_default(), event)
         });
-        named.collect()
+        named_events.collect()
     }
 
     /// Returns the latest event of a node.
@@ -189,10 +189,12 @@ impl LogicalTimeline {
             event.message.clone_from(&send.message);
             event.name = (send.scripted.as_ref()).and_then(|send| send.receive_name(record.node));
         }
-        for before in self.latest(record.node).into_iter().chain(send) {
-            event.lamport = event.lamport.max(before.lamport);
-            for (own, known) in event.vector.iter_mut().zip(&before.vector) {
-                *own = (*own).max(*known);
+        // Take the maximum of the clocks of the node's previous event and of the send, and then
+        // tick.
+        for predecessor in self.latest(record.node).into_iter().chain(send) {
+            event.lamport = event.lamport.max(predecessor.lamport);
+            for (entry, predecessor_entry) in event.vector.iter_mut().zip(&predecessor.vector) {
+                *entry = (*entry).max(*predecessor_entry);
             }
         }
         event.lamport += 1;
@@ -207,6 +209,7 @@ impl LogicalTimeline {
             return;
         };
         self.sends.insert(message, index);
+        // The first message turns a local event into a send. Later messages only add recipients.
         if self.events[index].action == Action::Local {
             let scripted = self.events[index].scripted.as_ref();
             let name = self.unique(scripted.and_then(|scripted| scripted.message_name));

@@ -7,7 +7,7 @@ pub fn closest<'a>(text: &str, names: &[&'a str]) -> Option<&'a str> {
         .take(64)
         .collect::<String>()
         .to_ascii_lowercase();
-    let near = |name: &&'a str| {
+    let with_distance = |name: &&'a str| {
         let distance = strsim::levenshtein(&text, name);
         // Allow one edit, plus one for every four characters.
         let allowed = 1 + name.len().min(text.len()) / 4;
@@ -15,7 +15,7 @@ pub fn closest<'a>(text: &str, names: &[&'a str]) -> Option<&'a str> {
     };
     let found = names
         .iter()
-        .filter_map(near)
+        .filter_map(with_distance)
         .min_by_key(|(distance, _)| *distance);
     found.map(|(_, name)| name)
 }

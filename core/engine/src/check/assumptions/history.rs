@@ -61,8 +61,8 @@ impl FaultAssumptions {
     /// so a guarantee must also test `byzantine`.
     #[must_use]
     pub fn may_have(&self, effect: FaultEffect) -> bool {
-        let known = self.history.effects.as_ref();
-        known.map_or(self.disturbed, |effects| effects.contains(&effect))
+        let recorded = self.history.effects.as_ref();
+        recorded.map_or(self.disturbed, |effects| effects.contains(&effect))
     }
 
     /// Returns whether the history records [`FaultEffect::SparesProgress`].
@@ -124,6 +124,7 @@ impl FaultAssumptions {
             && self.history.effects.is_some()
             && self.may_have(FaultEffect::Overload)
         {
+            // Ask the property again, as if an ongoing fault were delaying messages.
             let mut delayed = Self {
                 disturbed: true,
                 ..self.clone()
@@ -149,13 +150,17 @@ impl FaultAssumptions {
         if silent.is_empty() {
             return false;
         }
-        let mut others = world.begun_actions();
-        others.retain(|begun| begun.action.fault.name != names::SILENCE || begun.ended.is_some());
-        others.retain(|begun| begun.has_acted);
-        self.disturbed = others.iter().any(|begun| super::disturbs(begun.action));
+        // Rebuild the history from the actions that have acted, without the ongoing silences.
+        let mut other_actions = world.begun_actions();
+        other_actions
+            .retain(|begun| begun.action.fault.name != names::SILENCE || begun.ended.is_some());
+        other_actions.retain(|begun| begun.has_acted);
+        self.disturbed = other_actions
+            .iter()
+            .any(|begun| super::disturbs(begun.action));
         let statuses = silent.iter().map(|node| world.node_status(*node));
         self.down += statuses.filter(NodeCondition::runs_program).count() as u32;
-        *self = self.clone().with_history(world, &others, &silent);
+        *self = self.clone().with_history(world, &other_actions, &silent);
         true
     }
 
@@ -171,6 +176,7 @@ impl FaultAssumptions {
         let mut crashed = Vec::new();
         let mut down = Vec::new();
         let mut effects = Vec::new();
+        // First, record what has happened to each node.
         for node in (0..scenario.total_nodes()).map(NodeId) {
             let status = world.node_status(node);
             crashed.extend((status.crashes > 0 || silent.contains(&node)).then_some(node));
@@ -181,14 +187,15 @@ impl FaultAssumptions {
         }
         let crashes_explain_losses = !crashed.is_empty() && !world.has_sender_survived_loss();
         let mut actors = Vec::new();
+        // Then add the effects of each action.
         for &BegunAction { action, ended, .. } in acted {
             let effect = effect(action);
             // A fault that names a crashed node loses only messages to or from that node.
-            let mut ends = ["node", "peer", "from", "to"].into_iter();
-            let spares_correct = ends.any(|end| {
+            let mut node_parameters = ["node", "peer", "from", "to"].into_iter();
+            let spares_correct = node_parameters.any(|parameter| {
                 action
                     .args
-                    .node(end)
+                    .node(parameter)
                     .is_some_and(|node| crashed.contains(&node))
             });
             effects.extend(effect);
@@ -198,6 +205,8 @@ impl FaultAssumptions {
             if effect == Some(FaultEffect::Loss) && !spares_correct {
                 effects.push(FaultEffect::LossAmongCorrect);
             }
+            // A message that is lost as it is sent looks like a crash in the middle of a step, if
+            // its sender did crash.
             let loses_at_sending =
                 action.fault.family == Family::Partition || action.fault.name == names::SILENCE;
             if effect == Some(FaultEffect::Loss) && !(loses_at_sending && crashes_explain_losses) {
@@ -208,6 +217,7 @@ impl FaultAssumptions {
             );
             actors.extend((action.args.node("node")).filter(|_| scenario.spec.owns(action.fault)));
         }
+        // The second value of `queueing` says whether a node has been overloaded.
         effects.extend(world.queueing().1.then_some(FaultEffect::Overload));
         self.history = History {
             effects: Some(effects),

@@ -51,21 +51,22 @@ fn check_execution(label: Label, ops: &Rc<[Op]>, context: &mut CheckContext<'_>)
     if newest.is_some_and(|(_, first)| first.at <= now && first.digest == label.digest) {
         return;
     }
-    let mine = Decided {
+    let execution = Decided {
         digest: label.digest,
         node,
         at: now,
         ops: ops.clone(),
     };
     let decided = &mut context.event_log.decided;
-    let Some((sequence, mine)) = decided.try_append(label.sequence, mine) else {
+    // A position beyond all others is appended, and has no earlier execution to compare with.
+    let Some((sequence, execution)) = decided.try_append(label.sequence, execution) else {
         return;
     };
-    let first = decided.entry(sequence).or_insert_with(|| mine.clone());
+    let first = decided.entry(sequence).or_insert_with(|| execution.clone());
     // The event log keeps its later entries when a run is rewound. An entry from the future is not
     // an earlier execution, so replace it.
     if first.at > now {
-        *first = mine;
+        *first = execution;
         return;
     }
     if first.digest == label.digest {
@@ -74,14 +75,18 @@ fn check_execution(label: Label, ops: &Rc<[Op]>, context: &mut CheckContext<'_>)
     if !context.honest[first.node.index()] {
         // The node that executed first has since turned Byzantine, so its value no longer counts.
         // However, a correct node may have executed a conflicting value too.
-        let Some(rival) =
-            correct_rival(&context.event_log.executed, context.honest, sequence, &mine)
-        else {
-            *first = mine;
+        let Some(rival) = correct_rival(
+            &context.event_log.executed,
+            context.honest,
+            sequence,
+            &execution,
+        ) else {
+            *first = execution;
             return;
         };
         *first = rival;
     }
+    // The two executions conflict, so report the violation.
     let values = vec![value_name(&first.ops), value_name(ops)];
     let fields = Fields::new(&context.membership)
         .node("first", first.node)
@@ -119,13 +124,13 @@ fn correct_rival(
     logs: &[Vec<Executed>],
     honest: &[bool],
     sequence: u64,
-    mine: &Decided,
+    execution: &Decided,
 ) -> Option<Decided> {
     let conflicts = |entry: &&Executed| {
-        entry.sequence == sequence && entry.at < mine.at && entry.digest != mine.digest
+        entry.sequence == sequence && entry.at < execution.at && entry.digest != execution.digest
     };
     let nodes = (0..).map(NodeId).zip(logs);
-    let mut others = nodes.filter(|(node, _)| *node != mine.node && honest[node.index()]);
+    let mut others = nodes.filter(|(node, _)| *node != execution.node && honest[node.index()]);
     others.find_map(|(node, log)| {
         let entry = log.iter().find(conflicts)?;
         Some(Decided {

@@ -60,13 +60,13 @@ impl LastResults {
             None => {
                 self.0.insert(op.session(), (op.number, vec![result]));
             }
-            Some((number, all)) if *number == op.number && !all.contains(&result) => {
-                all.push(result);
+            Some((number, results)) if *number == op.number && !results.contains(&result) => {
+                results.push(result);
             }
-            Some((number, all)) if *number < op.number => {
+            Some((number, results)) if *number < op.number => {
                 *number = op.number;
-                all.clear();
-                all.push(result);
+                results.clear();
+                results.push(result);
             }
             Some(_) => {}
         }
@@ -74,8 +74,8 @@ impl LastResults {
 
     /// Returns the results computed for `op`, if it is the last executed request of its session.
     fn of(&self, op: Op) -> Option<&[u64]> {
-        let (number, all) = self.0.get(&op.session())?;
-        (*number == op.number).then_some(all.as_slice())
+        let (number, results) = self.0.get(&op.session())?;
+        (*number == op.number).then_some(results.as_slice())
     }
 }
 
@@ -169,12 +169,20 @@ impl CorrectReplies {
                 }
                 // A session's requests execute in order, so if the reply is to an earlier request,
                 // that request has been skipped.
-                let correct = (reply.op.number == op.number).then_some(*result);
-                let is_confirmed = correct.map_or(reply.is_computed_by_traitor, |correct| {
-                    correct == reply.result
-                });
+                let correct_result = (reply.op.number == op.number).then_some(*result);
+                // The reply to a skipped request is accepted only if a traitor computed its result.
+                let is_confirmed = correct_result
+                    .map_or(reply.is_computed_by_traitor, |correct_result| {
+                        correct_result == reply.result
+                    });
                 if !is_confirmed {
-                    report(reply.op, reply.result, correct, self.stores_keys, context);
+                    report(
+                        reply.op,
+                        reply.result,
+                        correct_result,
+                        self.stores_keys,
+                        context,
+                    );
                 }
                 false
             });
@@ -184,6 +192,7 @@ impl CorrectReplies {
     /// Checks that a correct node computed the accepted result. If it is too early to tell, the
     /// result is kept for a later check.
     fn check_reply(&mut self, op: Op, result: u64, early: bool, context: &mut CheckContext<'_>) {
+        // An early reply to a read has bypassed the log, so it is exempt.
         if early && op.read && !self.orders_reads {
             return;
         }
@@ -199,6 +208,8 @@ impl CorrectReplies {
             }
             return;
         }
+        // No correct node has executed the request yet. The check can wait only if the reply is
+        // tentative, or if a traitor has computed the result.
         let by_traitors = self.by_traitors.of(op).unwrap_or_default();
         let is_computed_by_traitor = by_traitors.contains(&result);
         if !early && !is_computed_by_traitor {
@@ -227,6 +238,8 @@ fn report(
     context: &mut CheckContext<'_>,
 ) {
     let is_known = |write| operation(context.event_log, write, context.now).is_some();
+    // The result of a read is described as a write, unless it identifies a write that was never
+    // issued.
     let name = |result: u64| {
         if stores_keys && op.read && write_of(result).is_none_or(is_known) {
             describe_write(write_of(result))

@@ -45,29 +45,31 @@ impl Checker for ExactlyOnce {
 
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
         let node = context.node;
-        let Some(last) = self.last.get_mut(node.index()).map(make_mut) else {
+        let Some(last_numbers) = self.last.get_mut(node.index()).map(make_mut) else {
             return;
         };
         match claim {
             Claim::RolledBack { .. } => {
-                last.clear();
+                last_numbers.clear();
                 // Rebuild the numbers from what the node still has, reading its log backwards until
                 // each session's last request is found.
                 for entry in context.executed.iter().rev() {
                     for op in entry.ops.iter().rev() {
-                        if number_of(last, op) == 0 {
-                            last.insert(op.session(), op.number);
+                        if number_of(last_numbers, op) == 0 {
+                            last_numbers.insert(op.session(), op.number);
                         }
                     }
-                    if last.len() >= self.sessions {
+                    if last_numbers.len() >= self.sessions {
                         break;
                     }
                 }
             }
             Claim::Applied { label, ops, .. } => {
                 for op in ops.iter() {
-                    if op.number > number_of(last, op) {
-                        last.insert(op.session(), op.number);
+                    // Numbers increase within a session, so any other number counts as a
+                    // repetition.
+                    if op.number > number_of(last_numbers, op) {
+                        last_numbers.insert(op.session(), op.number);
                         continue;
                     }
                     context.breaks.push(Witness {

@@ -35,24 +35,25 @@ pub type Write = (NodeId, u32);
 /// Returns the write that a result identifies, or `None` for the initial value.
 pub fn write_of(result: u64) -> Option<Write> {
     let value = value_of(result);
+    // The ID holds the client in its high 32 bits, and the request's number in its low 32 bits.
     (value > 0).then_some((NodeId((value >> 32) as u16), value as u32))
 }
 
 /// Returns an operation's invocation time, and its response time if it has completed by `now`.
 pub fn times(event_log: &EventLog, id: Write, now: Time) -> Option<(Time, Option<Time>)> {
     let (client, number) = id;
-    let list = event_log.requests.get(client.index())?;
-    let asked = list.get((number as usize).checked_sub(1)?)?;
-    let answered = asked.response.filter(|(at, _)| *at <= now);
-    Some((asked.at, answered.map(|(at, _)| at)))
+    let requests = event_log.requests.get(client.index())?;
+    let request = requests.get((number as usize).checked_sub(1)?)?;
+    let answered = request.response.filter(|(at, _)| *at <= now);
+    Some((request.at, answered.map(|(at, _)| at)))
 }
 
 /// Looks up an operation by its client and number, as far as it is known at `now`.
 pub(super) fn operation(event_log: &EventLog, id: Write, now: Time) -> Option<Operation> {
     let (client, number) = id;
-    let list = event_log.requests.get(client.index())?;
-    let asked = list.get((number as usize).checked_sub(1)?)?;
-    (asked.at <= now).then(|| Operation::of(asked, now))
+    let requests = event_log.requests.get(client.index())?;
+    let request = requests.get((number as usize).checked_sub(1)?)?;
+    (request.at <= now).then(|| Operation::of(request, now))
 }
 
 /// Returns an acknowledged write that overwrote `value` before `read` began, if there is one.
@@ -65,9 +66,9 @@ pub(super) fn overwriter(
     value: Option<Write>,
     latest: Option<Write>,
 ) -> Option<Write> {
-    let find = |name| operation(context.event_log, name, context.now);
+    let find = |id| operation(context.event_log, id, context.now);
     let read = find((read.client, read.number))?;
-    let wrote = match value {
+    let observed_write = match value {
         Some(write) => Some(find(write)?),
         None => None,
     };
@@ -78,11 +79,11 @@ pub(super) fn overwriter(
     ];
     // A write that was never acknowledged may take effect at any time, so nothing overwrites it.
     let overwrites = |newer: Operation| {
-        let earlier = newer.writes && newer.key == read.key && newer.before(&read);
-        earlier && wrote.is_none_or(|wrote| wrote.before(&newer))
+        let precedes_read = newer.writes && newer.key == read.key && newer.before(&read);
+        precedes_read && observed_write.is_none_or(|observed_write| observed_write.before(&newer))
     };
     let mut candidates = candidates.into_iter().flatten();
-    candidates.find(|name| find(*name).is_some_and(overwrites))
+    candidates.find(|id| find(*id).is_some_and(overwrites))
 }
 
 /// Formats a write for use in a sentence.
@@ -124,36 +125,40 @@ impl Fresh {
         if !self.done.contains_key(&op.key) {
             self.done.insert(op.key, Vec::new());
         }
-        let Some(done) = self.done.get_mut(&op.key) else {
+        let Some(completed) = self.done.get_mut(&op.key) else {
             return;
         };
-        if done.last().is_some_and(|last| last.began >= began) {
+        // A write that began no later than the last kept write adds nothing.
+        if completed.last().is_some_and(|last| last.began >= began) {
             return;
         }
-        done.push(CompletedWrite {
+        completed.push(CompletedWrite {
             ended: now,
             began,
             write: (op.client, op.number),
         });
         // Forget the writes that are too old to matter, except the newest of them.
-        let old = |done: &CompletedWrite| done.ended + self.longest < now;
-        let old = done.iter().take_while(|one| old(one)).count();
-        done.drain(..old.saturating_sub(1));
+        let old = |completed: &CompletedWrite| completed.ended + self.longest < now;
+        let old = completed.iter().take_while(|write| old(write)).count();
+        completed.drain(..old.saturating_sub(1));
     }
 
     /// Returns the write to `key` that began last, among those acknowledged before `instant`.
     fn latest(&self, key: u32, instant: Time, context: &CheckContext<'_>) -> Option<Write> {
         let done = self.done.get(&key)?;
-        let before = done.partition_point(|one| one.ended < instant);
-        if before > 0 || instant + self.longest >= context.now {
-            return Some(done[before.checked_sub(1)?].write);
+        let ended_before = done.partition_point(|write| write.ended < instant);
+        // The list has the answer if a kept write ended before the instant, or if the instant is
+        // too recent for anything to have been forgotten.
+        if ended_before > 0 || instant + self.longest >= context.now {
+            return Some(done[ended_before.checked_sub(1)?].write);
         }
         // The read was so slow that the answer may have been forgotten, so search the event log.
-        let all = context.event_log.requests.iter().flatten();
-        let writes = all.filter(|asked| asked.op.key == key && !asked.op.read);
-        let over = writes.filter(|asked| asked.response.is_some_and(|(at, _)| at < instant));
-        let last = over.max_by_key(|asked| asked.at)?;
-        Some((last.op.client, last.op.number))
+        let requests = context.event_log.requests.iter().flatten();
+        let writes = requests.filter(|request| request.op.key == key && !request.op.read);
+        let acknowledged =
+            writes.filter(|request| request.response.is_some_and(|(at, _)| at < instant));
+        let latest_begun = acknowledged.max_by_key(|request| request.at)?;
+        Some((latest_begun.op.client, latest_begun.op.number))
     }
 }
 
@@ -167,22 +172,27 @@ impl Checker for Fresh {
             return;
         };
         let now = context.now;
-        let own = times(context.event_log, (op.client, op.number), now);
-        let began = own.map_or(now, |(began, _)| began);
+        let op_times = times(context.event_log, (op.client, op.number), now);
+        let began = op_times.map_or(now, |(began, _)| began);
         if !op.read {
             return self.record_write(*op, began, now);
         }
-        let read = write_of(*result);
+        let observed_write = write_of(*result);
         let latest = self.latest(op.key, began, context);
-        let Some(newer) = overwriter(context, *op, read, latest) else {
+        let Some(newer) = overwriter(context, *op, observed_write, latest) else {
             return;
         };
         let fields = Fields::new(&context.membership)
             .node("who", op.client)
             .text("op", op.to_string())
-            .maybe("old", read.is_some().then(|| describe_write(read)))
+            .maybe(
+                "old",
+                observed_write
+                    .is_some()
+                    .then(|| describe_write(observed_write)),
+            )
             .text("new", describe_write(Some(newer)));
-        let template = match read {
+        let template = match observed_write {
             Some(_) => "{who} read {old} with {op}, although {new} had already overwritten it",
             None => "{who} read the initial value with {op}, although {new} had already completed",
         };
@@ -190,7 +200,7 @@ impl Checker for Fresh {
             at: now,
             nodes: vec![op.client],
             sequence: 0,
-            values: vec![describe_write(read), describe_write(Some(newer))],
+            values: vec![describe_write(observed_write), describe_write(Some(newer))],
             says: say(template, &fields).text,
         });
     }

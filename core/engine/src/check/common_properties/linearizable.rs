@@ -63,21 +63,28 @@ struct ValueInterval {
 impl ValueInterval {
     /// Returns the bounds that a single operation sets. An operation without a response is taken to
     /// have had its effect by `now`.
-    fn of(write: Option<Write>, one: &Operation, now: Time) -> Self {
-        let took_time = one.returned.is_some_and(|at| at > one.called);
+    fn of(write: Option<Write>, operation: &Operation, now: Time) -> Self {
+        let took_time = operation.returned.is_some_and(|at| at > operation.called);
         Self {
             write,
-            first: (one.returned.unwrap_or(now), took_time.then_some(one.client)),
-            last: (one.called, one.client),
+            first: (
+                operation.returned.unwrap_or(now),
+                took_time.then_some(operation.client),
+            ),
+            last: (operation.called, operation.client),
             seen: now,
         }
     }
 
     /// Combines these bounds with those from a later operation on the same value.
     fn merge(self, later: Self) -> Self {
-        let renewed = later.last.0 >= self.last.0;
+        let is_invoked_later = later.last.0 >= self.last.0;
         Self {
-            last: if renewed { later.last } else { self.last },
+            last: if is_invoked_later {
+                later.last
+            } else {
+                self.last
+            },
             seen: later.seen,
             ..self
         }
@@ -89,17 +96,17 @@ impl ValueInterval {
         let (began, client) = other.last;
         // A client's operations are ordered even if one begins at the instant when the previous
         // ends.
-        let own_order = ended == began && self.first.1 == Some(client);
-        self.write.is_none() || ended < began || own_order
+        let is_program_order = ended == began && self.first.1 == Some(client);
+        self.write.is_none() || ended < began || is_program_order
     }
 }
 
 impl KeyValues {
     /// Returns the entries that were written or read at or after `instant`, latest first.
     fn since(&self, instant: Time) -> impl Iterator<Item = &ValueInterval> {
-        let all = self.pages.iter().flat_map(|page| page.iter());
-        let all = all.chain(&self.recent).rev();
-        all.take_while(move |held| held.seen >= instant)
+        let entries = self.pages.iter().flat_map(|page| page.iter());
+        let entries = entries.chain(&self.recent).rev();
+        entries.take_while(move |interval| interval.seen >= instant)
     }
 
     /// Adds a completed operation on the value that `origin` wrote, or on the initial value if
@@ -109,26 +116,33 @@ impl KeyValues {
     /// one.
     fn add(
         &mut self,
-        one: &Operation,
+        operation: &Operation,
         origin: Option<&Operation>,
         now: Time,
     ) -> Option<ValueInterval> {
         let write = origin.map(|write| (write.client, write.number));
-        let own = ValueInterval::of(write, one, now);
+        let new_bounds = ValueInterval::of(write, operation, now);
+        // Merge the operation's bounds into those of its value. A value without an entry starts
+        // from the bounds of its write.
         let written_at = origin.map_or(Time::ZERO, |write| write.called);
-        let known = self
+        let stored = self
             .since(written_at)
-            .find(|held| held.write == write)
+            .find(|interval| interval.write == write)
             .copied();
-        let held = known.unwrap_or_else(|| ValueInterval::of(write, origin.unwrap_or(one), now));
-        let held = held.merge(own);
-        let current_by = origin.map_or(Time::ZERO, |_| held.first.0);
+        let interval =
+            stored.unwrap_or_else(|| ValueInterval::of(write, origin.unwrap_or(operation), now));
+        let interval = interval.merge(new_bounds);
+        // Look for a conflict. Only a value that was written or read since this value's earliest
+        // response can follow this value.
+        let current_by = origin.map_or(Time::ZERO, |_| interval.first.0);
         let conflict = |other: &&ValueInterval| {
-            other.write != write && other.before(&held) && held.before(other)
+            other.write != write && other.before(&interval) && interval.before(other)
         };
         let conflict = self.since(current_by).find(conflict).copied();
+        // Make the interval the newest entry, and move the oldest entries into a page once enough
+        // have gathered.
         self.recent.retain(|other| other.write != write);
-        self.recent.push(held);
+        self.recent.push(interval);
         if self.recent.len() >= 2 * PAGE {
             self.pages.push(self.recent.drain(..PAGE).collect());
         }
@@ -144,8 +158,8 @@ impl Linearizability {
     /// Adds a completed operation that wrote or read `value`. Returns what is wrong with it, if it
     /// is a read that violates linearizability.
     fn add(&mut self, op: Op, value: Option<Write>, context: &CheckContext<'_>) -> Option<BadRead> {
-        let find = |name| operation(context.event_log, name, context.now);
-        let one = find((op.client, op.number))?;
+        let find = |id| operation(context.event_log, id, context.now);
+        let completed = find((op.client, op.number))?;
         let origin = value.and_then(find);
         let origin = origin.filter(|write| write.writes && write.key == op.key);
         if value.is_some() && origin.is_none() {
@@ -156,11 +170,13 @@ impl Linearizability {
             self.keys.insert(op.key, Rc::default());
         }
         let values = Rc::make_mut(self.keys.get_mut(&op.key)?);
-        let conflict = values.add(&one, origin.as_ref(), context.now);
+        let conflict = values.add(&completed, origin.as_ref(), context.now);
         // The response to a write sets no bound that its invocation had not set.
         if !op.read {
             return None;
         }
+        // Without a conflict between values, a client's own order may still show that the value was
+        // overwritten.
         let other = match conflict {
             Some(other) => other.write,
             None => Some(overwriter(context, op, value, None)?),

@@ -41,22 +41,22 @@ impl Checker for Order {
 
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
         let node = context.node;
-        let Some(last) = self.last.get_mut(node.index()) else {
+        let Some(last_position) = self.last.get_mut(node.index()) else {
             return;
         };
         let (label, ops) = match claim {
             Claim::StateTransferred { label } => {
-                *last = label.sequence;
+                *last_position = label.sequence;
                 return;
             }
             Claim::RolledBack { to } => {
-                *last = *to;
+                *last_position = *to;
                 return;
             }
             Claim::Applied { label, ops, .. } => (label, ops),
             _ => return,
         };
-        let before = std::mem::replace(last, label.sequence);
+        let before = std::mem::replace(last_position, label.sequence);
         if label.sequence != before + 1 {
             let fields = Fields::new(&context.membership)
                 .node("who", node)

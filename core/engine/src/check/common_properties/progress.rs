@@ -80,15 +80,10 @@ impl Unbounded {
     }
 }
 
-fn describe_wait(
-    node: NodeId,
-    op: Op,
-    describe_wait: Span,
-    context: &EvaluationContext<'_>,
-) -> String {
+fn describe_wait(node: NodeId, op: Op, waited: Span, context: &EvaluationContext<'_>) -> String {
     let fields = Fields::new(&context.membership)
         .node("who", node)
-        .text("waited", describe_wait.to_string())
+        .text("waited", waited.to_string())
         .text("op", op.to_string());
     say(
         "{who} has waited {waited} for {op}, although a quorum of correct nodes can communicate",
@@ -112,11 +107,12 @@ struct ProgressChecker {
 
 /// Returns whether a client is waiting, and has had no response since the last fault or recovery.
 fn unserved(requests: &[RequestRecord], context: &EvaluationContext<'_>) -> bool {
-    let answer = |asked: &RequestRecord| {
-        let at = asked.response.map(|(at, _)| at);
+    let answer = |request: &RequestRecord| {
+        let at = request.response.map(|(at, _)| at);
         at.filter(|at| *at <= context.now)
     };
     let mut answers = requests.iter().map(answer);
+    // `None` compares below every time, so the second test ignores the unanswered requests.
     answers.clone().any(|at| at.is_none()) && !answers.any(|at| at >= Some(context.last_change))
 }
 
@@ -134,14 +130,15 @@ impl Checker for ProgressChecker {
             return Some(Evaluation::default());
         };
         let quorate_since = self.status.quorate_since.unwrap_or(context.last_change);
+        // For each client, check whether its oldest open request has exceeded the bound.
         let nodes = (0..).map(NodeId).zip(context.request_counts);
-        let late = nodes.filter_map(|(node, &asked)| {
-            let list = &context.event_log.requests[node.index()][..asked as usize];
+        let overdue = nodes.filter_map(|(node, &asked)| {
+            let requests = &context.event_log.requests[node.index()][..asked as usize];
             let open =
                 |asked: &&RequestRecord| asked.response.is_none_or(|(at, _)| at > context.now);
-            let asked = list.iter().find(open)?;
+            let asked = requests.iter().find(open)?;
             let sent = if self.has_sessions {
-                asked.sent_after(list)
+                asked.sent_after(requests)
             } else {
                 asked.at
             };
@@ -155,7 +152,9 @@ impl Checker for ProgressChecker {
                 says: describe_wait(node, asked.op, context.now.since(since), context),
             })
         });
-        let violations: Vec<Witness> = late.take(MAX_WITNESSES).collect();
+        let violations: Vec<Witness> = overdue.take(MAX_WITNESSES).collect();
+        // A client that is still waiting when the run ends, but is not yet overdue, leaves the
+        // property undecided.
         let mut clients = context
             .event_log
             .requests
@@ -163,7 +162,9 @@ impl Checker for ProgressChecker {
             .zip(context.request_counts);
         self.undecided = violations.is_empty()
             && context.now >= self.end
-            && clients.any(|(all, &asked)| unserved(&all[..asked as usize], context));
+            && clients.any(|(requests_of_client, &asked)| {
+                unserved(&requests_of_client[..asked as usize], context)
+            });
         Some(Evaluation {
             checked: !violations.is_empty() || !(self.undecided || self.status.is_client_cut_off),
             violations,

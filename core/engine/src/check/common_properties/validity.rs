@@ -35,8 +35,8 @@ impl Checker for Validity {
     }
 
     fn on_request(&mut self, op: Op, _: Time) {
-        if let Some(asked) = self.issued.get_mut(op.client.index()) {
-            *asked = op.number;
+        if let Some(issued_count) = self.issued.get_mut(op.client.index()) {
+            *issued_count = op.number;
         }
     }
 
@@ -45,18 +45,18 @@ impl Checker for Validity {
             return;
         };
         for op in ops.iter() {
-            let asked = self.issued.get(op.client.index()).copied().unwrap_or(0);
-            if op.number == 0 || op.number > asked {
+            let issued_count = self.issued.get(op.client.index()).copied().unwrap_or(0);
+            if op.number == 0 || op.number > issued_count {
                 let node = context.node;
                 let fields = Fields::new(&context.membership).node("who", node);
                 let fields = fields.text("op", op.to_string());
-                let says = say("{who} executed {op}, which no client requested", &fields);
+                let sentence = say("{who} executed {op}, which no client requested", &fields);
                 context.breaks.push(Witness {
                     at: context.now,
                     nodes: vec![node],
                     sequence: label.sequence,
                     values: vec![op.to_string()],
-                    says: says.text,
+                    says: sentence.text,
                 });
             }
         }

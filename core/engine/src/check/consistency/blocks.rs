@@ -36,14 +36,20 @@ impl Blocks {
     /// wrote, the error is the index of that read.
     pub(super) fn of(history: &[Operation], indices: &[usize]) -> Result<Self, usize> {
         // A pending read constrains nothing.
-        let constrains = |place: &&usize| {
-            let one = &history[**place];
-            one.writes || one.returned.is_some()
+        let constrains = |index: &&usize| {
+            let operation = &history[**index];
+            operation.writes || operation.returned.is_some()
         };
-        let value = |place: usize| [history[place].value, (!history[place].writes).into()];
-        let sorted = by(indices.iter().filter(constrains).copied().collect(), &value);
+        // Sort by value, with each write before its reads.
+        let sort_key = |index: usize| [history[index].value, (!history[index].writes).into()];
+        let sorted = by(
+            indices.iter().filter(constrains).copied().collect(),
+            &sort_key,
+        );
         let mut all = Vec::new();
-        for block in sorted.chunk_by(|one, other| history[*one].value == history[*other].value) {
+        for block in
+            sorted.chunk_by(|operation, other| history[*operation].value == history[*other].value)
+        {
             all.extend(ValueBlock::of(history, block)?);
         }
         Ok(Self { all })
@@ -56,8 +62,8 @@ impl Blocks {
     /// Finds a read that completed before its write was invoked, and returns the read and the
     /// write.
     pub(super) fn early(&self) -> Option<Vec<usize>> {
-        let mut all = self.all.iter();
-        all.find_map(|block| Some(vec![block.early?, block.write?]))
+        let mut blocks = self.all.iter();
+        blocks.find_map(|block| Some(vec![block.early?, block.write?]))
     }
 
     /// Returns the index of the block for `value`.
@@ -81,39 +87,50 @@ impl Blocks {
         if let Some(early) = self.early() {
             return Some(early);
         }
-        let first = |place: usize| match self.all[place].first {
+        // Sort the blocks by their earliest response. Adding 1 to each time puts the initial value
+        // first.
+        let first = |index: usize| match self.all[index].first {
             None => [0, 0],
             Some((returned, first)) => [returned.0 + 1, first as u64],
         };
-        let ended = (0..self.all.len()).filter(|place| self.all[*place].ends());
-        let by_first = by(ended.collect(), &first).into_iter();
-        let by_first: Vec<&ValueBlock> = by_first.map(|place| &self.all[place]).collect();
-        // For each prefix of `by_first`, find the two blocks with the latest invocations. Two are
-        // needed, because one may be the very block that is being tested.
-        let mut latest: Vec<[Option<&ValueBlock>; 2]> = Vec::with_capacity(by_first.len());
-        for block in &by_first {
-            let [one, two] = latest.last().copied().unwrap_or_default();
-            latest.push(match one {
-                Some(one) if one.last >= block.last => match two {
-                    Some(two) if two.last >= block.last => [Some(one), Some(two)],
-                    _ => [Some(one), Some(block)],
+        let ended = (0..self.all.len()).filter(|index| self.all[*index].ends());
+        let by_response = by(ended.collect(), &first).into_iter();
+        let by_response: Vec<&ValueBlock> = by_response.map(|index| &self.all[index]).collect();
+        // For each prefix of `by_response`, find the two blocks with the latest invocations. Two
+        // are needed, because one may be the very block that is being tested.
+        let mut latest: Vec<[Option<&ValueBlock>; 2]> = Vec::with_capacity(by_response.len());
+        for block in &by_response {
+            let [latest_block, runner_up] = latest.last().copied().unwrap_or_default();
+            latest.push(match latest_block {
+                Some(latest_block) if latest_block.last >= block.last => match runner_up {
+                    Some(runner_up) if runner_up.last >= block.last => {
+                        [Some(latest_block), Some(runner_up)]
+                    }
+                    _ => [Some(latest_block), Some(block)],
                 },
-                one => [Some(block), one],
+                latest_block => [Some(block), latest_block],
             });
         }
         self.all.iter().find_map(|block| {
-            let (called, last) = block.last?;
+            let (called, last_invoked) = block.last?;
             // The blocks that precede this block are those with a response before its last
             // invocation.
-            let before = by_first.partition_point(|other| other.done_by(called));
-            let others = latest.get(before.checked_sub(1)?)?;
+            let preceding_count = by_response.partition_point(|other| other.done_by(called));
+            // If any of those blocks must also follow this block, the one with the latest
+            // invocation must.
+            let others = latest.get(preceding_count.checked_sub(1)?)?;
             let mut others = others.iter().flatten();
             let other = others.find(|other| other.value != block.value)?;
-            let (_, newest) = other.last.filter(|(called, _)| block.done_by(*called))?;
-            let firsts = [block.first, other.first].into_iter().flatten();
-            let counterexample = firsts.map(|(_, place)| place).chain([last, newest]);
+            let (_, other_last_invoked) =
+                other.last.filter(|(called, _)| block.done_by(*called))?;
+            // The evidence is the earliest response, the latest invocation and the write of both
+            // blocks.
+            let first_responses = [block.first, other.first].into_iter().flatten();
+            let counterexample = first_responses
+                .map(|(_, index)| index)
+                .chain([last_invoked, other_last_invoked]);
             let counterexample = counterexample.chain(block.write).chain(other.write);
-            let mut counterexample = by(counterexample.collect(), &|place| [0, place as u64]);
+            let mut counterexample = by(counterexample.collect(), &|index| [0, index as u64]);
             counterexample.dedup();
             Some(minimize(history, counterexample))
         })
@@ -129,16 +146,17 @@ impl ValueBlock {
         let first = indices[0];
         let value = history[indices[0]].value;
         let write = history[first].writes.then_some(first);
+        // Only the initial value, 0, needs no write.
         if value != 0 {
             write.ok_or(first)?;
         }
         let early =
-            |place: &&usize| write.is_some_and(|write| history[**place].before(&history[write]));
+            |index: &&usize| write.is_some_and(|write| history[**index].before(&history[write]));
         // A pending write that no read returned need not have taken effect.
         if indices.len() == 1 && history[first].returned.is_none() {
             return Ok(None);
         }
-        let returned = |place: &usize| Some((history[*place].returned?, *place));
+        let returned = |index: &usize| Some((history[*index].returned?, *index));
         Ok(Some(Self {
             value,
             write,
@@ -150,7 +168,7 @@ impl ValueBlock {
                 .filter(|_| value != 0),
             last: indices
                 .iter()
-                .map(|place| (history[*place].called, *place))
+                .map(|index| (history[*index].called, *index))
                 .max(),
         }))
     }
@@ -173,14 +191,14 @@ impl ValueBlock {
 
 /// Shrinks a counterexample by removing the operations that it does not need.
 fn minimize(history: &[Operation], mut counterexample: Vec<usize>) -> Vec<usize> {
-    let mut place = 0;
-    while place < counterexample.len() {
-        let mut fewer = counterexample.clone();
-        fewer.remove(place);
-        if Blocks::of(history, &fewer).is_ok_and(|blocks| blocks.has_cycle()) {
-            counterexample = fewer;
+    let mut position = 0;
+    while position < counterexample.len() {
+        let mut reduced = counterexample.clone();
+        reduced.remove(position);
+        if Blocks::of(history, &reduced).is_ok_and(|blocks| blocks.has_cycle()) {
+            counterexample = reduced;
         } else {
-            place += 1;
+            position += 1;
         }
     }
     counterexample
@@ -193,9 +211,9 @@ impl Blocks {
         let before = |one: &ValueBlock, other: &ValueBlock| {
             one.value != other.value && other.last.is_some_and(|(called, _)| one.done_by(called))
         };
-        let mut all = self.all.iter();
+        let mut blocks = self.all.iter();
         self.early().is_some()
-            || all.any(|one| {
+            || blocks.any(|one| {
                 self.all
                     .iter()
                     .any(|other| before(one, other) && before(other, one))

@@ -26,24 +26,24 @@ pub(super) fn find_cycle(
     blocks: &Blocks,
 ) -> Option<Vec<usize>> {
     let mut edges: Vec<Vec<Edge>> = vec![Vec::new(); blocks.all().len()];
-    for (one, other) in program_order(history, indices) {
+    for (earlier, later) in program_order(history, indices) {
         let (Some(from), Some(to)) = (
-            blocks.index_of(history[one].value),
-            blocks.index_of(history[other].value),
+            blocks.index_of(history[earlier].value),
+            blocks.index_of(history[later].value),
         ) else {
             continue;
         };
         if from == to {
-            if history[other].writes && !history[one].writes {
+            if history[later].writes && !history[earlier].writes {
                 // A client read a value before writing it.
-                return Some(vec![one, other]);
+                return Some(vec![earlier, later]);
             }
-        } else if history[other].value == 0 {
+        } else if history[later].value == 0 {
             // A client read the initial value after another value, but the initial value precedes
             // all others.
-            return Some(vec![one, other]);
+            return Some(vec![earlier, later]);
         } else {
-            edges[from].push((to, (one, other)));
+            edges[from].push((to, (earlier, later)));
         }
     }
     shortest(&edges, &unsorted_blocks(&edges))
@@ -54,31 +54,34 @@ pub(super) fn find_cycle(
 fn program_order(history: &[Operation], indices: &[usize]) -> Vec<(usize, usize)> {
     let mut clients: Vec<(NodeId, Vec<usize>)> = Vec::new();
     let mut pairs = Vec::new();
-    for &place in indices {
-        let one = &history[place];
-        if !one.writes && one.returned.is_none() {
+    for &index in indices {
+        let operation = &history[index];
+        // A pending read constrains nothing.
+        if !operation.writes && operation.returned.is_none() {
             continue;
         }
-        let known = clients.iter().position(|(client, _)| *client == one.client);
-        let known = known.unwrap_or_else(|| {
-            clients.push((one.client, Vec::new()));
+        let client_index = clients
+            .iter()
+            .position(|(client, _)| *client == operation.client);
+        let client_index = client_index.unwrap_or_else(|| {
+            clients.push((operation.client, Vec::new()));
             clients.len() - 1
         });
-        let past = &mut clients[known].1;
-        let mut latest = None;
-        for &before in past.iter().rev().take(MAX_CONCURRENT) {
-            let ended = history[before]
+        let earlier_operations = &mut clients[client_index].1;
+        let mut latest_paired_call = None;
+        for &earlier in earlier_operations.iter().rev().take(MAX_CONCURRENT) {
+            let ended = history[earlier]
                 .returned
-                .filter(|ended| *ended <= one.called);
+                .filter(|ended| *ended <= operation.called);
             let Some(ended) = ended else { continue };
             // An operation that completed before an already paired one began is ordered by
             // transitivity.
-            if latest.is_none_or(|latest| ended > latest) {
-                pairs.push((before, place));
-                latest = latest.max(Some(history[before].called));
+            if latest_paired_call.is_none_or(|latest_paired_call| ended > latest_paired_call) {
+                pairs.push((earlier, index));
+                latest_paired_call = latest_paired_call.max(Some(history[earlier].called));
             }
         }
-        past.push(place);
+        earlier_operations.push(index);
     }
     pairs
 }
@@ -90,59 +93,64 @@ fn unsorted_blocks(edges: &[Vec<Edge>]) -> Vec<bool> {
     for (to, _) in edges.iter().flatten() {
         in_degree[*to] += 1;
     }
-    let mut free: Vec<usize> = (0..edges.len())
+    let mut ready: Vec<usize> = (0..edges.len())
         .filter(|block| in_degree[*block] == 0)
         .collect();
-    let mut left = vec![true; edges.len()];
-    while let Some(block) = free.pop() {
-        left[block] = false;
+    let mut is_left_over = vec![true; edges.len()];
+    while let Some(block) = ready.pop() {
+        is_left_over[block] = false;
         for (to, _) in &edges[block] {
             in_degree[*to] -= 1;
             if in_degree[*to] == 0 {
-                free.push(*to);
+                ready.push(*to);
             }
         }
     }
-    left
+    is_left_over
 }
 
 /// Returns the operations along a short cycle among the leftover blocks, if there are any.
-fn shortest(edges: &[Vec<Edge>], left: &[bool]) -> Option<Vec<usize>> {
+fn shortest(edges: &[Vec<Edge>], is_left_over: &[bool]) -> Option<Vec<usize>> {
     // Each leftover block has a leftover predecessor, so following predecessors leads into a cycle.
-    let mut before: Vec<Option<usize>> = vec![None; edges.len()];
+    let mut predecessors: Vec<Option<usize>> = vec![None; edges.len()];
     for (from, (to, _)) in (0..)
         .zip(edges)
         .flat_map(|(from, to)| to.iter().map(move |to| (from, to)))
     {
-        if left[from] && left[*to] {
-            before[*to] = Some(from);
+        if is_left_over[from] && is_left_over[*to] {
+            predecessors[*to] = Some(from);
         }
     }
-    let mut block = left.iter().position(|left| *left)?;
+    let mut block = is_left_over.iter().position(|is_left_over| *is_left_over)?;
+    // After as many steps as there are blocks, the walk must be on the cycle.
     for _ in 0..edges.len() {
-        block = before[block]?;
+        block = predecessors[block]?;
     }
-    let round = std::iter::successors(Some(block), |block| before[*block]);
-    let cycles = round
+    let cycle_blocks = std::iter::successors(Some(block), |block| predecessors[*block]);
+    let cycles = cycle_blocks
         .take(MAX_CYCLE_STARTS)
-        .filter_map(|start| shortest_cycle_through(edges, left, start));
+        .filter_map(|start| shortest_cycle_through(edges, is_left_over, start));
     cycles.min_by_key(Vec::len)
 }
 
 /// Returns the operations along the shortest cycle through `start`, found by breadth-first search.
-fn shortest_cycle_through(edges: &[Vec<Edge>], left: &[bool], start: usize) -> Option<Vec<usize>> {
+fn shortest_cycle_through(
+    edges: &[Vec<Edge>],
+    is_left_over: &[bool],
+    start: usize,
+) -> Option<Vec<usize>> {
     let mut parents: Vec<Option<(usize, (usize, usize))>> = vec![None; edges.len()];
-    let mut next = std::collections::VecDeque::from([start]);
-    while let Some(block) = next.pop_front() {
-        for &(to, shown) in edges[block].iter().filter(|(to, _)| left[*to]) {
+    let mut queue = std::collections::VecDeque::from([start]);
+    while let Some(block) = queue.pop_front() {
+        for &(to, evidence) in edges[block].iter().filter(|(to, _)| is_left_over[*to]) {
             if parents[to].is_some() {
                 continue;
             }
-            parents[to] = Some((block, shown));
+            parents[to] = Some((block, evidence));
             if to == start {
                 return Some(operations(&parents, start));
             }
-            next.push_back(to);
+            queue.push_back(to);
         }
     }
     None
@@ -150,14 +158,14 @@ fn shortest_cycle_through(edges: &[Vec<Edge>], left: &[bool], start: usize) -> O
 
 /// Collects the operations along a cycle, by following `parents` back to `start`.
 fn operations(parents: &[Option<(usize, (usize, usize))>], start: usize) -> Vec<usize> {
-    let mut shown = Vec::new();
+    let mut evidence = Vec::new();
     let mut block = start;
     while let Some((from, (one, other))) = parents[block] {
-        shown.extend([one, other]);
+        evidence.extend([one, other]);
         block = from;
         if block == start {
             break;
         }
     }
-    shown
+    evidence
 }
