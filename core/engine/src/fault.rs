@@ -169,8 +169,8 @@ impl Behaviour {
     /// Returns what the Byzantine node does, as a phrase that can follow "it".
     #[must_use]
     pub fn predicate_phrase(&self) -> String {
-        let first = t(self.description).split(". ").next().unwrap_or_default();
-        sentence::lower(first.trim_end_matches('.'))
+        let first_sentence = t(self.description).split(". ").next().unwrap_or_default();
+        sentence::lower(first_sentence.trim_end_matches('.'))
     }
 }
 

@@ -372,12 +372,12 @@ impl WrittenStep {
         Some(self.step(StepContext { world, event, at })?.sentence)
     }
 
-    fn step(&self, moment: StepContext<'_>) -> Option<AccountStep> {
+    fn step(&self, context: StepContext<'_>) -> Option<AccountStep> {
         let mut step = match self.claim {
             StepWording::Sentence(claim) => {
-                AccountStep::about(moment.event, moment.world.scenario(), claim(moment)?)
+                AccountStep::about(context.event, context.world.scenario(), claim(context)?)
             }
-            StepWording::Whole(claim) => claim(moment)?,
+            StepWording::Whole(claim) => claim(context)?,
         };
         step.speed = self.speed.or(step.speed);
         Some(step)
@@ -497,27 +497,29 @@ impl WrittenAccount {
     /// Returns the account that ends in `point`, or `None` if the run lacks a required step before
     /// it.
     fn leading_to(&self, point: AccountStep, world: &dyn World) -> Option<Account> {
-        let all = &world.event_log().events[..];
-        // A log that has lost its beginning cannot tell which event was the first of its kind.
-        let is_whole = all.first().is_some_and(|event| event.id == 0);
-        let before = all.partition_point(|event| is_whole && event.at <= point.at);
-        let mut events = &all[..before];
+        let logged = &world.event_log().events[..];
+        // A log that has lost its beginning cannot tell which event was the first of its kind, so
+        // none of its events is used.
+        let is_whole = logged.first().is_some_and(|event| event.id == 0);
+        let count_to_point = logged.partition_point(|event| is_whole && event.at <= point.at);
+        let mut remaining = &logged[..count_to_point];
         let mut lead = Vec::new();
-        for written in self.steps {
-            let event = written.event(events, world);
+        for written_step in self.steps {
+            let event = written_step.event(remaining, world);
             let step = event.and_then(|event| {
                 let at = event.at;
-                written.step(StepContext { world, event, at })
+                written_step.step(StepContext { world, event, at })
             });
             match event.zip(step) {
                 Some((event, step)) => {
                     lead.push(step);
                     // Later steps must follow a required step, but need not follow an optional one.
-                    if !written.is_optional {
-                        events = &events[events.partition_point(|other| other.id <= event.id)..];
+                    if !written_step.is_optional {
+                        remaining =
+                            &remaining[remaining.partition_point(|other| other.id <= event.id)..];
                     }
                 }
-                None if written.is_optional => {}
+                None if written_step.is_optional => {}
                 None => return None,
             }
         }

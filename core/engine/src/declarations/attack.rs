@@ -147,10 +147,12 @@ impl Occasion {
 /// script needs more clients.
 fn set_clients(scenario: &mut Scenario, count: Option<u16>) {
     let roles = scenario.spec.roles;
-    let last = roles.len() - 1;
-    let membership = scenario
-        .membership
-        .with(last, count.unwrap_or(roles[last].default_count));
+    // The clients are the last role.
+    let client_role = roles.len() - 1;
+    let membership = scenario.membership.with(
+        client_role,
+        count.unwrap_or(roles[client_role].default_count),
+    );
     let (changed, lost) = resized(scenario, membership, &[]);
     if lost.is_empty() {
         *scenario = changed;
@@ -163,6 +165,8 @@ impl Traitors {
     fn choose(self, scenario: &Scenario, filter: NodeFilter, count: usize) -> Vec<NodeId> {
         let servers = scenario.servers();
         let mut chosen = Vec::new();
+        // Rank 0 is the leader's place. For `Last`, that rank gives an ID beyond the servers, which
+        // is skipped.
         for rank in 0..=servers {
             let node = NodeId(match self {
                 Self::From(first) => (first + rank) % servers.max(1),
@@ -195,8 +199,8 @@ impl Attacks {
     };
 
     fn occasion(&self, behaviour: &str) -> &'static Occasion {
-        let mut all = self.occasions.iter();
-        let found = all.find(|occasion| occasion.behaviours.contains(&behaviour));
+        let mut occasions = self.occasions.iter();
+        let found = occasions.find(|occasion| occasion.behaviours.contains(&behaviour));
         found.unwrap_or(&Occasion::NONE)
     }
 
@@ -211,11 +215,11 @@ impl Attacks {
         wanted: &'static str,
     ) -> &'static str {
         let traitors = self.occasion(wanted).traitors;
-        let needs_office =
+        let needs_special_role =
             !matches!(traitors, Traitors::Last) && lookup(self.needs, wanted).is_some();
         // A two-faced follower runs as twins, which hear different proposals only if the leader is
         // two-faced too.
-        let is_led = traitors
+        let can_act = traitors
             .choose(scenario, NodeFilter::Any, 1)
             .iter()
             .any(|leader| {
@@ -224,7 +228,7 @@ impl Attacks {
                         && scenario.behaviour_of(*leader, Time::ZERO) == Some(wanted)
             });
         self.follower_lie
-            .filter(|_| needs_office && !is_led)
+            .filter(|_| needs_special_role && !can_act)
             .unwrap_or(wanted)
     }
 
@@ -241,6 +245,7 @@ impl Attacks {
         {
             let occasion = self.occasion(behaviour);
             let argument = (occasion.argument)(scenario);
+            // An occasion with an argument was set up only if the traitor has that argument.
             if argument.is_none_or(|(name, _)| args.contains_key(name)) {
                 occasion.remove_from(&mut changed);
             }
@@ -264,6 +269,8 @@ impl Attacks {
             occasion.add_to(&mut changed);
             changed = tolerance::raised(&changed, chosen.len()).unwrap_or(changed);
         }
+        // Put a `corrupt` action for each traitor at the start of the script. Inserting them in
+        // reverse leaves them in ascending order.
         let mut args = Args::default();
         args.0.insert("behaviour", Value::Name(behaviour.name));
         if let Some((name, value)) = (occasion.argument)(&changed) {
@@ -287,9 +294,9 @@ impl Attacks {
         count: usize,
         behaviour: &str,
     ) -> Scenario {
-        let mut plain = self.without_traitors(scenario);
-        plain.script.clear();
-        self.with_traitors(&plain, count, behaviour)
+        let mut without_script = self.without_traitors(scenario);
+        without_script.script.clear();
+        self.with_traitors(&without_script, count, behaviour)
     }
 
     /// Returns the number of traitors and their behaviour, if [`Self::with_traitors`] would set
@@ -329,9 +336,9 @@ impl Attacks {
             .0
         };
         match self.recognize(scenario) {
-            Some((traitors, behaviour)) if scenario.spec.roles[role].serves => {
-                let plain = resize(&self.without_traitors(scenario));
-                self.with_traitors(&plain, traitors, behaviour)
+            Some((traitor_count, behaviour)) if scenario.spec.roles[role].serves => {
+                let resized_without_attack = resize(&self.without_traitors(scenario));
+                self.with_traitors(&resized_without_attack, traitor_count, behaviour)
             }
             _ => resize(scenario),
         }

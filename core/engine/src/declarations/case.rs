@@ -77,6 +77,7 @@ impl Draft {
         mut scripts: [Vec<Value>; 2],
         witnesses: &[u16],
     ) -> Self {
+        // Swap the scripts with a probability of one half.
         scripts.rotate_left(dice.below(2).into());
         let [script, lookalike] = scripts;
         Self::provable(setup, script, witnesses).resembling(lookalike)
@@ -105,6 +106,7 @@ impl Dice {
 
     /// Returns a random number from 0 to `bound - 1`.
     pub const fn below(&mut self, bound: u16) -> u16 {
+        // Advance the state by the increment of SplitMix64.
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         below(mix(self.0), bound as u64) as u16
     }
@@ -117,6 +119,7 @@ impl Dice {
     /// Returns the nodes from `first` to `end - 1`, in random order.
     pub fn shuffled(&mut self, first: u16, end: u16) -> Vec<u16> {
         let mut nodes = Vec::from_iter(first..end);
+        // This is a Fisher-Yates shuffle.
         for last in 1..nodes.len() {
             nodes.swap(last, self.below(last as u16 + 1).into());
         }

@@ -259,11 +259,12 @@ pub fn rate(instants: impl Iterator<Item = Time>, now: Time, max_steps: u64) -> 
     if counts.len() > 1 {
         counts.pop();
     }
-    let seconds = step as f64 / 1e6;
-    let places = (0u64..).zip(&counts);
-    let mut points: Vec<(f64, f64)> = places
-        .map(|(place, count)| (Time(place * step).ms(), f64::from(*count) / seconds))
+    let bin_seconds = step as f64 / 1e6;
+    let bins = (0u64..).zip(&counts);
+    let mut points: Vec<(f64, f64)> = bins
+        .map(|(bin, count)| (Time(bin * step).ms(), f64::from(*count) / bin_seconds))
         .collect();
+    // Extend the last step to the end of its bin.
     if let Some(last) = points.last().copied() {
         points.push((last.0 + Time(step).ms(), last.1));
     }
@@ -275,10 +276,12 @@ pub fn rate(instants: impl Iterator<Item = Time>, now: Time, max_steps: u64) -> 
 #[must_use]
 pub fn step(length: u64, max_steps: u64) -> u64 {
     let min_step = length.div_ceil(max_steps.max(1)).max(1);
-    let rounds = (0..19).flat_map(|exponent| [1, 2, 5].map(|digit| digit * 10u64.pow(exponent)));
-    rounds
+    // The exponents stop at 18, so that every candidate fits in 64 bits.
+    let round_steps =
+        (0..19).flat_map(|exponent| [1, 2, 5].map(|digit| digit * 10u64.pow(exponent)));
+    round_steps
         .into_iter()
-        .find(|round| *round >= min_step)
+        .find(|round_step| *round_step >= min_step)
         .unwrap_or(min_step)
 }
 

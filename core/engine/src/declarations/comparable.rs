@@ -81,7 +81,9 @@ impl Comparable {
     #[must_use]
     pub fn classify(&self, behaviour: &str) -> Option<ClassifiedBehaviour> {
         let mut behaviours = self.behaviours.iter();
-        behaviours.find(|lie| lie.behaviour == behaviour).copied()
+        behaviours
+            .find(|classified| classified.behaviour == behaviour)
+            .copied()
     }
 }
 
@@ -89,9 +91,10 @@ impl Comparable {
 /// order. Systems that are not loaded are listed too. The list is empty if `system` has no family.
 #[must_use]
 pub fn family(system: &str) -> Vec<&'static str> {
-    let own = registry::system(system).family();
+    let system_family = registry::system(system).family();
     let names = registry::listed_names().iter().copied();
-    let members = names.filter(|name| own.is_some() && registry::system(name).family() == own);
+    let members = names
+        .filter(|name| system_family.is_some() && registry::system(name).family() == system_family);
     members.collect()
 }
 

@@ -47,16 +47,17 @@ impl Change {
         // Drop the author's notes, because they describe the original run.
         let original = scenario.unannotated();
         let patched = |patch| {
-            let mut whole = original.to_value();
-            merge(&mut whole, patch);
-            whole
+            let mut document = original.to_value();
+            merge(&mut document, patch);
+            document
         };
-        let whole = match self {
+        let document = match self {
             Self::Action(_) => return None,
             Self::Fields(fields) => patched(fields(scenario)?),
             Self::Scenario(edit) => edit(&original)?.to_value(),
         };
-        let changed = Scenario::from_value(&whole)
+        // Parsing the changed document also validates the change.
+        let changed = Scenario::from_value(&document)
             .ok()?
             .with_timeouts_following(&original);
         (changed != original).then_some(changed)
@@ -183,16 +184,17 @@ impl Experiment {
 /// Returns the plan that adds an action, unless the action is invalid or an identical one is still
 /// in effect.
 fn injection(document: Value, scenario: &Scenario) -> Option<Plan> {
-    let new = action_from_value(&document, scenario, "").ok()?;
-    let mut active = scenario
+    let injected = action_from_value(&document, scenario, "").ok()?;
+    let mut since_last_heal = scenario
         .script
         .iter()
         .rev()
         .take_while(|action| action.fault.name != names::HEAL);
-    let is_active = new.fault.has_duration
-        && active.any(|old| {
-            old.until.is_none()
-                && (old.fault.name, &old.unbound().args) == (new.fault.name, &new.args)
+    let is_active = injected.fault.has_duration
+        && since_last_heal.any(|earlier| {
+            earlier.until.is_none()
+                && (earlier.fault.name, &earlier.unbound().args)
+                    == (injected.fault.name, &injected.args)
         });
     (!is_active).then_some(Plan::Inject(document))
 }
@@ -246,6 +248,7 @@ pub fn has_requests_left(world: &dyn World) -> bool {
 #[must_use]
 pub fn is_under_way(world: &dyn World) -> bool {
     let requests = Requests::of(world);
+    // A small workload needs only a quarter of its requests to have ended.
     let enough = (3 * usize::from(world.scenario().clients())).min(requests.asked / 4);
     requests.answered + requests.failed >= enough && has_requests_left(world)
 }

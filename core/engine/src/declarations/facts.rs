@@ -103,16 +103,18 @@ impl<'a> Violation<'a> {
         let status = world.properties().get(property)?;
         let witness = status.witnesses.get(index)?;
         let log = &world.event_log().events;
+        // Ignore the events that were simulated ahead of the present, and those after the
+        // violation.
         let past = &log[..event_index(log, world.events())];
         let past = &past[..past.partition_point(|event| event.at <= witness.at)];
         // If the trace records the violation, end the events at the claim that caused it.
-        let broken = EventKind::Violated {
+        let violation_event = EventKind::Violated {
             property: property as u8,
             witness: index as u32,
         };
         let mut instant = past.iter().rev().take_while(|event| event.at == witness.at);
         let cause = instant
-            .find(|event| event.kind == broken)
+            .find(|event| event.kind == violation_event)
             .map(|instant| instant.cause);
         let end = cause.map_or(past.len(), |id| event_index(past, id + 1));
         Some(Self {
@@ -203,9 +205,9 @@ impl<'a> Violation<'a> {
     /// Returns the claims that correct nodes made before the cause, latest first.
     pub fn claims(&self) -> impl Iterator<Item = (&'a Event, &'a Claim)> + use<'a> {
         let world = self.world;
-        let before = usize::from(self.has_cause);
-        let all = self.events.iter().rev().skip(before).filter_map(claim_of);
-        all.filter(move |(event, _)| world.node_status(event.node).honest)
+        let skipped = usize::from(self.has_cause);
+        let claims = self.events.iter().rev().skip(skipped).filter_map(claim_of);
+        claims.filter(move |(event, _)| world.node_status(event.node).honest)
     }
 
     /// Returns the [claims](Self::claims) that report reaching the stage `wanted`, with their

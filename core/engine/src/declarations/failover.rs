@@ -66,12 +66,13 @@ impl Failover {
             Some(document) => document(nodes),
             None => (spec.decision?.run)(nodes, true)?,
         };
-        let without = Scenario::parse(&document).ok()?;
+        let fault_free = Scenario::parse(&document).ok()?;
         let crash = serde_json::json!({ "at_ms": self.crash_ms, "do": "crash", "node": 0 });
-        let mut with = without.clone();
-        with.script
-            .push(action_from_value(&crash, &without, "").ok()?);
-        Some([with, without])
+        let mut with_crash = fault_free.clone();
+        with_crash
+            .script
+            .push(action_from_value(&crash, &fault_free, "").ok()?);
+        Some([with_crash, fault_free])
     }
 
     /// Measures the cost in a cluster of `nodes` nodes. `finish` must run a scenario to its end.
@@ -86,21 +87,27 @@ impl Failover {
         nodes: u16,
         finish: impl Fn(&Scenario) -> Result<Box<dyn World>, E>,
     ) -> Result<Option<FailoverCost>, E> {
-        let Some([with, without]) = self.runs(spec, nodes) else {
+        let Some([with_crash, fault_free]) = self.runs(spec, nodes) else {
             return Ok(None);
         };
-        let both = until_response(&with, &finish)?.zip(until_response(&without, &finish)?);
-        let value = |name: &&'static str| Some((*name, with.settings.span(name)?));
-        Ok(
-            both.map(|((late, many, large), (soon, few, small))| FailoverCost {
-                bytes: large
-                    .zip(small)
-                    .map(|(large, small)| large.cast_signed() - small.cast_signed()),
-                time: late.since(soon),
-                messages: many.cast_signed() - few.cast_signed(),
+        let traffic =
+            until_response(&with_crash, &finish)?.zip(until_response(&fault_free, &finish)?);
+        let value = |name: &&'static str| Some((*name, with_crash.settings.span(name)?));
+        Ok(traffic.map(
+            |(
+                (crash_time, crash_messages, crash_bytes),
+                (base_time, base_messages, base_bytes),
+            )| FailoverCost {
+                bytes: crash_bytes
+                    .zip(base_bytes)
+                    .map(|(crash_bytes, base_bytes)| {
+                        crash_bytes.cast_signed() - base_bytes.cast_signed()
+                    }),
+                time: crash_time.since(base_time),
+                messages: crash_messages.cast_signed() - base_messages.cast_signed(),
                 timeouts: self.timeouts.iter().filter_map(value).collect(),
-            }),
-        )
+            },
+        ))
     }
 }
 

@@ -302,20 +302,20 @@ fn availability(world: &dyn World) -> Option<f64> {
             )
         })
     };
-    let first = waits().map(|(from, _)| from).min()?;
-    let last = waits().map(|(_, to)| to).max()?;
+    let period_start = waits().map(|(from, _)| from).min()?;
+    let period_end = waits().map(|(_, to)| to).max()?;
     let slow = || waits().filter(|(from, to)| to.saturating_sub(*from) > OUTAGE_THRESHOLD.0);
     // The outage is the union of the slow requests' intervals. Sorting the starts and the ends
     // separately does not change that union.
     let starts = ascending(slow().map(|(from, _)| from));
     let ends = ascending(slow().map(|(_, to)| to));
     let mut outage = 0;
-    let mut counted = first;
+    let mut counted_until = period_start;
     for (from, to) in starts.into_iter().zip(ends) {
-        outage += to - from.max(counted);
-        counted = to;
+        outage += to - from.max(counted_until);
+        counted_until = to;
     }
-    (last > first).then(|| 1.0 - outage as f64 / (last - first) as f64)
+    (period_end > period_start).then(|| 1.0 - outage as f64 / (period_end - period_start) as f64)
 }
 
 /// The default metrics of a system that serves clients.
@@ -334,24 +334,24 @@ pub const DEFAULTS: &[&Metric] = &[
 /// Returns the latency of each response accepted so far.
 pub fn response_times(world: &dyn World) -> impl Iterator<Item = Span> {
     let now = world.now();
-    issued_requests(world).filter_map(move |asked| {
-        let (at, _) = asked.response.filter(|(at, _)| *at <= now)?;
-        Some(at.since(asked.at))
+    issued_requests(world).filter_map(move |request| {
+        let (at, _) = request.response.filter(|(at, _)| *at <= now)?;
+        Some(at.since(request.at))
     })
 }
 
 /// Returns the latency of each response accepted so far, in ascending order.
 #[must_use]
 pub fn latencies(world: &dyn World) -> Vec<Span> {
-    let all = ascending(response_times(world).map(|took| took.0));
-    all.into_iter().map(Span).collect()
+    let sorted_micros = ascending(response_times(world).map(|latency| latency.0));
+    sorted_micros.into_iter().map(Span).collect()
 }
 
 /// Returns a percentile of the response latency, in milliseconds.
 fn percentile(world: &dyn World, per_cent: usize) -> Option<f64> {
-    let mut all: Vec<Span> = response_times(world).collect();
-    let place = rank_index(all.len(), per_cent);
-    (place < all.len()).then(|| all.select_nth_unstable(place).1.ms())
+    let mut times: Vec<Span> = response_times(world).collect();
+    let index = rank_index(times.len(), per_cent);
+    (index < times.len()).then(|| times.select_nth_unstable(index).1.ms())
 }
 
 /// Returns the nearest-rank percentile of sorted values, or `None` if there are none.

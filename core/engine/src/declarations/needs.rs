@@ -38,12 +38,14 @@ impl ScenarioInput {
     /// Returns whether this input matches the field `name` with the given value. `prefix` is the
     /// part of the path that names an action or `cast`, or is empty.
     pub(crate) fn is(self, prefix: &str, name: &str, value: &Value) -> bool {
+        // A path matches if it consists of the prefix and the name, optionally followed by
+        // `=value`.
         let is_meant = |path: &&str| {
-            let rest = path.strip_prefix(prefix);
-            match (rest.and_then(|rest| rest.strip_prefix(name)), value) {
+            let suffix = path.strip_prefix(prefix);
+            match (suffix.and_then(|suffix| suffix.strip_prefix(name)), value) {
                 // An argument that is a flag asks for nothing when it is off.
                 (Some(""), _) => prefix.is_empty() || *value != Value::Flag(false),
-                (Some(rest), Value::Name(chosen)) => rest.strip_prefix('=') == Some(chosen),
+                (Some(suffix), Value::Name(chosen)) => suffix.strip_prefix('=') == Some(chosen),
                 _ => false,
             }
         };
@@ -64,6 +66,8 @@ impl Parameter {
     /// Returns the condition that this choice parameter has one of `values`.
     #[must_use]
     pub const fn is(&self, values: &'static [&'static str]) -> Condition {
+        // Check each value against the parameter's choices. A `const fn` cannot use an iterator for
+        // this.
         let mut unchecked = values;
         while let [value, others @ ..] = unchecked {
             self.assert_choice(value);
@@ -236,10 +240,12 @@ impl Need {
                 "It is cut to {most}, the limit of this system.",
                 most = most(scenario)
             ),
-            any => {
-                let each = any.iter().map(|condition| condition.requirement(scenario));
+            conditions => {
+                let requirements = conditions
+                    .iter()
+                    .map(|condition| condition.requirement(scenario));
                 let either = |one, other| t!("{one} or {other}", one, other);
-                let needs = each.reduce(either).unwrap_or_default();
+                let needs = requirements.reduce(either).unwrap_or_default();
                 t!("No effect: it needs {needs}.", needs)
             }
         }

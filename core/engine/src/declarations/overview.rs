@@ -106,8 +106,9 @@ impl Brief {
     /// Returns the kinds of message that share this caption, as a bit mask.
     #[must_use]
     pub fn kinds(&self, spec: &Spec) -> u64 {
-        let all = registry::system(spec.name).briefs().iter();
-        all.filter(|other| self.is_like(other))
+        let briefs = registry::system(spec.name).briefs().iter();
+        briefs
+            .filter(|other| self.is_like(other))
             .fold(0, |mask, other| mask | spec.mask_of(&[other.name]))
     }
 }
@@ -205,6 +206,8 @@ impl Bound {
         if scenario.quorums().is_none() {
             return Self::by_formula(n, byzantine_count(scenario), factor, extra);
         }
+        // Count the servers that turn Byzantine at any time. Silent traitors are unavailable, but
+        // tell no lies.
         let servers = (0..scenario.servers()).map(NodeId);
         let behaviours = servers.filter_map(|server| scenario.behaviour_of(server, scenario.until));
         let mut faults =
@@ -238,9 +241,10 @@ impl Bound {
 
     /// Adjusts the bound for the voters that are down or unreachable.
     fn by_voters(self, roll: &VoterRoll) -> Self {
-        let left = roll.answering() as u32;
+        let answering = roll.answering() as u32;
         let quorum = roll.needed as u32;
-        let present = left + roll.count(Presence::Traitor) as u32;
+        let present = answering + roll.count(Presence::Traitor) as u32;
+        // The bound stays as it is while no voter is down or unreachable.
         if present == roll.members.len() as u32 {
             return self;
         }
@@ -250,8 +254,8 @@ impl Bound {
                 .map(|threshold| threshold.min(present.saturating_sub(quorum))),
             holds: !roll.is_short(),
             description: match self.threshold {
-                _ if roll.is_short() => too_few(left, quorum),
-                Some(_) => enough(left, quorum),
+                _ if roll.is_short() => too_few(answering, quorum),
+                Some(_) => enough(answering, quorum),
                 None => self.description,
             },
             ..self
@@ -260,23 +264,23 @@ impl Bound {
 
     /// Adjusts the bound in a system without quorums, where every faulty node counts towards f.
     fn by_faulty_nodes(self, world: &dyn World) -> Self {
-        let Some(most) = self.threshold.filter(|_| self.setting == "byzantine") else {
+        let Some(tolerated) = self.threshold.filter(|_| self.setting == "byzantine") else {
             return self;
         };
         let faults = FaultAssumptions::of(world);
         let spec = world.scenario().spec;
         let f = faults.byzantine + faults.down;
-        let others = faults.down;
-        if others == 0 {
+        let down = faults.down;
+        if down == 0 {
             return self;
         }
         // Also ask the main property, since the algorithm may be configured for fewer faults than n
         // allows.
-        let main = spec.properties.first().filter(|_| !spec.is_programmable());
-        let holds =
-            f <= most && main.is_none_or(|property| faults.guarantee(property).is_guaranteed());
+        let main_property = spec.properties.first().filter(|_| !spec.is_programmable());
+        let holds = f <= tolerated
+            && main_property.is_none_or(|property| faults.guarantee(property).is_guaranteed());
         Self {
-            threshold: Some(most.saturating_sub(others)),
+            threshold: Some(tolerated.saturating_sub(down)),
             holds,
             description: if holds {
                 t!("{f:# faulty node is|# faulty nodes are} tolerated.", f)
@@ -291,14 +295,14 @@ impl Bound {
     /// same conclusion.
     fn by_quorums(self, faults: &FaultAssumptions) -> Self {
         let Quorums { n, quorum, .. } = faults.quorums;
-        let left = faults.available;
+        let available = faults.available;
         let holds = faults.progress() == LivenessExpectation::Guaranteed;
         let description = if holds == self.holds {
             self.description
         } else if holds {
-            enough(left, quorum)
+            enough(available, quorum)
         } else if faults.safe() {
-            too_few(left, quorum)
+            too_few(available, quorum)
         } else {
             t!(
                 "Two quorums of {quorum} out of {n} need not share a correct node.",
@@ -315,7 +319,7 @@ impl Bound {
 
     /// Evaluates the formula n ≥ `factor` · f + `extra`.
     fn by_formula(n: u32, f: u32, factor: u32, extra: u32) -> Self {
-        let max = n.saturating_sub(extra) / factor;
+        let tolerated = n.saturating_sub(extra) / factor;
         let needed = factor * f + extra;
         let formula = match factor {
             1 => format!("n ≥ f + {extra}"),
@@ -326,7 +330,7 @@ impl Bound {
                 "{formula} holds: n = {n} tolerates {most:# traitor|# traitors}.",
                 formula,
                 n,
-                most = max
+                most = tolerated
             )
         } else {
             t!(
@@ -338,7 +342,7 @@ impl Bound {
         };
         Self {
             setting: "byzantine",
-            threshold: Some(max),
+            threshold: Some(tolerated),
             holds: n >= needed,
             description,
         }
@@ -391,7 +395,8 @@ fn too_few(left: u32, quorum: u32) -> String {
 /// Returns how many servers are Byzantine from the start.
 #[must_use]
 pub fn byzantine_count(scenario: &Scenario) -> u32 {
-    let all = scenario.byzantine_by(Time::ZERO);
-    all.filter(|node| !scenario.membership.is_client(*node))
+    let traitors = scenario.byzantine_by(Time::ZERO);
+    traitors
+        .filter(|node| !scenario.membership.is_client(*node))
         .count() as u32
 }

@@ -109,6 +109,7 @@ impl PresetPoint {
         step.nodes.extend(self.nodes.iter().copied().map(NodeId));
         let is_named = |node: NodeId| self.nodes.is_empty() || self.nodes.contains(&node.0);
         let kinds = world.scenario().spec.kinds;
+        // Add the messages of the named kind that are in flight between the named nodes.
         world.in_flight(&mut |flight| {
             let transit = flight.transit;
             let is_of_kind = self.messages == Some(kinds[usize::from(transit.kind)].name);

@@ -89,11 +89,11 @@ impl<T: Copy> Declared<T> {
     }
 
     const fn with(mut self, note: Note) -> Self {
-        let mut free = 0;
-        while self.notes[free].is_some() {
-            free += 1;
+        let mut free_index = 0;
+        while self.notes[free_index].is_some() {
+            free_index += 1;
         }
-        self.notes[free] = Some(note);
+        self.notes[free_index] = Some(note);
         self
     }
 
@@ -145,11 +145,11 @@ impl<T: Copy> Declared<T> {
     /// # Panics
     /// Panics at compile time if the preceding call did not add a caption.
     pub const fn reason(mut self, reason: &'static str) -> Self {
-        let mut last = MAX_NOTES - 1;
-        while last > 0 && self.notes[last].is_none() {
-            last -= 1;
+        let mut last_note = MAX_NOTES - 1;
+        while last_note > 0 && self.notes[last_note].is_none() {
+            last_note -= 1;
         }
-        let Some(Note::Brief(brief)) = &mut self.notes[last] else {
+        let Some(Note::Brief(brief)) = &mut self.notes[last_note] else {
             panic!("a reason follows a caption");
         };
         brief.reason = reason;

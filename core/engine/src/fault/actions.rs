@@ -55,17 +55,19 @@ pub fn find(name: &str) -> Option<&'static Fault> {
 
 /// Returns [`ALL`], followed by the system-specific actions of the loaded systems.
 pub fn known() -> impl Iterator<Item = &'static Fault> {
-    let own = registry::known().into_iter();
-    let own = own.flat_map(|spec| spec.actions);
-    ALL.iter().chain(own).copied()
+    let system_actions = registry::known().into_iter();
+    let system_actions = system_actions.flat_map(|spec| spec.actions);
+    ALL.iter().chain(system_actions).copied()
 }
 
 /// Returns the names of [`ALL`] and of all system-specific actions, including those of systems that
 /// are not loaded yet.
 pub fn names() -> impl Iterator<Item = &'static str> {
     let systems = registry::listed_names().iter();
-    let own = systems.flat_map(|name| registry::system(name).action_names());
-    ALL.iter().map(|fault| fault.name).chain(own.copied())
+    let system_names = systems.flat_map(|name| registry::system(name).action_names());
+    ALL.iter()
+        .map(|fault| fault.name)
+        .chain(system_names.copied())
 }
 
 /// Returns the actions that a system accepts, in menu order, with its own actions first.
@@ -170,10 +172,10 @@ const SEQUENCE: Parameter = Parameter::optional(
 /// Returns the message pattern given by [`SENDER`], [`KIND`], [`VIEW`] and [`SEQUENCE`].
 fn message_pattern(scope: &Scope<'_>) -> MessagePattern {
     let number = |name| scope.args.number(name).map(i64::unsigned_abs);
-    let named = !scope.args.names("kinds").is_empty();
+    let has_kinds = !scope.args.names("kinds").is_empty();
     MessagePattern {
         from: scope.args.node("from"),
-        kinds: named.then(|| scope.kind_mask("kinds")),
+        kinds: has_kinds.then(|| scope.kind_mask("kinds")),
         view: number("view").map(|view| view as u32),
         sequence: number("sequence"),
     }

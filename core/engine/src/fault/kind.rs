@@ -63,8 +63,8 @@ impl FaultInjection {
         self.at == POSTPONED
     }
 
-    /// Returns whether the action makes random draws. Such draws depend on the action's index in
-    /// the script.
+    /// Returns whether the action makes random choices. Such choices depend on the action's index
+    /// in the script.
     #[must_use]
     pub fn is_random(&self) -> bool {
         let share = self.args.number("per_mille");
@@ -85,7 +85,7 @@ impl FaultInjection {
 impl Scenario {
     /// Returns a copy of the scenario in which no fault or repair begins after `now`.
     ///
-    /// Later actions are moved past every time limit rather than removed, because the draws of a
+    /// Later actions are moved past every time limit rather than removed, because the choices of a
     /// random fault depend on its index in the script.
     #[must_use]
     pub fn without_faults_after(&self, now: Time) -> Self {
@@ -97,6 +97,7 @@ impl Scenario {
             if action.at > now {
                 action.at = POSTPONED;
             }
+            // The end of a fault is a repair too, so an end after `now` is removed.
             action.until.take_if(|end| *end > now);
         }
         changed

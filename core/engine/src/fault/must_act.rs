@@ -31,8 +31,9 @@ impl FaultInjection {
     /// it since.
     pub(crate) fn names(&self, reference: NodeReference) -> bool {
         let arguments = self.args.0.iter().chain(&self.written.references.0);
-        let all = arguments.flat_map(|(_, value)| lists(value));
-        (all.flatten()).any(|node| NodeArgument::decode(*node).reference() == Some(reference))
+        let node_lists = arguments.flat_map(|(_, value)| lists(value));
+        (node_lists.flatten())
+            .any(|node| NodeArgument::decode(*node).reference() == Some(reference))
     }
 
     /// Returns the start time that the scenario document gives, even if the action has waited in a
@@ -41,7 +42,7 @@ impl FaultInjection {
     pub fn written_at(&self) -> Time {
         match self.written.starts {
             // If the start was edited after the wait, the edited time is the written one.
-            Some((written, real)) if real == self.at => written,
+            Some((written, actual)) if actual == self.at => written,
             _ => self.at,
         }
     }
@@ -59,6 +60,7 @@ impl FaultInjection {
     /// Moves the start of the action to `at`, and its end by the same amount.
     pub(super) fn move_to(&mut self, at: Time) {
         if at != self.at {
+            // The action lasts at least one microsecond.
             self.until = (self.until).map(|end| at + end.since(self.at).max(Span(1)));
             self.at = at;
         }

@@ -52,8 +52,9 @@ impl NodeReference {
     /// Returns the reference that a node number stands for, or `None` for a real node.
     #[must_use]
     pub fn of(node: NodeId) -> Option<Self> {
-        let plain = Self::ALL.get(usize::from(u16::MAX - node.0)).copied();
-        plain.or_else(|| follower_index(node).map(|_| Self::Follower))
+        // The placeholders count down from the highest node number, in the order of `ALL`.
+        let reference = Self::ALL.get(usize::from(u16::MAX - node.0)).copied();
+        reference.or_else(|| follower_index(node).map(|_| Self::Follower))
     }
 
     /// Returns the translated name of this reference for use in a sentence, such as "the leader".

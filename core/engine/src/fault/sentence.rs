@@ -56,6 +56,7 @@ pub fn sentence(
 /// Returns the template for a lie that is still to come. When such an action begins, its node only
 /// becomes Byzantine, and may send the message much later.
 fn planned_lie(action: &FaultInjection) -> Option<&'static str> {
+    // Only an action that makes a node lie has such a template.
     action.liar()?;
     Some(match action.args.name("choice")? {
         "genuine" => return None,
@@ -95,6 +96,8 @@ fn fields<'a>(
 ) -> Fields<'a> {
     let spec = scenario.spec;
     let args = &action.args;
+    // An argument that is not a parameter of the fault belongs to the Byzantine behaviour, and is
+    // listed in `{settings}`.
     let known = |name: &str| {
         action
             .fault
@@ -123,22 +126,25 @@ fn fields<'a>(
         // Add the default key. An explicit key was added earlier and takes precedence.
         fields = fields.text("key", key_name(0));
     }
+    // Describe the message that the action refers to. Its kind comes from the action, or else from
+    // the message that was sent.
     let named = |name: &&'static str| spec.kinds.iter().find(|kind| kind.name == *name);
     let kind = args.names("kinds").first().and_then(named);
-    let found = sending.map(|sending| (sending.from, sending.kind, sending.label));
-    let kind = kind.or_else(|| spec.kinds.get(usize::from(found?.1)));
-    if let Some((from, ..)) = found {
+    let sent = sending.map(|sending| (sending.from, sending.kind, sending.label));
+    let kind = kind.or_else(|| spec.kinds.get(usize::from(sent?.1)));
+    if let Some((from, ..)) = sent {
         fields = fields.node("from", from);
     }
-    let label = found
+    let label = sent
         .map(|(.., label)| label)
         .or_else(|| message_label(action));
     let about = kind
         .zip(label)
         .map(|(kind, label)| about(scenario, kind, label));
     let about = about.filter(|about| !about.is_empty());
-    let settings = Some(list(&settings)).filter(|all| !all.is_empty());
+    let settings = Some(list(&settings)).filter(|text| !text.is_empty());
     let fields = fields.maybe("about", about).maybe("settings", settings);
+    // A message whose kind is known is named by that kind, instead of by its number.
     match kind {
         Some(kind) if kind.one == kind.name => fields.without("message").text("kind", kind.title),
         Some(kind) => fields.without("message").text("kind", kind.one),
@@ -150,25 +156,27 @@ fn fields<'a>(
 /// in `the leader (server 4)`.
 fn describe_references(written: &Value, bound: Option<&Value>, scenario: &Scenario) -> Arg {
     let bound = bound.filter(|bound| *bound != written).map(lists);
-    let group = |(place, entries): (usize, &[NodeId])| {
+    let group = |(group_index, entries): (usize, &[NodeId])| {
         let references = entries
             .iter()
             .filter_map(|node| NodeArgument::decode(*node).reference());
         let mut phrases: Vec<String> = references
             .map(|reference| reference.phrase(scenario.spec).into())
             .collect();
-        let bound = bound.as_ref().map(|groups| groups[place]);
-        let mut numbered = bound.unwrap_or(entries).to_vec();
-        numbered
+        let bound = bound.as_ref().map(|groups| groups[group_index]);
+        // Separate the nodes that the script gave by number from those to which the references were
+        // resolved.
+        let mut literal_nodes = bound.unwrap_or(entries).to_vec();
+        literal_nodes
             .retain(|node| NodeArgument::decode(*node).fixed().is_some() && entries.contains(node));
-        let mut meant = bound.unwrap_or_default().to_vec();
-        meant.retain(|node| !numbered.contains(node));
-        if !meant.is_empty() {
-            let nodes = names(&meant, &scenario.membership);
+        let mut resolved_nodes = bound.unwrap_or_default().to_vec();
+        resolved_nodes.retain(|node| !literal_nodes.contains(node));
+        if !resolved_nodes.is_empty() {
+            let nodes = names(&resolved_nodes, &scenario.membership);
             phrases = vec![format!("{} ({nodes})", list(&phrases))];
         }
-        if !numbered.is_empty() {
-            phrases.push(names(&numbered, &scenario.membership));
+        if !literal_nodes.is_empty() {
+            phrases.push(names(&literal_nodes, &scenario.membership));
         }
         if phrases.is_empty() {
             t!("no node").into()
@@ -218,6 +226,7 @@ fn arg(parameter: &str, value: &Value, scenario: &Scenario) -> Option<Arg> {
         Value::Nodes(nodes) => Arg::Nodes(nodes.clone()),
         Value::Groups(groups) => Arg::Sides(groups.clone()),
         Value::Span(span) => Arg::Text(span.to_string()),
+        // Thousandths and millionths are both shown as percentages.
         Value::Number(number) => match parameter {
             "per_mille" => Arg::Text(percent(*number as f64 / 10.0)),
             "ppm" => Arg::Text(percent(number.unsigned_abs() as f64 / 1e4)),
@@ -254,6 +263,7 @@ fn arg(parameter: &str, value: &Value, scenario: &Scenario) -> Option<Arg> {
 /// Returns the label of a setting's value, or its identifier in plain words if it has no label.
 fn choice(spec: &Spec, parameter: &str, name: &str) -> String {
     let label = spec.choice_label(parameter, name);
+    // A label that is just the capitalized name means that the value has no label of its own.
     if label == capital(t(name)) {
         phrase(spec, name).map_or_else(|| plain(name), Into::into)
     } else {
@@ -280,7 +290,7 @@ fn describe_setting(action: &FaultInjection, name: &str, arg: &Arg, scenario: &S
     };
     // Try the phrase for this behaviour first, since two behaviours may use one name with different
     // units.
-    let own_name = format!(
+    let qualified_name = format!(
         "{}.{name}",
         action.args.name("behaviour").unwrap_or_default()
     );
@@ -292,7 +302,7 @@ fn describe_setting(action: &FaultInjection, name: &str, arg: &Arg, scenario: &S
         "per_mille" => t!("fraction {value}", value),
         "delay_ms" => t!("delay {value}", value),
         "after_ms" => t!("after {value}", value),
-        _ => match phrase(scenario.spec, &own_name).or_else(|| phrase(scenario.spec, name)) {
+        _ => match phrase(scenario.spec, &qualified_name).or_else(|| phrase(scenario.spec, name)) {
             Some(phrase) => t(phrase).replace("{value}", &value),
             None => format!("{} {value}", plain(name)),
         },
@@ -302,12 +312,12 @@ fn describe_setting(action: &FaultInjection, name: &str, arg: &Arg, scenario: &S
 /// Lowercases a title's first letter, for use within a sentence. Only Latin-1 letters are handled.
 pub(super) fn lower(title: &str) -> String {
     let mut letters = title.chars();
-    let first = letters.next().map(|letter| match letter {
+    let first_letter = letters.next().map(|letter| match letter {
         // In Latin-1, a lowercase letter is 32 code points after its capital.
         'À'..='Ö' | 'Ø'..='Þ' => char::from(letter as u8 + 32),
         _ => letter.to_ascii_lowercase(),
     });
-    first.into_iter().chain(letters).collect()
+    first_letter.into_iter().chain(letters).collect()
 }
 
 /// Turns an identifier from a scenario into words. Identifiers that appear in sentences are listed

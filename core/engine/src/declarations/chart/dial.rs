@@ -18,6 +18,7 @@ impl OffsetDial {
     /// `max`, and goes no further.
     #[must_use]
     pub fn turn(value: f64, max: f64) -> f64 {
+        // The tiny lower bound avoids a division by zero.
         (value / max.max(1e-9)).clamp(-1.0, 1.0) / 2.0
     }
 }

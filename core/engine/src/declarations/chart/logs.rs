@@ -37,14 +37,18 @@ impl Logs {
     /// Describes the cell at a row and column.
     pub(super) fn read(&self, row: usize, column: usize) -> Option<String> {
         let (head, log) = self.rows.get(row)?;
-        let place = self.first + column as u64;
+        let log_index = self.first + column as u64;
         let record = log.records.get(column)?.as_ref();
-        let is = match record {
+        let content = match record {
             // Not a system: the snapshot that has replaced a part of the log.
-            None if place <= log.snapshot_index => t!("snapshot").into(),
+            None if log_index <= log.snapshot_index => t!("snapshot").into(),
             None => t!("nothing").into(),
-            some => self.describe(some),
+            record_present => self.describe(record_present),
         };
-        Some(format!("{}, {} {place}: {is}", head.name, t(self.of.0)))
+        Some(format!(
+            "{}, {} {log_index}: {content}",
+            head.name,
+            t(self.of.0)
+        ))
     }
 }

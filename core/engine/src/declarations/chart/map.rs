@@ -61,6 +61,7 @@ impl Map {
 #[must_use]
 pub fn round(turn: f64, radius: f64) -> (f64, f64) {
     let angle = turn * std::f64::consts::TAU;
+    // The circle has its centre in the middle of the unit square, and y grows downwards.
     (
         0.5 + 0.5 * radius * libm::sin(angle),
         0.5 - 0.5 * radius * libm::cos(angle),
@@ -95,9 +96,10 @@ pub fn places(names: &[String]) -> Vec<(f64, f64)> {
     let known = |name: &String| {
         let place =
             Spot::coordinates(name).map(|degrees| (f64::from(degrees.0), f64::from(degrees.1)));
+        // The map spans 290 degrees eastwards from 130° W, and 96 degrees southwards from 58° N.
         place.map(|(east, north)| ((east + 130.0) / 290.0, (58.0 - north) / 96.0))
     };
-    let all: Option<Vec<(f64, f64)>> = names.iter().map(known).collect();
+    let on_map: Option<Vec<(f64, f64)>> = names.iter().map(known).collect();
     let turn = |place: usize| round(place as f64 / names.len() as f64, 1.0);
-    all.unwrap_or_else(|| (0..names.len()).map(turn).collect())
+    on_map.unwrap_or_else(|| (0..names.len()).map(turn).collect())
 }

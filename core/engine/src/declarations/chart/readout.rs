@@ -44,8 +44,8 @@ impl Curves {
     #[must_use]
     pub fn nearest_run(&self, fraction: f64) -> Option<f64> {
         let distance = |x: &f64| (x - self.extent().0 * fraction).abs();
-        let all = self.runs()?.iter().map(|(x, _)| *x);
-        all.min_by(|one, other| distance(one).total_cmp(&distance(other)))
+        let positions = self.runs()?.iter().map(|(x, _)| *x);
+        positions.min_by(|one, other| distance(one).total_cmp(&distance(other)))
     }
 
     /// Returns the maxima of the x and y axes, both of which start at zero.
@@ -55,6 +55,7 @@ impl Curves {
         let max = points.fold((0.0_f64, 0.0_f64), |(x, y), point| {
             (x.max(point.0), y.max(point.1))
         });
+        // An axis without a positive value extends to 1.
         let ahead = |max: f64| if max > 0.0 { max } else { 1.0 };
         (ahead(max.0), ahead(max.1))
     }
@@ -66,7 +67,7 @@ impl Plot {
     pub fn places(&self) -> (usize, usize) {
         /// The number of steps along a continuous axis.
         const STEPS: usize = 40;
-        let (across, down) = match &self.shape {
+        let (columns, rows) = match &self.shape {
             ChartShape::Curves(curves) => {
                 let longest = curves.curves.iter().map(|curve| curve.points.len()).max();
                 (longest.unwrap_or(1), 1)
@@ -79,7 +80,7 @@ impl Plot {
             ChartShape::Dials(dials) => (dials.len(), 1),
             ChartShape::Logs(logs) => (logs.count, logs.rows.len()),
         };
-        (across.max(1), down.max(1))
+        (columns.max(1), rows.max(1))
     }
 
     /// Returns the readout at a position, given as fractions of the width and height.
@@ -108,10 +109,10 @@ impl Plot {
     }
 }
 
-/// Returns the element at the fraction `part` of a slice's length.
-fn at<T>(all: &[T], part: f64) -> Option<&T> {
-    let place = (part.clamp(0.0, 1.0) * all.len() as f64) as usize;
-    all.get(place).or(all.last())
+/// Returns the element at the given fraction of a slice's length.
+fn at<T>(items: &[T], fraction: f64) -> Option<&T> {
+    let index = (fraction.clamp(0.0, 1.0) * items.len() as f64) as usize;
+    items.get(index).or(items.last())
 }
 
 fn with_unit(unit: Unit, value: f64) -> String {
@@ -132,11 +133,12 @@ fn header_label(head: &Head) -> String {
 /// Returns the readout of all curves at the fraction `x` of the width. Each curve contributes its
 /// last point at or before that position.
 fn of_curves(curves: &Curves, x: f64) -> String {
-    let place = curves.nearest_run(x).unwrap_or(curves.extent().0 * x);
+    let position = curves.nearest_run(x).unwrap_or(curves.extent().0 * x);
     let values = curves.curves.iter().filter_map(|curve| {
-        let next = curve.points.partition_point(|point| point.0 <= place);
-        let point = curve.points.get(next.checked_sub(1)?)?;
-        if curves.marked_run() == Some(curve) && point.0 < place {
+        let points_so_far = curve.points.partition_point(|point| point.0 <= position);
+        let point = curve.points.get(points_so_far.checked_sub(1)?)?;
+        // The point of the marked run applies only at the mark itself.
+        if curves.marked_run() == Some(curve) && point.0 < position {
             return None;
         }
         Some(format!(
@@ -146,8 +148,8 @@ fn of_curves(curves: &Curves, x: f64) -> String {
         ))
     });
     let values: Vec<String> = values.collect();
-    let place = with_unit(curves.x.unit, place);
-    format!("{} {place}: {}", t(curves.x.title), values.join(", "))
+    let position = with_unit(curves.x.unit, position);
+    format!("{} {position}: {}", t(curves.x.title), values.join(", "))
 }
 
 fn of_bars(bars: &Bars, y: f64) -> Option<String> {
@@ -163,12 +165,12 @@ fn of_matrix(matrix: &Matrix, (x, y): (f64, f64)) -> Option<String> {
     let (row, states) = at(&matrix.rows, y)?;
     let column = at(&matrix.columns, x)?;
     let state = at(states, x).copied().flatten();
-    let is = match state {
+    let state_name = match state {
         Some(state) => t(matrix.states[usize::from(state)].name),
         None => t!("nothing"),
     };
     Some(format!(
-        "{}, {} {}: {is}",
+        "{}, {} {}: {state_name}",
         header_label(row),
         t(matrix.of.1),
         header_label(column)
@@ -179,10 +181,10 @@ fn of_matrix(matrix: &Matrix, (x, y): (f64, f64)) -> Option<String> {
 fn of_lanes(lanes: &Lanes, (x, y): (f64, f64)) -> Option<String> {
     let (head, pieces) = at(&lanes.rows, y)?;
     let instant = Time((lanes.until.0 as f64 * x) as u64);
-    let here = pieces
+    let covering = pieces
         .iter()
         .filter(|piece| piece.from <= instant && instant < piece.to);
-    let here: Vec<String> = here
+    let covering: Vec<String> = covering
         .map(|piece| {
             let state = t(lanes.states[usize::from(piece.state)].name);
             let Piece { name, from, to, .. } = piece;
@@ -195,10 +197,10 @@ fn of_lanes(lanes: &Lanes, (x, y): (f64, f64)) -> Option<String> {
             }
         })
         .collect();
-    let what = if here.is_empty() {
+    let what = if covering.is_empty() {
         t!("nothing").into()
     } else {
-        here.join("; ")
+        covering.join("; ")
     };
     Some(t!(
         "{who} at {instant}: {what}",

@@ -41,11 +41,12 @@ fn titled(title: &str, unit: Unit) -> String {
 /// Builds a table with one row for each x value at which any curve has a point.
 fn of_curves(curves: &Curves) -> ChartTable {
     let lines = &curves.curves;
-    let mut places: Vec<f64> = Vec::new();
+    // Collect the distinct x values in ascending order.
+    let mut x_values: Vec<f64> = Vec::new();
     for (x, _) in lines.iter().flat_map(|curve| &curve.points) {
-        let place = places.partition_point(|other| other < x);
-        if places.get(place) != Some(x) {
-            places.insert(place, *x);
+        let index = x_values.partition_point(|other| other < x);
+        if x_values.get(index) != Some(x) {
+            x_values.insert(index, *x);
         }
     }
     let mut head = vec![titled(curves.x.title, curves.x.unit)];
@@ -56,14 +57,14 @@ fn of_curves(curves: &Curves) -> ChartTable {
     );
     let row = |x: &f64| {
         let values = lines.iter().map(|curve| {
-            let found = curve.points.iter().find(|point| point.0 == *x);
-            found.map_or_else(String::new, |point| curves.y.unit.shown(point.1))
+            let point_at_x = curve.points.iter().find(|point| point.0 == *x);
+            point_at_x.map_or_else(String::new, |point| curves.y.unit.shown(point.1))
         });
-        let first = curves.x.unit.shown(*x);
-        std::iter::once(first).chain(values).collect()
+        let x_cell = curves.x.unit.shown(*x);
+        std::iter::once(x_cell).chain(values).collect()
     };
     ChartTable {
-        rows: places.iter().map(row).collect(),
+        rows: x_values.iter().map(row).collect(),
         head,
     }
 }
@@ -93,16 +94,16 @@ fn of_matrix(matrix: &Matrix) -> ChartTable {
         Some(state) => t(matrix.states[usize::from(*state)].name).to_owned(),
         None => String::new(),
     };
-    let noted = matrix.rows.iter().any(|(head, _)| !head.note.is_empty());
+    let has_notes = matrix.rows.iter().any(|(head, _)| !head.note.is_empty());
     let rows = matrix.rows.iter().map(|(head, states)| {
-        let note = noted.then(|| t(&head.note).to_owned());
+        let note = has_notes.then(|| t(&head.note).to_owned());
         let states = states.iter().map(state).chain(note);
         std::iter::once(head.name.clone()).chain(states).collect()
     });
     ChartTable {
         head: std::iter::once(t(matrix.of.0).to_owned())
             .chain(columns)
-            .chain(noted.then(|| t!("note").to_owned()))
+            .chain(has_notes.then(|| t!("note").to_owned()))
             .collect(),
         rows: rows.collect(),
     }
@@ -152,7 +153,7 @@ fn of_logs(logs: &Logs) -> ChartTable {
     });
     ChartTable {
         head: std::iter::once(String::new())
-            .chain(columns.map(|place| format!("{} {place}", t(logs.of.0))))
+            .chain(columns.map(|index| format!("{} {index}", t(logs.of.0))))
             .chain(known.map(String::from))
             .collect(),
         rows: rows.collect(),
@@ -176,18 +177,18 @@ fn of_dials(dials: &[OffsetDial]) -> ChartTable {
 
 /// Builds a table with one row for each vertex, starting from the root.
 fn of_tree(tree: &Tree) -> ChartTable {
-    let branches = tree.rows.iter().flatten().map(|branch| {
-        let state = tree.keys.get(usize::from(branch.state));
+    let vertices = tree.rows.iter().flatten().map(|vertex| {
+        let state = tree.keys.get(usize::from(vertex.state));
         let state = state.map_or("", |state| t(state.name));
         vec![
-            branch.name.0.clone(),
+            vertex.name.0.clone(),
             state.into(),
-            branch.description.clone(),
+            vertex.description.clone(),
         ]
     });
     ChartTable {
         head: [t!("what"), t!("how"), t!("more")].map(String::from).into(),
-        rows: branches.collect(),
+        rows: vertices.collect(),
     }
 }
 

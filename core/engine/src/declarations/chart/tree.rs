@@ -41,10 +41,10 @@ pub struct Vertex {
 impl Tree {
     /// Returns the vertex at a position, given as fractions of the width and height.
     pub(super) fn read(&self, (x, y): (f64, f64)) -> Option<&Vertex> {
-        let place = (y.clamp(0.0, 1.0) * self.rows.len() as f64) as usize;
-        let row = self.rows.get(place).or(self.rows.last())?;
-        let after = row.partition_point(|branch| branch.at.0 <= x);
-        row.get(after.saturating_sub(1))
+        let row_index = (y.clamp(0.0, 1.0) * self.rows.len() as f64) as usize;
+        let row = self.rows.get(row_index).or(self.rows.last())?;
+        let starting_before = row.partition_point(|vertex| vertex.at.0 <= x);
+        row.get(starting_before.saturating_sub(1))
     }
 
     /// Returns the largest number of vertices in any row.

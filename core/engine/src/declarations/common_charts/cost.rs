@@ -46,21 +46,25 @@ const STYLES: [Look; 6] = [
 /// A system that belongs to a family is compared only with that family. In the chart of any other
 /// system, the members of a family share one style.
 fn compared_systems(scenario: &Scenario) -> Vec<(&'static Spec, Look)> {
-    let own = family(scenario.spec.name);
+    let own_family = family(scenario.spec.name);
     let mut styles = STYLES.into_iter().skip(1);
-    let mut all = vec![(scenario.spec, STYLES[0])];
+    let mut systems = vec![(scenario.spec, STYLES[0])];
     for spec in registry::known() {
-        let is_wanted = own.is_empty() || own.contains(&spec.name);
+        let is_wanted = own_family.is_empty() || own_family.contains(&spec.name);
         if !is_wanted || spec.decision.is_none() || spec.name == scenario.spec.name {
             continue;
         }
+        // Reuse the style of a relative that is already listed, or else take the next style. A
+        // system is left out if no style remains.
         let relatives = family(spec.name);
-        let mut earlier = all.iter().filter(|_| own.is_empty());
-        let shared = earlier.find(|(other, _)| relatives.contains(&other.name));
-        let look = shared.map(|(_, look)| *look).or_else(|| styles.next());
-        all.extend(look.map(|look| (spec, look)));
+        let mut earlier = systems.iter().filter(|_| own_family.is_empty());
+        let listed_relative = earlier.find(|(other, _)| relatives.contains(&other.name));
+        let look = listed_relative
+            .map(|(_, look)| *look)
+            .or_else(|| styles.next());
+        systems.extend(look.map(|look| (spec, look)));
     }
-    all
+    systems
 }
 
 /// Returns two runs for each system and size: one with a decision, and a baseline without.
@@ -83,11 +87,12 @@ fn plot(scenario: &Scenario, runs: &[Scenario], measurements: &[f64]) -> Plot {
         let Some(decision) = spec.decision else {
             continue;
         };
+        // The runs come in pairs. Subtracting the baseline leaves the messages of one decision.
         let pairs = runs.chunks(2).zip(measurements.chunks(2));
-        let own =
+        let system_pairs =
             pairs.filter(|(runs, measurements)| runs[0].spec == spec && measurements.len() == 2);
         let nodes = |run: &Scenario| run.membership.peers().len() as u16;
-        let counted = own.map(|(runs, measurements)| {
+        let measured = system_pairs.map(|(runs, measurements)| {
             (nodes(&runs[0]).into(), measurements[0] - measurements[1])
         });
         let theory = runs.iter().filter(|run| run.spec == spec).step_by(2);
@@ -104,7 +109,7 @@ fn plot(scenario: &Scenario, runs: &[Scenario], measurements: &[f64]) -> Plot {
         if curves.iter().all(|curve| curve.key.style != style) {
             formulas.push(format!("{}: {}", spec.name, t(decision.formula)));
         }
-        curves.push(curve(Stroke::Joined, counted.collect()));
+        curves.push(curve(Stroke::Joined, measured.collect()));
         curves.push(curve(Stroke::Theory, theory.collect()));
     }
     Plot {

@@ -45,34 +45,36 @@ pub fn plot(world: &dyn World, converged: bool) -> Plot {
         Model::Eventual if !converged => (model, Conformance::NotYet),
         _ => (model, check(&history, model)),
     });
-    let shown = counterexample(&verdicts);
-    let says = caption(&history, &verdicts, shown.as_deref());
+    let evidence = counterexample(&verdicts);
+    let caption_text = caption(&history, &verdicts, evidence.as_deref());
+    // Draw the counterexample, or the whole history if there is none. The lanes are kept sorted by
+    // client.
     let all = || (0..history.len()).collect();
     let mut rows: Vec<(Head, Vec<Piece>)> = Vec::new();
-    for place in shown.unwrap_or_else(all) {
-        let one = &history[place];
-        let row = rows.partition_point(|(head, _)| head.node < Some(one.client));
+    for index in evidence.unwrap_or_else(all) {
+        let operation = &history[index];
+        let row = rows.partition_point(|(head, _)| head.node < Some(operation.client));
         if rows
             .get(row)
-            .is_none_or(|(head, _)| head.node != Some(one.client))
+            .is_none_or(|(head, _)| head.node != Some(operation.client))
         {
             let head = Head {
-                name: world.scenario().membership.short(one.client),
-                node: Some(one.client),
+                name: world.scenario().membership.short(operation.client),
+                node: Some(operation.client),
                 ..Head::default()
             };
             rows.insert(row, (head, Vec::new()));
         }
         rows[row].1.push(Piece {
-            from: one.called,
-            to: one.returned.unwrap_or(world.now()),
-            state: if one.writes { WRITES } else { READS },
-            name: label(world, &history, one),
-            ticks: response_times(world, one),
+            from: operation.called,
+            to: operation.returned.unwrap_or(world.now()),
+            state: if operation.writes { WRITES } else { READS },
+            name: label(world, &history, operation),
+            ticks: response_times(world, operation),
         });
     }
     Plot {
-        caption: says,
+        caption: caption_text,
         shape: ChartShape::Lanes(Lanes {
             until: world.now(),
             states: STATES,
@@ -93,22 +95,27 @@ fn counterexample(verdicts: &[(Model, Conformance)]) -> Option<Vec<usize>> {
 }
 
 /// Returns a short label that says what an operation wrote or read.
-fn label(world: &dyn World, history: &[Operation], one: &Operation) -> String {
+fn label(world: &dyn World, history: &[Operation], operation: &Operation) -> String {
     let names = Operations::of(world);
-    let op = names.name(Op::plain(one.client, one.number, !one.writes));
-    if one.writes {
+    let op = names.name(Op::plain(
+        operation.client,
+        operation.number,
+        !operation.writes,
+    ));
+    if operation.writes {
         return op;
     }
-    if one.returned.is_none() {
-        let requests = &world.event_log().requests[one.client.index()];
-        let request = requests.get((one.number as usize).wrapping_sub(1));
+    if operation.returned.is_none() {
+        let requests = &world.event_log().requests[operation.client.index()];
+        let request = requests.get((operation.number as usize).wrapping_sub(1));
         return match request.and_then(|request| request.failed) {
             Some((at, _)) if at <= world.now() => t!("{op}: no response", op),
             _ => t!("{op}: waiting", op),
         };
     }
-    let wrote = |other: &&Operation| other.writes && other.value == one.value;
-    match (one.value, history.iter().find(wrote)) {
+    // A completed read shows the value of the write that it returned.
+    let wrote = |other: &&Operation| other.writes && other.value == operation.value;
+    match (operation.value, history.iter().find(wrote)) {
         (_, Some(write)) => format!("{op} → {}", names.written(write.client, write.number)),
         (0, None) => format!("{op} → {}", names.initial_value()),
         _ => t!("reads a value never written").into(),
@@ -117,23 +124,23 @@ fn label(world: &dyn World, history: &[Operation], one: &Operation) -> String {
 
 /// Returns the times at which the client received responses to an operation, as far as the event
 /// log still has them.
-fn response_times(world: &dyn World, one: &Operation) -> Vec<Time> {
+fn response_times(world: &dyn World, operation: &Operation) -> Vec<Time> {
     /// Only this many of the latest events are searched.
     const RECENT: usize = 20_000;
     let events = &world.event_log().events;
     let recent = &events[events.len().saturating_sub(RECENT)..];
-    let until = one.returned.unwrap_or(world.now()).min(world.now());
-    let from = recent.partition_point(|event| event.at < one.called);
-    let during = recent[from..].iter().take_while(|event| event.at <= until);
+    let until = operation.returned.unwrap_or(world.now()).min(world.now());
+    let from = recent.partition_point(|event| event.at < operation.called);
+    let events_during = recent[from..].iter().take_while(|event| event.at <= until);
     let answer = |event: &Event| match &event.kind {
         EventKind::Delivered(transit) => {
-            transit.to == one.client
-                && transit.label.sequence == u64::from(one.number)
+            transit.to == operation.client
+                && transit.label.sequence == u64::from(operation.number)
                 && world.kinds()[usize::from(transit.kind)].about == About::Request
         }
         _ => false,
     };
-    during
+    events_during
         .filter(|event| answer(event))
         .map(|event| event.at)
         .collect()
@@ -145,7 +152,7 @@ fn caption(
     verdicts: &[(Model, Conformance)],
     counterexample: Option<&[usize]>,
 ) -> String {
-    if history.iter().all(|one| one.returned.is_none()) {
+    if history.iter().all(|operation| operation.returned.is_none()) {
         return t!("No response yet.").into();
     }
     let word = |(model, verdict): &(Model, Conformance)| {
@@ -157,16 +164,16 @@ fn caption(
         };
         Some(format!("{} {word}", t(model.name())))
     };
-    let words: Vec<String> = verdicts.iter().filter_map(word).collect();
-    let words = format!("{}.", capital(&words.join(", ")));
+    let summary: Vec<String> = verdicts.iter().filter_map(word).collect();
+    let summary = format!("{}.", capital(&summary.join(", ")));
     let Some(counterexample) = counterexample else {
-        return words;
+        return summary;
     };
-    let regular = verdicts.iter().any(|(model, verdict)| {
+    let violates_regularity = verdicts.iter().any(|(model, verdict)| {
         *model == Model::Regular && matches!(verdict, Conformance::Fails(_))
     });
     let count = counterexample.len();
-    let why = if regular {
+    let why = if violates_regularity {
         t!(
             "A stale read returned a value that had been replaced before the read began: these {count} \
                 operations show it.",
@@ -179,7 +186,7 @@ fn caption(
             count
         )
     };
-    format!("{words} {why}")
+    format!("{summary} {why}")
 }
 
 #[cfg(test)]

@@ -28,11 +28,11 @@ pub type Theory<'a> = (&'static str, &'a dyn Fn(f64) -> f64);
 /// Plots the latency histogram, with a theoretical prediction if one is given. The histogram ends
 /// at the 99th percentile.
 pub fn latencies(world: &dyn World, theory: Option<Theory<'_>>) -> Plot {
-    let all = metric::latencies(world);
-    let max = rank(&all, 99).unwrap_or_default();
+    let sorted = metric::latencies(world);
+    let max = rank(&sorted, 99).unwrap_or_default();
     let width = step(max.0.max(1), MAX_BINS);
-    let shares = shares(&all, width, max);
-    let bin_start = |place: usize| Time(place as u64 * width).ms();
+    let shares = shares(&sorted, width, max);
+    let bin_start = |bin: usize| Time(bin as u64 * width).ms();
     let mut points: Vec<(f64, f64)> = (0..).map(bin_start).zip(shares.iter().copied()).collect();
     points.push((bin_start(shares.len()), 0.0));
     let mut curves = vec![Curve {
@@ -43,15 +43,17 @@ pub fn latencies(world: &dyn World, theory: Option<Theory<'_>>) -> Plot {
         stroke: Stroke::Steps,
         points,
     }];
-    let mut says = caption(&all);
-    if let Some((name, longer)) = theory.filter(|_| !all.is_empty()) {
-        let share = |place: usize| {
-            let from = bin_start(place);
-            let to = bin_start(place + 1);
+    let mut caption_text = caption(&sorted);
+    if let Some((name, longer)) = theory.filter(|_| !sorted.is_empty()) {
+        // A bin's predicted share is the difference between the tails at its two edges, and is
+        // drawn at the bin's middle.
+        let share = |bin: usize| {
+            let from = bin_start(bin);
+            let to = bin_start(bin + 1);
             ((from + to) / 2.0, longer(from) - longer(to))
         };
-        says = format!(
-            "{says} {}",
+        caption_text = format!(
+            "{caption_text} {}",
             t!("Dashed: the theoretical prediction, {name}.", name)
         );
         curves.push(Curve {
@@ -66,11 +68,11 @@ pub fn latencies(world: &dyn World, theory: Option<Theory<'_>>) -> Plot {
     // The marks are in order of priority. Where labels overlap, the one listed first is shown.
     let marks = [(50, t!("median")), (99, "99 %"), (90, "90 %")];
     let marks = marks.into_iter().filter_map(|(share, name)| {
-        let span = rank(&all, share)?;
+        let span = rank(&sorted, share)?;
         Some((span.ms(), name.to_owned()))
     });
     Plot {
-        caption: says,
+        caption: caption_text,
         shape: ChartShape::Curves(Curves {
             logarithmic: false,
             x: Axis {
@@ -82,7 +84,7 @@ pub fn latencies(world: &dyn World, theory: Option<Theory<'_>>) -> Plot {
                 unit: Unit::Share,
             },
             curves,
-            marks: mean(&all)
+            marks: mean(&sorted)
                 .filter(|mean| *mean <= bin_start(shares.len()))
                 .map(|mean| (mean, t!("mean").into()))
                 .into_iter()
@@ -99,24 +101,27 @@ fn shares(sorted: &[Span], width: u64, max: Span) -> Vec<f64> {
     for span in sorted.iter().take_while(|span| **span <= max) {
         counts[(span.0 / width) as usize] += 1;
     }
-    let all = sorted.len().max(1) as f64;
-    counts.iter().map(|count| f64::from(*count) / all).collect()
+    let total = sorted.len().max(1) as f64;
+    counts
+        .iter()
+        .map(|count| f64::from(*count) / total)
+        .collect()
 }
 
 /// Returns the mean in milliseconds, or `None` if there are no latencies.
-fn mean(all: &[Span]) -> Option<f64> {
-    (!all.is_empty())
-        .then(|| all.iter().map(|latency| latency.ms()).sum::<f64>() / all.len() as f64)
+fn mean(latencies: &[Span]) -> Option<f64> {
+    (!latencies.is_empty())
+        .then(|| latencies.iter().map(|latency| latency.ms()).sum::<f64>() / latencies.len() as f64)
 }
 
-fn caption(all: &[Span]) -> String {
-    let (Some(half), Some(max)) = (rank(all, 50), rank(all, 99)) else {
+fn caption(sorted: &[Span]) -> String {
+    let (Some(median), Some(percentile_99)) = (rank(sorted, 50), rank(sorted, 99)) else {
         return t!("No response yet.").into();
     };
     t!(
         "Responses: {count}. Median latency: {half} ms. 99th percentile: {most} ms.",
-        count = all.len(),
-        half = decimal(half.ms(), 1),
-        most = decimal(max.ms(), 1)
+        count = sorted.len(),
+        half = decimal(median.ms(), 1),
+        most = decimal(percentile_99.ms(), 1)
     )
 }

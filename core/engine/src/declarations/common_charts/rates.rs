@@ -47,10 +47,11 @@ fn averaged(world: &dyn World) -> Plot {
     for curve in curves.iter_mut() {
         // Each point starts a bin, except the last, which ends one.
         let steps = &curve.points;
-        let reach = (REQUESTS_PER_AVERAGE * (steps.len() - 1)).div_ceil(requests);
-        if reach > 1 {
+        // Average over as many bins as hold the target number of requests, at the run's mean rate.
+        let window_bins = (REQUESTS_PER_AVERAGE * (steps.len() - 1)).div_ceil(requests);
+        if window_bins > 1 {
             let average = |end: usize| {
-                let window = &steps[end.saturating_sub(reach)..end];
+                let window = &steps[end.saturating_sub(window_bins)..end];
                 let sum: f64 = window.iter().map(|(_, rate)| rate).sum();
                 (steps[end].0, sum / window.len() as f64)
             };
@@ -68,8 +69,10 @@ const fn key(name: &'static str, style: Look) -> Key {
 
 /// Returns the times at which requests failed, either with or without a `fallback` response.
 fn unanswered(world: &dyn World, fallback: bool) -> impl Iterator<Item = Time> {
-    let ends = issued_requests(world).filter_map(|request| request.failed);
-    ends.filter(move |end| end.1 == fallback).map(|end| end.0)
+    let failures = issued_requests(world).filter_map(|request| request.failed);
+    failures
+        .filter(move |failure| failure.1 == fallback)
+        .map(|failure| failure.0)
 }
 
 /// Plots a curve for each rate. The curves for work, fallbacks and failures appear only if the run
@@ -86,13 +89,13 @@ fn plot(world: &dyn World) -> Plot {
     let ends = |end: fn(&RequestRecord) -> Option<Time>| issued_requests(world).filter_map(end);
     let mut curves = vec![line(
         key(text!("offered"), Look::Faint),
-        &mut issued_requests(world).map(|asked| asked.at),
+        &mut issued_requests(world).map(|request| request.at),
     )];
     if !world.worked().is_empty() {
         let mut worked = world.worked().iter().copied();
         curves.push(line(key("work done", Look::Warn), &mut worked));
     }
-    let answered = &mut ends(|asked| Some(asked.response?.0));
+    let answered = &mut ends(|request| Some(request.response?.0));
     curves.push(line(key(text!("goodput"), Look::Main), answered));
     for (fallback, key) in [
         (true, key(text!("fallbacks"), Look::Second)),
@@ -155,6 +158,7 @@ impl LoadPeriod {
             last_request = last_request.max(request.at);
             last_outcome = last_outcome.max(outcome(request).unwrap_or(world.now()));
         }
+        // If all requests were issued at the start, the load period lasts until the last outcome.
         if last_request == Time::ZERO {
             last_request = last_outcome;
         } else {
@@ -217,6 +221,7 @@ fn means(world: &dyn World) -> String {
         (fallbacks > 0).then(|| (t!("fallbacks"), period.rate(fallbacks))),
         (failed > 0).then(|| (t!("failed"), period.rate(failed))),
     ];
+    // A mean below 10 is shown with one decimal.
     let shown = |(name, mean)| format!("{name} {}", decimal(mean, usize::from(mean < 10.0)));
     let means: Vec<String> = means.into_iter().flatten().map(shown).collect();
     t!(
@@ -231,17 +236,17 @@ fn caption(world: &dyn World, curves: &[Curve]) -> String {
     if LoadPeriod::is_over(world) {
         return means(world);
     }
-    let newest = curves.iter().filter_map(|curve| {
+    let latest_rates = curves.iter().filter_map(|curve| {
         let (_, value) = curve.points.last()?;
         Some(format!("{} {value:.0}", t(curve.key.name)))
     });
-    let newest: Vec<String> = newest.collect();
-    if newest.is_empty() {
+    let latest_rates: Vec<String> = latest_rates.collect();
+    if latest_rates.is_empty() {
         t!("No requests yet.").into()
     } else {
         t!(
             "Latest rates per second: {values}.",
-            values = newest.join(", ")
+            values = latest_rates.join(", ")
         )
     }
 }

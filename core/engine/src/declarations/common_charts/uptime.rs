@@ -44,25 +44,27 @@ fn plot(world: &dyn World) -> Plot {
         };
         membership.servers().into()
     ];
-    for past in world.history() {
-        let state = match past.annotation {
+    for entry in world.history() {
+        let state = match entry.annotation {
             Annotation::Down => DOWN,
             Annotation::Up => UP,
             _ => continue,
         };
-        if let Some(lane) = lanes.get_mut(past.node.index()) {
-            lane.transition(past.at, state);
+        if let Some(lane) = lanes.get_mut(entry.node.index()) {
+            lane.transition(entry.at, state);
         }
     }
     let rows = (0..).map(NodeId).zip(lanes).map(|(node, mut lane)| {
+        // Close the last interval. The state that follows it does not matter.
         lane.transition(now, UP);
-        let down = world.node_status(node).down.ms();
-        let share = 100.0 * (1.0 - down / now.ms().max(0.001));
+        let down_ms = world.node_status(node).down.ms();
+        // The lower bound of one microsecond avoids a division by zero at the start of the run.
+        let percent_up = 100.0 * (1.0 - down_ms / now.ms().max(0.001));
         let head = Head {
             name: membership.short(node),
             node: Some(node),
             group: membership.role_index(node) as u32,
-            note: format!("{} %", decimal(share, 1)),
+            note: format!("{} %", decimal(percent_up, 1)),
             is_lost: false,
         };
         (head, lane.closed)
@@ -110,8 +112,8 @@ fn caption(world: &dyn World) -> String {
     /// At most this many nodes are listed by name.
     const MAX_NAMED: usize = 4;
     let membership = &world.scenario().membership;
-    let serving = (0..membership.servers()).map(NodeId);
-    let down: Vec<NodeId> = serving
+    let servers = (0..membership.servers()).map(NodeId);
+    let down: Vec<NodeId> = servers
         .filter(|node| !world.node_status(*node).up)
         .collect();
     match down.len() {

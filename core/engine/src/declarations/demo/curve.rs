@@ -64,11 +64,11 @@ pub fn slider(scenario: &Scenario, index: usize) -> &'static Slider {
 /// faults.
 fn without_added_faults(scenario: &Scenario) -> Option<Scenario> {
     let is_premise = demo(scenario).is_premise;
-    let mut plain = scenario.clone();
-    plain
+    let mut premise_only = scenario.clone();
+    premise_only
         .script
         .retain(|action| action.is_in_baseline() || is_premise(scenario, action));
-    (plain.script.len() < scenario.script.len()).then(|| plain.unannotated())
+    (premise_only.script.len() < scenario.script.len()).then(|| premise_only.unannotated())
 }
 
 impl Slider {
@@ -81,12 +81,12 @@ impl Slider {
     }
 
     fn parameter(&self, scenario: &Scenario) -> Option<&'static Parameter> {
-        let mut all = scenario
+        let mut parameters = scenario
             .spec
             .parameters
             .iter()
             .chain(scenario.spec.workload);
-        all.find(|parameter| parameter.name == self.name)
+        parameters.find(|parameter| parameter.name == self.name)
     }
 
     /// Returns the factor from the slider's unit to the stored value. A form field shows
@@ -108,10 +108,12 @@ impl Slider {
         if self.name == Self::LATENCY {
             return Some(scale::mean(&scenario.latency).ms());
         }
-        let given = (scenario.settings.0.get(self.name)).or(scenario.workload.0.get(self.name));
+        // Any other slider is a setting or a workload parameter, which may have a default that
+        // depends on the scenario.
+        let explicit = (scenario.settings.0.get(self.name)).or(scenario.workload.0.get(self.name));
         let usual =
             || (scenario.spec.derived_default)(self.name, &scenario.settings, &scenario.membership);
-        match given.cloned().or_else(usual)? {
+        match explicit.cloned().or_else(usual)? {
             Value::Number(number) => Some(number as f64 / f64::from(self.scale())),
             Value::Span(span) => Some(span.ms()),
             Value::Flag(is_on) => Some(is_on.into()),
@@ -131,6 +133,8 @@ impl Slider {
             changed.latency = scale::with_mean(&scenario.latency, Span::from_ms(value.into()));
             return changed.with_timeouts_following(scenario);
         }
+        // Convert the slider's value to the parameter's type, and store it in the workload or in
+        // the settings.
         let value = self
             .parameter(scenario)
             .map(|parameter| match parameter.value_type {
@@ -158,13 +162,14 @@ impl Slider {
     /// therefore complete after the first seed. If the present run has added faults, it comes last,
     /// so that adding a fault leaves the other runs as they were.
     fn runs(&self, scenario: &Scenario) -> Vec<Scenario> {
-        let plain = without_added_faults(scenario);
-        let base = plain.as_ref().unwrap_or(scenario);
+        let premise_only = without_added_faults(scenario);
+        let base = premise_only.as_ref().unwrap_or(scenario);
         let listed = self.values.iter().map(|value| self.with(base, *value));
         let mut points = Vec::from_iter(valid(listed));
-        let present = self.value(base);
-        if present.is_some() && points.iter().all(|run| self.value(run) != present) {
-            let place = points.partition_point(|run| self.value(run) < present);
+        // Add the present value as a point, unless it is one of the listed values.
+        let present_value = self.value(base);
+        if present_value.is_some() && points.iter().all(|run| self.value(run) != present_value) {
+            let place = points.partition_point(|run| self.value(run) < present_value);
             points.insert(place, base.clone());
         }
         let mut runs = Vec::new();
@@ -174,7 +179,7 @@ impl Slider {
                 ..point.clone()
             }));
         }
-        runs.extend(plain.is_some().then(|| scenario.clone()));
+        runs.extend(premise_only.is_some().then(|| scenario.clone()));
         runs
     }
 

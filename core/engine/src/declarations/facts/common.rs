@@ -46,15 +46,17 @@ fn executed_twice(violation: &Violation<'_>) -> Option<Facts> {
 fn out_of_order(violation: &Violation<'_>) -> Option<Facts> {
     let node = violation.node(0)?;
     let slot = violation.witness.sequence;
-    let mut own = violation.claims().filter(|claim| claim.0.node == node);
-    let before = own.find_map(|(_, claim)| match claim {
+    let mut node_claims = violation.claims().filter(|claim| claim.0.node == node);
+    let previous_slot = node_claims.find_map(|(_, claim)| match claim {
         Claim::Applied { label, .. } | Claim::StateTransferred { label } => Some(label.sequence),
         Claim::RolledBack { to } => Some(*to),
         _ => None,
     });
-    let before = before.or(violation.has_all_events().then_some(0))?;
-    let was = fact(node, t!("was at position {slot}", slot = before)).or(before.to_string());
-    Some(was.and(fact(node, t!("executed position {slot}", slot)).or(slot.to_string())))
+    // A node without such a claim was at position 0, but only if no earlier events are missing.
+    let previous_slot = previous_slot.or(violation.has_all_events().then_some(0))?;
+    let previous_fact = fact(node, t!("was at position {slot}", slot = previous_slot))
+        .or(previous_slot.to_string());
+    Some(previous_fact.and(fact(node, t!("executed position {slot}", slot)).or(slot.to_string())))
 }
 
 /// Returns the facts for a client that accepted a wrong result, contrasted with the correct result
@@ -67,11 +69,12 @@ fn wrong_answer(violation: &Violation<'_>) -> Option<Facts> {
         Claim::Applied { ops, .. } => ops.iter().find(|op| op.client == client)?,
         _ => return None,
     };
-    let has = |other: &Op| (other.client, other.number) == (op.client, op.number);
+    let has = |candidate: &Op| (candidate.client, candidate.number) == (op.client, op.number);
     let all = || {
         let earlier = violation.claims().map(|(event, claim)| (event.node, claim));
         earlier.chain(violation.cause())
     };
+    // Find a correct node that executed the operation, together with its result.
     let executed = all().find_map(|(node, claim)| match claim {
         Claim::Applied { ops, results, .. } => Some((node, results.get(ops.iter().position(has)?))),
         _ => None,
@@ -87,13 +90,13 @@ fn wrong_answer(violation: &Violation<'_>) -> Option<Facts> {
     });
     // Only the result of a read of a key has a name.
     if let Some((computed, accepted)) = computed.and_then(value).zip(accepted) {
-        let held = fact(node, t!("has {value}", value = computed)).or(computed);
-        let other = fact(client, t!("accepted {value}", value = accepted)).or(accepted);
-        return Some(held.but(other));
+        let correct_fact = fact(node, t!("has {value}", value = computed)).or(computed);
+        let candidate = fact(client, t!("accepted {value}", value = accepted)).or(accepted);
+        return Some(correct_fact.but(candidate));
     }
     let text = t!("has a result for {op}", op = violation.op_name(*op));
-    let other = fact(client, t!("accepted another result")).or(t!("wrong result"));
-    Some(fact(node, text).or(t!("result")).but(other))
+    let candidate = fact(client, t!("accepted another result")).or(t!("wrong result"));
+    Some(fact(node, text).or(t!("result")).but(candidate))
 }
 
 /// Returns the facts for a client that has no response to the operation in the witness.
@@ -124,7 +127,7 @@ pub fn stale_read(violation: &Violation<'_>) -> Option<Facts> {
         return None;
     };
     let read = |node: NodeId, value: String| fact(node, t!("read {value}", value)).or(value);
-    let stale = read(
+    let stale_fact = read(
         client,
         match write_of(*result) {
             Some(_) => violation.operations().result(*op, *result)?,
@@ -136,7 +139,7 @@ pub fn stale_read(violation: &Violation<'_>) -> Option<Facts> {
         },
     );
     let Some(newer) = violation.op(1) else {
-        return Some(stale.alone());
+        return Some(stale_fact.alone());
     };
     let log = violation.world.event_log();
     let now = violation.witness.at;
@@ -144,15 +147,17 @@ pub fn stale_read(violation: &Violation<'_>) -> Option<Facts> {
     let value = violation.op_name(newer);
     let began = times(log, (op.client, op.number), now)?.0;
     let is_acknowledged = times(log, write, began).is_some_and(|interval| interval.1.is_some());
-    let mut readers = violation.claims().filter(|(event, claim)| {
+    let mut earlier_reads = violation.claims().filter(|(event, claim)| {
         matches!(claim, Claim::Answered { op, result, .. }
             if op.read && write_of(*result) == Some(write) && event.at <= began)
     });
-    let first = match (!is_acknowledged).then(|| readers.next()).flatten() {
+    // The newer value is shown by its write. If that write was not acknowledged before the stale
+    // read began, an earlier read of the value is preferred.
+    let newer_fact = match (!is_acknowledged).then(|| earlier_reads.next()).flatten() {
         Some((event, _)) => read(event.node, value),
         None => fact(newer.client, t!("wrote {value}", value)).or(value),
     };
-    Some(first.but(stale))
+    Some(newer_fact.but(stale_fact))
 }
 
 /// Returns the facts for a run in which all nodes began with the witness's first value, but one

@@ -105,6 +105,8 @@ impl Voting {
         let vote = message.and_then(|(voter, kind, mut label)| {
             let name = world.kinds().get(usize::from(kind))?.name;
             let index = self.votes.iter().position(|vote| *vote == name)?;
+            // When the kind of message expresses the choice, its index in `votes` serves as the
+            // digest.
             if let VoteSubject::Kind(..) = self.subject {
                 label.digest = index as u64;
             }

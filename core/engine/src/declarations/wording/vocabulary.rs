@@ -70,14 +70,16 @@ impl Note {
     #[must_use]
     pub const fn all<const COUNT: usize>(lists: &[&[Wording]]) -> [Option<Self>; COUNT] {
         let mut all = [None; COUNT];
-        let mut free = all.as_mut_slice();
+        let mut unfilled = all.as_mut_slice();
         let mut lists = lists;
+        // Each declaration fills `MAX_NOTES` places. A `const fn` cannot use iterators, so the
+        // slices are walked with patterns.
         while let [list, other_lists @ ..] = lists {
             let mut declarations = *list;
             while let [wording, others @ ..] = declarations {
-                let (own, rest) = free.split_at_mut(MAX_NOTES);
-                own.copy_from_slice(&wording.notes);
-                (free, declarations) = (rest, others);
+                let (slots, rest) = unfilled.split_at_mut(MAX_NOTES);
+                slots.copy_from_slice(&wording.notes);
+                (unfilled, declarations) = (rest, others);
             }
             lists = other_lists;
         }

@@ -127,6 +127,8 @@ impl Arrangement {
             .role_ranges()
             .filter(|(_, nodes)| !nodes.is_empty())
         {
+            // The rank orders the tiers: nodes at the side, the centre, the numbered tiers, and
+            // finally the ring.
             let rank = match role.place {
                 Place::Beside => 0,
                 Place::Centre => 1,
@@ -141,10 +143,11 @@ impl Arrangement {
             } else {
                 Group::clients(nodes, WIDTH)
             };
-            let at = tiers.partition_point(|tier| tier.0 < rank);
-            match tiers.get_mut(at).filter(|tier| tier.0 == rank) {
+            // Roles of the same rank share a tier.
+            let position = tiers.partition_point(|tier| tier.0 < rank);
+            match tiers.get_mut(position).filter(|tier| tier.0 == rank) {
                 Some(tier) => tier.1.push(group),
-                None => tiers.insert(at, (rank, vec![group])),
+                None => tiers.insert(position, (rank, vec![group])),
             }
         }
         Self::new(flow, tiers.into_iter().map(|tier| tier.1).collect())

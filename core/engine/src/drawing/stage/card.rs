@@ -25,8 +25,8 @@ impl Card {
     /// Creates a card with the name of a node, and no rows yet.
     #[must_use]
     pub fn of(membership: &Membership, node: NodeId) -> Self {
-        let given = membership.given_name(node);
-        let name = given.map_or_else(|| capital(&membership.name(node)), String::from);
+        let custom_name = membership.given_name(node);
+        let name = custom_name.map_or_else(|| capital(&membership.name(node)), String::from);
         Self::titled(Text::from(name).or(membership.short(node)))
     }
 

@@ -34,11 +34,12 @@ impl dyn World {
         let clients: Vec<NodeId> = (membership.servers()..membership.total())
             .map(NodeId)
             .collect();
-        let (done, asked) = self.answered(&clients);
-        let answered = HeadlineMetric::new(t!("answered"), format!("{done} / {asked}"));
+        let (answered_count, issued_count) = self.answered(&clients);
+        let answered =
+            HeadlineMetric::new(t!("answered"), format!("{answered_count} / {issued_count}"));
         let mut figures = Vec::from_iter((!clients.is_empty()).then_some(answered));
-        let flights = self.in_flight_count().to_string();
-        figures.push(HeadlineMetric::new(t!("in flight"), flights));
+        let in_flight = self.in_flight_count().to_string();
+        figures.push(HeadlineMetric::new(t!("in flight"), in_flight));
         Headline {
             title: t(self.scenario().spec.title).into(),
             figures,
@@ -110,6 +111,7 @@ impl dyn World {
             let text = Text::from(t!("{title} {held} of {needed}", title, held, needed));
             Some((held, needed, kind, text.or(format!("{held}/{needed}"))))
         });
+        // An idle node, or one that counts no votes, gets an empty row.
         let (held, of, kind, text) = counted.unwrap_or_default();
         let hue = self.scenario().spec.kind_hue(kind as u8);
         Row::Arc {
@@ -128,9 +130,9 @@ impl dyn World {
 
     /// Returns how many requests of these clients were answered, and how many were issued.
     fn answered(&self, clients: &[NodeId]) -> (u64, u64) {
-        let done = clients.iter().map(|node| self.summary(*node).done);
-        let asked = clients.iter().map(|node| self.request_count(*node) as u64);
-        (done.sum(), asked.sum())
+        let answered_counts = clients.iter().map(|node| self.summary(*node).done);
+        let issued_counts = clients.iter().map(|node| self.request_count(*node) as u64);
+        (answered_counts.sum(), issued_counts.sum())
     }
 
     /// Fills a card with the number of answered requests, and tags it while any is still open.

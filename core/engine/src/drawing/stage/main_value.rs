@@ -68,6 +68,8 @@ impl MainValue {
                 ..Self::plain(dial.note)
             },
             Row::Cells(row) => {
+                // Show the most important cell that is not empty, which is the last in a log and
+                // the first otherwise.
                 let mut cells = row
                     .cells
                     .into_iter()

@@ -62,8 +62,8 @@ impl Rings {
         if !self.note.is_empty() {
             return self.note.clone();
         }
-        let open = self.rounds.iter().find(|ring| !ring.is_closed);
-        let shown = open.or(self.rounds.last());
+        let first_open = self.rounds.iter().find(|ring| !ring.is_closed);
+        let shown = first_open.or(self.rounds.last());
         shown.map(Ring::count).unwrap_or_default()
     }
 }
@@ -190,27 +190,28 @@ impl Ring {
         for mut input in inputs.into_iter().filter(|input| input.count > 0) {
             if is_merged {
                 input.from = None;
-                let is_equal = |known: &&mut RingInput| {
-                    known.letter == input.letter && known.source == input.source
+                let is_equal = |existing: &&mut RingInput| {
+                    existing.letter == input.letter && existing.source == input.source
                 };
-                if let Some(known) = self.inputs.iter_mut().find(is_equal) {
-                    known.count += input.count;
+                if let Some(existing) = self.inputs.iter_mut().find(is_equal) {
+                    existing.count += input.count;
                     continue;
                 }
             }
             self.inputs.push(input);
         }
-        let mut listed = 0;
+        // Count the slots, and pad the ring with empty slots up to its size.
+        let mut filled_slots = 0;
         self.held = 0;
         for input in &self.inputs {
-            listed += input.count;
+            filled_slots += input.count;
             if input.source != InputSource::Awaited {
                 self.held += input.count;
             }
         }
-        if listed < self.needed {
+        if filled_slots < self.needed {
             self.inputs.push(RingInput {
-                count: self.needed - listed,
+                count: self.needed - filled_slots,
                 ..RingInput::AWAITED
             });
         }

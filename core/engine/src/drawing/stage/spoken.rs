@@ -10,6 +10,8 @@ use crate::text::language::numeral;
 #[must_use]
 pub fn duration(span: Span) -> String {
     let ms = span.ms();
+    // Milliseconds give way to seconds once they round to 1000, seconds to minutes at two minutes,
+    // and minutes to hours at two hours.
     let (value, unit) = match ms {
         ..999.5 => (ms, "ms"),
         ..120_000.0 => (ms / 1e3, "s"),
@@ -41,11 +43,11 @@ impl Card {
     /// Returns everything that the card shows as text, with one sentence for each row.
     #[must_use]
     pub fn spoken(&self) -> String {
-        let mut all = pair(&self.title, &self.tag);
+        let mut text = pair(&self.title, &self.tag);
         for row in &self.rows {
-            all = joined(&[&all, &row.spoken()], ". ");
+            text = joined(&[&text, &row.spoken()], ". ");
         }
-        all
+        text
     }
 }
 
@@ -77,6 +79,7 @@ impl Cells {
     /// Describes the first or last few cells, collapsing repeats, and gives a count of the rest.
     fn spoken(&self) -> String {
         const MAX_RUNS: usize = 8;
+        // Collapse each run of equal cells into one text and its count.
         let mut runs: Vec<(String, usize)> = Vec::new();
         for text in self.cells.iter().map(Cell::spoken) {
             match runs.last_mut().filter(|run| run.0 == text) {
@@ -84,26 +87,30 @@ impl Cells {
                 None => runs.push((text, 1)),
             }
         }
+        // Keep the runs at the end that matters, and count the cells of the others.
         let dropped = if self.keep_last {
             0..runs.len().saturating_sub(MAX_RUNS)
         } else {
             runs.len().min(MAX_RUNS)..runs.len()
         };
-        let more = self.more + runs.drain(dropped).map(|run| run.1).sum::<usize>();
-        let mut all = String::new();
+        let omitted = self.more + runs.drain(dropped).map(|run| run.1).sum::<usize>();
+        let mut description = String::new();
         for (text, count) in runs {
             let text = match count {
                 1 => text,
                 _ => format!("{count} × {text}"),
             };
-            all = joined(&[&all, &text], "; ");
+            description = joined(&[&description, &text], "; ");
         }
-        let more = (more > 0).then(|| t!("{more} more", more));
-        let all = joined(&[&all, &more.unwrap_or_default(), &self.note.full], "; ");
-        if all.is_empty() {
-            all
+        let omitted = (omitted > 0).then(|| t!("{more} more", more = omitted));
+        let description = joined(
+            &[&description, &omitted.unwrap_or_default(), &self.note.full],
+            "; ",
+        );
+        if description.is_empty() {
+            description
         } else {
-            joined(&[&self.label.full, &all], ": ")
+            joined(&[&self.label.full, &description], ": ")
         }
     }
 }
@@ -125,8 +132,8 @@ impl Headline {
     pub fn spoken(&self) -> String {
         let mut figures = String::new();
         for figure in &self.figures {
-            let said = format!("{}: {}", figure.label, figure.value.full);
-            figures = joined(&[&figures, &said], ", ");
+            let figure_text = format!("{}: {}", figure.label, figure.value.full);
+            figures = joined(&[&figures, &figure_text], ", ");
         }
         let alert = self.alert.as_ref().map_or("", |alert| &alert.full);
         joined(&[&self.title.full, &figures, alert], ". ")

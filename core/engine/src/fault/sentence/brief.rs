@@ -22,6 +22,7 @@ pub fn brief(
     let subjects = action.subjects();
     let membership = &scenario.membership;
     let mut fields = fields(action, scenario, None, over).nodes("who", &subjects);
+    // Name the leader by its title too, in each field that holds this node.
     if let [node] = subjects[..]
         && leader == Some(node)
         && matches!(scenario.spec.words.leads, Some("leader" | "primary"))
@@ -56,7 +57,7 @@ fn short_template(
     let args = &action.args;
     let subjects = action.subjects();
     let has = |name: &&str| args.0.contains_key(name);
-    let is_whole = !subjects.is_empty() && !["to", "peer", "kinds"].iter().any(has);
+    let affects_whole_node = !subjects.is_empty() && !["to", "peer", "kinds"].iter().any(has);
     let receives = args.name("direction") == Some("receive");
     let is_one_link = args.node("from").is_some() && args.node("to").is_some();
     let is_discarded =
@@ -66,11 +67,11 @@ fn short_template(
         (names::SLOW | names::CUT, false) if args.flag("both") && (has(&"from") || has(&"to")) => {
             two_way_template(action, is_one_link)
         }
-        (names::SLOW, false) if is_whole && !has(&"per_mille") => {
+        (names::SLOW, false) if affects_whole_node && !has(&"per_mille") => {
             "{From} is slowed down: its messages take {extra_ms} longer."
         }
         (names::SLOW, false) => "Messages[ from {from}][ to {to}] are slowed down.",
-        (names::SLOW, true) if is_whole => "{From} is no longer slowed down.",
+        (names::SLOW, true) if affects_whole_node => "{From} is no longer slowed down.",
         (names::SLOW, true) => "Messages are no longer slowed down.",
         (names::CUT, false) if !is_one_link && has(&"kinds") => {
             "The links[ from {from}][ to {to}] fail for some messages."
@@ -101,11 +102,13 @@ fn short_template(
              corrupted and discarded."
         }
         (names::OMIT, false)
-            if is_whole && !action.delivers_corruption(scenario.spec) && receives =>
+            if affects_whole_node && !action.delivers_corruption(scenario.spec) && receives =>
         {
             "{Node} loses {per_mille|all} of its incoming messages."
         }
-        (names::OMIT, false) if is_whole && !action.delivers_corruption(scenario.spec) => {
+        (names::OMIT, false)
+            if affects_whole_node && !action.delivers_corruption(scenario.spec) =>
+        {
             "{Node} loses {per_mille|all} of its outgoing messages."
         }
         _ => return None,
@@ -130,6 +133,7 @@ fn two_way_template(action: &FaultInjection, is_one_link: bool) -> &'static str 
 /// Returns the first statement of a narration, without the explanation that follows it.
 #[must_use]
 pub fn first_clause(text: &str) -> String {
+    // The clause ends at the first separator, or where a parenthesis that closes the text begins.
     let end = [": ", "; ", ". "]
         .iter()
         .filter_map(|separator| text.find(separator))

@@ -45,10 +45,12 @@ pub(super) fn slider_plot(
     gains: &[f64],
 ) -> Plot {
     let has_added_faults = without_added_faults(scenario).is_some();
-    let of_curve = runs.len() - usize::from(has_added_faults);
-    let points = &runs[..of_curve / usize::from(slider.seeds)];
-    let present = if has_added_faults {
-        Some(of_curve)
+    let curve_runs = runs.len() - usize::from(has_added_faults);
+    let points = &runs[..curve_runs / usize::from(slider.seeds)];
+    // A run with added faults follows the curve's runs. Any other run needs its own mark only if
+    // the points are means of several seeds.
+    let present_index = if has_added_faults {
+        Some(curve_runs)
     } else {
         let is_present = |run: &Scenario| slider.value(run) == slider.value(scenario);
         let index = points.iter().position(is_present);
@@ -58,9 +60,9 @@ pub(super) fn slider_plot(
         slider,
         scenario,
         points,
-        gains: &gains[..of_curve.min(gains.len())],
+        gains: &gains[..curve_runs.min(gains.len())],
         has_added_faults,
-        present: present.and_then(|index| gains.get(index).copied()),
+        present: present_index.and_then(|index| gains.get(index).copied()),
     };
     Plot {
         caption: results.caption(),
@@ -75,8 +77,8 @@ pub(super) fn slider_plot(
 impl SliderResults<'_> {
     /// Returns the setting's value at a point, and the mean of the point's finite gains.
     fn point(&self, index: usize) -> Option<(f64, f64)> {
-        let all = self.gains.iter().skip(index).step_by(self.points.len());
-        let finite = all.filter(|gain| gain.is_finite());
+        let seed_gains = self.gains.iter().skip(index).step_by(self.points.len());
+        let finite = seed_gains.filter(|gain| gain.is_finite());
         let count = finite.clone().count();
         let mean = (count > 0).then(|| finite.sum::<f64>() / count as f64);
         self.slider.value(&self.points[index]).zip(mean)
@@ -92,6 +94,7 @@ impl SliderResults<'_> {
             slider, scenario, ..
         } = self;
         let role = slider.role(scenario);
+        // The slider sets a role's count, a parameter or a top-level field of the scenario.
         let title = role
             .map(|role| scenario.spec.roles[role].title)
             .or_else(|| Some(slider.parameter(scenario)?.title))
@@ -207,8 +210,8 @@ impl SliderResults<'_> {
             }
             bar(label, gain)
         }));
-        let added = self.present.filter(|gain| gain.is_finite());
-        rows.extend(added.map(|gain| bar(t!("With the fault (this run)").into(), gain)));
+        let present_gain = self.present.filter(|gain| gain.is_finite());
+        rows.extend(present_gain.map(|gain| bar(t!("With the fault (this run)").into(), gain)));
         Bars {
             axis: self.gain(),
             keys: vec![Key {

@@ -96,20 +96,26 @@ fn check(args: &Args) -> Result<(), ValidationError> {
             t!("must not include the sender"),
         ));
     }
-    let count = event.recipients.len() - usize::from(to_itself);
-    let mut about_message = ["message_name", "received_as", "arrives_ms"].into_iter();
-    if let Some(parameter) = about_message.find(|parameter| count == 0 && given(parameter)) {
+    // An event whose only recipient is its own node sends no message.
+    let recipient_count = event.recipients.len() - usize::from(to_itself);
+    let mut message_parameters = ["message_name", "received_as", "arrives_ms"].into_iter();
+    if let Some(parameter) =
+        message_parameters.find(|parameter| recipient_count == 0 && given(parameter))
+    {
         let message = t!("requires another node in \"to\" or \"recipients\"");
         return Err(ValidationError::new(parameter, message));
     }
-    if given("received_as") && event.received_as.len() != count {
-        let message = t!("must have one name for each recipient: {count}", count);
+    if given("received_as") && event.received_as.len() != recipient_count {
+        let message = t!(
+            "must have one name for each recipient: {count}",
+            count = recipient_count
+        );
         return Err(ValidationError::new("received_as", message));
     }
-    if event.arrivals.len() > 1 && event.arrivals.len() != count {
+    if event.arrivals.len() > 1 && event.arrivals.len() != recipient_count {
         let message = t!(
             "must be one time, or one for each recipient: {count}",
-            count
+            count = recipient_count
         );
         return Err(ValidationError::new("arrives_ms", message));
     }

@@ -56,8 +56,8 @@ fn check(args: &Args) -> Result<(), ValidationError> {
         );
         return Err(ValidationError::new("camps", message));
     }
-    let blind = args.fixed_nodes("unverified_by").max();
-    if blind.is_some_and(|last| last.0 >= Op::MARKED) {
+    let highest_unverifying = args.fixed_nodes("unverified_by").max();
+    if highest_unverifying.is_some_and(|last| last.0 >= Op::MARKED) {
         let message = t!("must be among the first {most} nodes", most = Op::MARKED);
         return Err(ValidationError::new("unverified_by", message));
     }

@@ -174,19 +174,25 @@ fn add_random_loss(scope: &Scope<'_>, network: &mut Network) {
 
 /// Gives the node, or each node, a finite queue.
 fn add_queues(scope: &Scope<'_>, network: &mut Network, service: crate::base::time::Span) {
-    let at = if receives(scope.args) {
+    let side = if receives(scope.args) {
         QueueAt::Ingress
     } else {
         QueueAt::Egress
     };
     let capacity = scope.args.number("capacity").unwrap_or(1).unsigned_abs();
-    let all = 0..scope.membership.total();
+    let node_ids = 0..scope.membership.total();
     let nodes: Vec<NodeId> = match scope.args.node("node") {
         Some(node) => vec![node],
-        None => all.map(NodeId).collect(),
+        None => node_ids.map(NodeId).collect(),
     };
     for node in nodes {
-        network.add_queue(Queue::new(scope.action_index, node, at, service, capacity));
+        network.add_queue(Queue::new(
+            scope.action_index,
+            node,
+            side,
+            service,
+            capacity,
+        ));
     }
 }
 
@@ -199,6 +205,7 @@ fn check(args: &Args) -> Result<(), ValidationError> {
             t!("applies only to cause \"corruption\""),
         ));
     }
+    // Random loss needs no further checks. The rest of the function concerns a finite queue.
     if !given("capacity") && !given("service_ms") {
         return Ok(());
     }
@@ -216,11 +223,11 @@ fn check(args: &Args) -> Result<(), ValidationError> {
             return Err(ValidationError::new(name, message));
         }
     }
-    let fitting = if receives(args) { BUFFER } else { ROUTER };
-    if cause(args) != fitting {
+    let queue_cause = if receives(args) { BUFFER } else { ROUTER };
+    if cause(args) != queue_cause {
         let message = t!(
             "must be {cause} for a finite queue in this direction",
-            cause = quoted(fitting)
+            cause = quoted(queue_cause)
         );
         return Err(ValidationError::new("cause", message));
     }

@@ -58,8 +58,8 @@ pub(crate) const PARTITION: Fault = Fault {
 
 /// Returns the partition between `group` and all other nodes.
 pub(super) fn isolating(scope: &Scope<'_>, group: &[NodeId]) -> Partition {
-    let all = (0..scope.membership.total()).map(NodeId);
-    let others = all.filter(|node| !group.contains(node)).collect();
+    let nodes = (0..scope.membership.total()).map(NodeId);
+    let others = nodes.filter(|node| !group.contains(node)).collect();
     between(scope, &[group.to_vec(), others])
 }
 

@@ -77,13 +77,13 @@ pub(crate) const TAMPER: Fault = Fault {
 /// Checks that the action identifies a message, and has `extra_ms` exactly if it is a delay.
 fn check(args: &Args) -> Result<(), ValidationError> {
     check_message(args)?;
-    let delays = args.name("how") == Some("delay");
+    let is_delay = args.name("how") == Some("delay");
     match args.span("extra_ms") {
-        None if delays => Err(ValidationError::new(
+        None if is_delay => Err(ValidationError::new(
             "extra_ms",
             t!("is missing: how \"delay\" needs it"),
         )),
-        Some(_) if !delays => Err(ValidationError::new(
+        Some(_) if !is_delay => Err(ValidationError::new(
             "extra_ms",
             t!("applies only to how \"delay\""),
         )),
