@@ -5,8 +5,9 @@
 //! [`Network::decide_fate`] when a packet is sent, and [`Network::arrive`] when it reaches a
 //! receive buffer. The `Network` also holds the faults of clocks, machines and load.
 //!
-//! All state is plain data, so a snapshot is a clone. Random draws are keyed by the script action,
-//! the link and the packet's number on that link, so one fault's draws do not depend on another's.
+//! All state is plain data, so a snapshot is a clone. Random numbers are keyed by the script
+//! action, the link and the packet's number on that link, so one fault's random choices do not
+//! depend on another's.
 //!
 //! Throughout this module, a field or parameter named `action` or `order` holds the index of an
 //! action in the script.
@@ -236,8 +237,11 @@ impl Network {
     /// Returns the speed of a node's machine, in thousandths of its normal speed.
     #[must_use]
     pub(crate) fn cpu_speed(&self, node: NodeId) -> u64 {
-        let own = self.cpu_slowdowns.iter().filter(|(_, who, _)| *who == node);
-        own.fold(1000, |speed, (_, _, per_mille)| {
+        let slowdowns = self
+            .cpu_slowdowns
+            .iter()
+            .filter(|(_, slowed, _)| *slowed == node);
+        slowdowns.fold(1000, |speed, (_, _, per_mille)| {
             speed * u64::from(*per_mille) / 1000
         })
     }
@@ -254,11 +258,11 @@ impl Network {
 
     /// Scales an inter-arrival time by the active load spikes.
     #[must_use]
-    pub(crate) fn scale_inter_arrival(&self, distance: Span) -> Span {
-        let shorter = |span: u64, (_, per_mille): &(u32, u32)| {
+    pub(crate) fn scale_inter_arrival(&self, interval: Span) -> Span {
+        let apply_spike = |span: u64, (_, per_mille): &(u32, u32)| {
             (u128::from(span) * 1000 / u128::from((*per_mille).max(1))) as u64
         };
-        Span(self.load_spikes.iter().fold(distance.0, shorter))
+        Span(self.load_spikes.iter().fold(interval.0, apply_spike))
     }
 
     /// Returns whether faults spare the link between two nodes.
@@ -270,11 +274,11 @@ impl Network {
     fn refresh_flags(&mut self) {
         let at = |wanted| move |queue: &Queue| queue.at == wanted;
         self.buffers = self.keeps_buffers || self.queues.iter().any(at(QueueAt::Ingress));
-        let leaving = self.queues.iter().any(at(QueueAt::Egress));
+        let has_router_queues = self.queues.iter().any(at(QueueAt::Egress));
         self.fault_free = self.rules.is_empty()
             && self.partitions.is_empty()
             && self.silenced.is_empty()
-            && !leaving;
+            && !has_router_queues;
     }
 
     /// Decides the fate of a packet that is sent now.
@@ -292,6 +296,7 @@ impl Network {
         if self.spares(packet.from, packet.to) {
             return fate;
         }
+        // Each router queue delays the packet, or drops it if the queue is full.
         for queue in self
             .queues
             .iter_mut()
@@ -299,7 +304,7 @@ impl Network {
         {
             self.unused.remove(queue.action);
             match queue.enqueue(now + fate.extra) {
-                Some(out) => fate.extra = out.since(now),
+                Some(departure) => fate.extra = departure.since(now),
                 None => {
                     fate.lost = Some(DropReason::RouterQueueOverflow);
                     return fate;
@@ -340,18 +345,18 @@ impl Network {
         to: Range<u16>,
         count: impl Fn(NodeId) -> u32,
     ) -> u16 {
-        let queued = self
+        let has_router_queue = self
             .queues
             .iter()
             .any(|queue| queue.is_at(from, QueueAt::Egress));
-        let touched = |&to: &NodeId| {
+        let is_affected = |&to: &NodeId| {
             let packet = Packet {
                 from,
                 to,
                 kind,
                 count: count(to),
             };
-            queued
+            has_router_queue
                 || self
                     .effective_partitions
                     .iter()
@@ -359,16 +364,18 @@ impl Network {
                 || self.rules.affect(&packet)
         };
         let mut others = to.clone().map(NodeId).filter(|to| *to != from);
-        others.find(touched).map_or(to.end, |first| first.0)
+        others
+            .find(is_affected)
+            .map_or(to.end, |recipient| recipient.0)
     }
 
     /// Returns the length and the capacity of a node's queue at `now`. If the node has several
     /// queues, this describes the queue with the least room left.
     #[must_use]
     pub fn queue(&self, node: NodeId, at: QueueAt, now: Time) -> Option<(u64, u64)> {
-        let own = self.queues.iter().filter(|queue| queue.is_at(node, at));
-        let held = own.map(|queue| queue.occupancy(now));
-        held.min_by_key(|(inside, capacity)| capacity - inside)
+        let queues = self.queues.iter().filter(|queue| queue.is_at(node, at));
+        let occupancies = queues.map(|queue| queue.occupancy(now));
+        occupancies.min_by_key(|(length, capacity)| capacity - length)
     }
 
     /// Decides the fate of a packet that arrives now. `waited` says that the packet has already
@@ -377,17 +384,17 @@ impl Network {
         if waited || self.spares(packet.from, packet.to) {
             return Arrival::Delivered;
         }
-        let mut until = now;
-        let inward = |queue: &&mut Queue| queue.is_at(packet.to, QueueAt::Ingress);
-        for queue in self.queues.iter_mut().filter(inward) {
+        let mut delivery_time = now;
+        let is_receive_buffer = |queue: &&mut Queue| queue.is_at(packet.to, QueueAt::Ingress);
+        for queue in self.queues.iter_mut().filter(is_receive_buffer) {
             self.unused.remove(queue.action);
-            match queue.enqueue(until) {
-                Some(out) => until = out,
+            match queue.enqueue(delivery_time) {
+                Some(departure) => delivery_time = departure,
                 None => return Arrival::Lost(DropReason::ReceiveBufferOverflow),
             }
         }
-        if until > now {
-            return Arrival::Waits(until);
+        if delivery_time > now {
+            return Arrival::Waits(delivery_time);
         }
         Arrival::Delivered
     }
@@ -447,21 +454,22 @@ impl Network {
 
     /// Ends the faults of one script action.
     pub fn end_faults(&mut self, action: u32, now: Time) {
-        self.keep_readings(now, |by| by == action);
-        self.cpu_slowdowns.retain(|(by, _, _)| *by != action);
-        self.load_spikes.retain(|(by, _)| *by != action);
-        self.random_crashes.retain(|by| *by != action);
+        self.keep_readings(now, |owner| owner == action);
+        self.cpu_slowdowns.retain(|(owner, _, _)| *owner != action);
+        self.load_spikes.retain(|(owner, _)| *owner != action);
+        self.random_crashes.retain(|owner| *owner != action);
         self.rules.remove(self.seed, action);
-        let before = self.partitions.len();
+        let partition_count = self.partitions.len();
         self.partitions
             .retain(|partition| partition.action != action);
-        if self.partitions.len() < before {
+        // A duplicate of the partition that ended may matter again, so restore the full list.
+        if self.partitions.len() < partition_count {
             self.effective_partitions = self.partitions.clone();
         }
         self.queues.retain(|queue| queue.action != action);
-        self.silenced.retain(|(by, _)| *by != action);
-        self.pauses.retain(|(by, _)| *by != action);
-        self.drifts.retain(|(by, _, _)| *by != action);
+        self.silenced.retain(|(owner, _)| *owner != action);
+        self.pauses.retain(|(owner, _)| *owner != action);
+        self.drifts.retain(|(owner, _, _)| *owner != action);
         self.update_slowest();
         self.refresh_flags();
     }
@@ -479,14 +487,16 @@ impl Network {
         let drifts = self.drifts.drain(..).map(|(action, _, _)| action);
         let cpu_slowdowns = self.cpu_slowdowns.drain(..).map(|(action, _, _)| action);
         let load_spikes = self.load_spikes.drain(..).map(|(action, _)| action);
-        let between = rules.chain(partitions).chain(queues).chain(silenced);
-        let within = drifts
+        let link_actions = rules.chain(partitions).chain(queues).chain(silenced);
+        let node_actions = drifts
             .chain(pauses)
             .chain(cpu_slowdowns)
             .chain(load_spikes)
             .chain(self.random_crashes.drain(..));
+        // An action may have installed several faults, so keep the list sorted and free of
+        // duplicates.
         let mut ended: Vec<u32> = Vec::new();
-        for action in between.chain(within) {
+        for action in link_actions.chain(node_actions) {
             if let Err(place) = ended.binary_search(&action) {
                 ended.insert(place, action);
             }

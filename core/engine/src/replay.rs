@@ -35,28 +35,29 @@ pub async fn replay_from_start(
     max_events: u64,
     read: &mut Reader<'_>,
 ) -> Box<dyn World> {
-    let mut again = open(scenario);
-    again.record(true);
-    while again.events() < max_events {
-        let first = again.events();
-        if !again.step() {
+    let mut world = open(scenario);
+    world.record(true);
+    while world.events() < max_events {
+        let first_event = world.events();
+        if !world.step() {
             break;
         }
-        if first / SLICE < again.events() / SLICE {
+        // Pause whenever the number of events passes a multiple of the slice size.
+        if first_event / SLICE < world.events() / SLICE {
             pause().await;
         }
-        let events = &again.event_log().events;
-        if read(again.as_ref(), &events[event_index(events, first)..]).is_break() {
+        let events = &world.event_log().events;
+        if read(world.as_ref(), &events[event_index(events, first_event)..]).is_break() {
             break;
         }
         if events.len() > MAX_KEPT {
             // Discard the old events by lowering the limit for a moment. A permanent limit could
             // evict a step's events before they are read.
-            again.set_event_limit(1);
-            again.set_event_limit(usize::MAX);
+            world.set_event_limit(1);
+            world.set_event_limit(usize::MAX);
         }
     }
-    again
+    world
 }
 
 /// Returns the result with which a [`Reader`] stops the replay if `is_done`, and continues it

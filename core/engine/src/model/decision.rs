@@ -44,13 +44,13 @@ impl Decision {
     /// Measures the decision with this many nodes, if the system supports that size.
     #[must_use]
     pub fn cost(&self, nodes: u16) -> Option<DecisionCost> {
-        let [with, without] = self.runs(nodes)?.map(|scenario| {
+        let [with_decision, baseline] = self.runs(nodes)?.map(|scenario| {
             let mut world = open(&scenario);
             world.record(false);
             while !world.run_until(Time::NEVER, u64::MAX) {}
             world
         });
-        Some(DecisionCost::between(&*with, &*without))
+        Some(DecisionCost::between(&*with_decision, &*baseline))
     }
 }
 
@@ -69,7 +69,7 @@ impl DecisionCost {
 /// Returns the latency of the decision: the time until the client had its response, or else until
 /// the run ended.
 fn latency(world: &dyn World) -> Span {
-    let asked = &mut world.event_log().requests.iter().flatten();
-    let answered = asked.find_map(|asked| Some(asked.response?.0.since(asked.at)));
+    let request = &mut world.event_log().requests.iter().flatten();
+    let answered = request.find_map(|request| Some(request.response?.0.since(request.at)));
     answered.unwrap_or_else(|| world.now().since(Time::ZERO))
 }

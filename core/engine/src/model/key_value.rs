@@ -19,9 +19,9 @@ pub fn key_name(key: u32) -> String {
 
 /// Returns the key with this display name or number, in any letter case.
 pub(crate) fn key_named(name: &str) -> Option<u32> {
-    let letter = KEYS.iter().position(|key| key.eq_ignore_ascii_case(name));
+    let letter_index = KEYS.iter().position(|key| key.eq_ignore_ascii_case(name));
     let number = name.strip_prefix(['k', 'K']).unwrap_or(name);
-    letter.map(|key| key as u32).or(number.parse().ok())
+    letter_index.map(|key| key as u32).or(number.parse().ok())
 }
 
 impl Spec {
@@ -43,7 +43,9 @@ impl Spec {
     /// Returns whether the system's workload has this setting.
     #[must_use]
     pub(crate) fn workload_has(&self, parameter: &Parameter) -> bool {
-        self.workload.iter().any(|own| own.name == parameter.name)
+        self.workload
+            .iter()
+            .any(|declared| declared.name == parameter.name)
     }
 }
 

@@ -372,8 +372,10 @@ impl Args {
     #[must_use]
     pub fn sequences(&self, name: &str) -> Vec<Vec<u32>> {
         let items = |list: &Vec<NodeId>| list.iter().map(|item| item.0.into()).collect();
-        let spelled = self.numbers(name).iter().copied().map(digits);
-        spelled.chain(self.groups(name).iter().map(items)).collect()
+        let from_digits = self.numbers(name).iter().copied().map(digits);
+        from_digits
+            .chain(self.groups(name).iter().map(items))
+            .collect()
     }
 
     /// Returns the choice or text that the parameter `name` holds, if any.
@@ -440,6 +442,8 @@ pub fn with(
     value: Option<Value>,
 ) -> Args {
     let mut changed = args.clone();
+    // A value that equals its default is assumed to follow that default, so it is removed and
+    // filled in again.
     let follows =
         |parameter: &&Parameter| args.0.get(parameter.name) == parameter.default(args).as_ref();
     for parameter in parameters

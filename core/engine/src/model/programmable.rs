@@ -384,6 +384,7 @@ fn kind(name: &'static str) -> Kind {
         .chars()
         .find(char::is_ascii_alphanumeric)
         .unwrap_or('m');
+    // A type that ends in `_ok` is a reply, and gets a lowercase letter.
     let (letter, description) = if name.ends_with("_ok") {
         (letter.to_ascii_lowercase(), "answers a request")
     } else {

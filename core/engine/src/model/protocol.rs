@@ -195,7 +195,7 @@ pub trait Protocol: Clone + Debug + 'static {
     /// Adds the workload's parameters to the settings, if nodes need them.
     fn read_workload(_settings: &mut Self::Settings, _workload: &Args) {}
 
-    /// Adds to the settings any values that are drawn once for all nodes, such as random
+    /// Adds to the settings any values that are chosen at random once for all nodes, such as
     /// identifiers.
     fn read_seed(_settings: &mut Self::Settings, _seed: u64) {}
 
@@ -218,6 +218,7 @@ pub trait Protocol: Clone + Debug + 'static {
     /// Handles the script action `event`. The default takes one step with an [`Input::Event`] for
     /// each recipient, or a single step for a local event.
     fn step_scripted(&mut self, event: &ScriptedEvent, moment: &Moment, out: &mut Out<Self>) {
+        // A local event has no recipients, and takes a single step with `None`.
         let local = event.recipients.is_empty().then_some(None);
         for to in event.recipients.iter().copied().map(Some).chain(local) {
             self.step(Input::Event { to }, moment, out);

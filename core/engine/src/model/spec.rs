@@ -180,17 +180,17 @@ pub struct Spec {
     pub numbers_requests: bool,
     /// Whether the service becomes a key-value store in a run whose script names a key or a value.
     pub optional_values: bool,
-    /// Whether a search also draws its faults view by view. Node 0 must lead the first view, and a
-    /// server must report each later one with `Claim::Entered`.
+    /// Whether a search also chooses its faults view by view. Node 0 must lead the first view, and
+    /// a server must report each later one with `Claim::Entered`.
     pub view_schedules: bool,
     /// Whether a label with the digest 0 names a position in a log, rather than a no-op.
     pub labels_positions: bool,
     /// The phrases that sentences use for the parameters and choices of the system's behaviours, by
     /// name. An example is `every {value}`.
     pub phrases: &'static [(&'static str, &'static str)],
-    /// The optional parameters of the system's actions for which a search always draws a choice.
+    /// The optional parameters of the system's actions for which a search always picks a choice.
     pub varied_choices: &'static [&'static str],
-    /// The parameters for which a search draws only from the first two choices, so that actions
+    /// The parameters for which a search picks only from the first two choices, so that actions
     /// often share a choice. For a text, the two choices are A and B.
     pub conflicting_choices: &'static [&'static str],
     /// The setting that says how many servers are members at first, if not all are.
@@ -381,6 +381,7 @@ impl Spec {
     #[must_use]
     pub fn main_role(&self) -> usize {
         let servers = self.roles.iter().enumerate().filter(|role| role.1.serves);
+        // On a tie, `max_by_key` returns the last item, so the order is reversed.
         servers
             .rev()
             .max_by_key(|server| server.1.bounds.1)
@@ -413,8 +414,8 @@ impl Spec {
     /// values.
     #[must_use]
     pub fn kind_hue(&self, kind: u8) -> Hue {
-        let own = self.kinds.get(usize::from(kind)).and_then(|own| own.hue);
-        (self.value_hue).map_or(own.unwrap_or(Hue(kind)), |_| Hue::SLATE)
+        let declared = self.kinds.get(usize::from(kind)).and_then(|kind| kind.hue);
+        (self.value_hue).map_or(declared.unwrap_or(Hue(kind)), |_| Hue::SLATE)
     }
 
     /// Returns the stage of a slot, or `None` until a value is accepted.
@@ -443,7 +444,11 @@ impl Spec {
             }
             ParameterType::Disk => self.disk_names().collect(),
             ParameterType::Kinds => self.kinds.iter().map(|kind| kind.name).collect(),
-            ParameterType::Behaviour => self.behaviours.iter().map(|one| one.name).collect(),
+            ParameterType::Behaviour => self
+                .behaviours
+                .iter()
+                .map(|behaviour| behaviour.name)
+                .collect(),
             _ => Vec::new(),
         }
     }
@@ -451,8 +456,9 @@ impl Spec {
     /// Returns the display title of the named Byzantine choice or disk state, if there is one.
     #[must_use]
     pub fn title_of(&self, name: &str) -> Option<&'static str> {
-        let mut all = self.choices.iter().chain(self.disks);
-        all.find(|choice| choice.name == name)
+        let mut choices = self.choices.iter().chain(self.disks);
+        choices
+            .find(|choice| choice.name == name)
             .map(|choice| choice.title)
     }
 
@@ -472,6 +478,6 @@ impl Spec {
         names
             .iter()
             .filter_map(bit)
-            .fold(0, |mask, at| mask | 1 << at)
+            .fold(0, |mask, index| mask | 1 << index)
     }
 }

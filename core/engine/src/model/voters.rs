@@ -50,9 +50,9 @@ impl Voters {
         // The obvious test, `before & bit == 0`, is avoided on purpose. rustc has miscompiled a
         // comparison with a constant whose result is both counted and branched on
         // (rust-lang/rust#158206).
-        let new = *word != before;
-        self.count += u32::from(new);
-        new
+        let is_new = *word != before;
+        self.count += u32::from(is_new);
+        is_new
     }
 
     #[inline(always)]
@@ -75,9 +75,9 @@ impl Voters {
 
     /// Adds all voters of another set, such as a certificate.
     pub fn merge(&mut self, other: &Self) {
-        if let (Bits::Few(own), Bits::Few(others)) = (&mut self.bits, &other.bits) {
-            *own = [own[0] | others[0], own[1] | others[1]];
-            self.count = own[0].count_ones() + own[1].count_ones();
+        if let (Bits::Few(words), Bits::Few(others)) = (&mut self.bits, &other.bits) {
+            *words = [words[0] | others[0], words[1] | others[1]];
+            self.count = words[0].count_ones() + words[1].count_ones();
             return;
         }
         for voter in other.iter() {
@@ -108,8 +108,10 @@ impl Voters {
     pub fn iter(&self) -> impl Iterator<Item = NodeId> + '_ {
         self.words().iter().enumerate().flat_map(|(word, &bits)| {
             // `bits & (bits - 1)` clears the lowest set bit, so each step yields the next voter.
-            let left = std::iter::successors(Some(bits), |bits| Some(bits & bits.wrapping_sub(1)));
-            left.take_while(|bits| *bits != 0)
+            let remaining =
+                std::iter::successors(Some(bits), |bits| Some(bits & bits.wrapping_sub(1)));
+            remaining
+                .take_while(|bits| *bits != 0)
                 .map(move |bits| NodeId(word as u16 * 64 + bits.trailing_zeros() as u16))
         })
     }

@@ -5,7 +5,7 @@
 //! in which a client waits for each response, or an open loop, in which requests arrive at a set
 //! rate.
 //!
-//! All attributes of an operation are drawn from (seed, client, number), so a retry is the same
+//! All attributes of an operation are derived from (seed, client, number), so a retry is the same
 //! operation. A system that needs its own random choice for an operation takes the operation's
 //! `random_bits`, also called its ticket, and mixes in a value that identifies the choice.
 
@@ -204,9 +204,10 @@ pub const WORKING: &[Parameter] = &[
 /// # Errors
 /// Names the parameter, and the setting that it requires.
 pub fn check(args: &Args) -> Result<(), ValidationError> {
+    // This closure tests whether a parameter has a value other than its default.
     let idle = |parameter: &Parameter| {
-        let set = args.0.get(parameter.name);
-        set.is_some() && set != parameter.default(args).as_ref()
+        let value = args.0.get(parameter.name);
+        value.is_some() && value != parameter.default(args).as_ref()
     };
     if args.name(ARRIVALS.name) == Some("closed") && idle(&RATE) {
         return Err(ValidationError::new(
@@ -228,12 +229,12 @@ pub fn check(args: &Args) -> Result<(), ValidationError> {
 /// Returns whether a workload parameter has any effect, given the other parameters.
 #[must_use]
 pub fn applies(args: &Args, name: &str) -> bool {
-    let closed = args.name(ARRIVALS.name) == Some("closed");
-    let two_point = args.name(WORK.name) == Some("two-point");
+    let is_closed_loop = args.name(ARRIVALS.name) == Some("closed");
+    let is_bimodal = args.name(WORK.name) == Some("two-point");
     match name {
-        "gap_ms" => closed,
-        "rate_per_s" => !closed,
-        "slow_ms" | "slow_per_mille" => two_point,
+        "gap_ms" => is_closed_loop,
+        "rate_per_s" => !is_closed_loop,
+        "slow_ms" | "slow_per_mille" => is_bimodal,
         "zipf_per_mille" => args.number(KEYS.name).is_some_and(|keys| keys > 1),
         _ => true,
     }
@@ -330,7 +331,8 @@ pub struct Workload {
     rng: Rng,
 }
 
-/// The attribute being drawn. It is a coordinate of each draw, so the numbers must never change.
+/// The attribute being sampled. The attribute is a coordinate of each random number, so these
+/// numbers must never change.
 #[derive(Clone, Copy)]
 #[repr(u32)]
 enum Attribute {
@@ -367,17 +369,19 @@ impl Workload {
     }
 
     /// Returns the random bits for one attribute of a client's operation `number`.
-    fn bits(&self, client: NodeId, of: Attribute, number: u32) -> u64 {
-        self.rng.draw(client.0.into(), of as u32, number.into())
+    fn bits(&self, client: NodeId, attribute: Attribute, number: u32) -> u64 {
+        self.rng
+            .draw(client.0.into(), attribute as u32, number.into())
     }
 
     /// Returns a client's operation `number`. If `read` is given, it overrides the random choice
     /// between a read and a write.
     #[must_use]
     pub fn op(&self, client: NodeId, number: u32, read: Option<bool>) -> Op {
-        let bits = |of| self.bits(client, of, number);
-        let reads = crate::base::rng::happens(bits(Attribute::Read), self.reads_per_mille);
-        let read = read.unwrap_or(reads);
+        let bits = |attribute| self.bits(client, attribute, number);
+        let is_read_by_chance =
+            crate::base::rng::happens(bits(Attribute::Read), self.reads_per_mille);
+        let read = read.unwrap_or(is_read_by_chance);
         Op {
             verb: self.verb(read, bits(Attribute::Verb)),
             key: self.key(bits(Attribute::Key)),
@@ -387,7 +391,7 @@ impl Workload {
         }
     }
 
-    /// Draws the index of a verb from among the reads, or from among the writes.
+    /// Picks the index of a verb at random from among the reads, or from among the writes.
     fn verb(&self, read: bool, bits: u64) -> u8 {
         let fitting = || {
             (0..)
@@ -399,13 +403,13 @@ impl Workload {
         chosen.map_or(0, |(index, _)| index)
     }
 
-    /// Draws a key according to its popularity.
+    /// Picks a key at random according to its popularity.
     fn key(&self, bits: u64) -> u32 {
         match self.popularity.last() {
             None => below(bits, self.keys.into()) as u32,
-            Some(&all) => {
-                let drawn = below(bits, all.max(1));
-                self.popularity.partition_point(|&weight| weight <= drawn) as u32
+            Some(&total_weight) => {
+                let sample = below(bits, total_weight.max(1));
+                self.popularity.partition_point(|&weight| weight <= sample) as u32
             }
         }
     }
@@ -414,6 +418,7 @@ impl Workload {
     /// clients, which staggers the clients at a constant rate.
     #[must_use]
     pub fn first(&self, client: NodeId, place: u32) -> Span {
+        // The rate is per second, and a span is in microseconds.
         match self.arrivals {
             Arrivals::Closed(_) => Span::ZERO,
             Arrivals::Even(rate) => Span(u64::from(place) * 1_000_000 / u64::from(rate)),
@@ -431,8 +436,8 @@ impl Workload {
         match self.arrivals {
             Arrivals::Closed(_) => None,
             Arrivals::Even(rate) => {
-                let before = due(number.saturating_sub(2), rate);
-                Some(Span(due(number.saturating_sub(1), rate) - before))
+                let previous_due = due(number.saturating_sub(2), rate);
+                Some(Span(due(number.saturating_sub(1), rate) - previous_due))
             }
             Arrivals::Poisson(rate) => Some(exponential(
                 Span(due(1, rate)),

@@ -25,8 +25,8 @@ pub(super) struct Clock {
 impl Clock {
     /// Returns the clock's reading at `now`, given its rate in microseconds per second.
     const fn reading(&self, now: Time, speed: i64) -> i64 {
-        let passed = now.0.saturating_sub(self.since.0) as i128 * speed as i128 / 1_000_000;
-        self.reading.saturating_add(passed as i64)
+        let elapsed = now.0.saturating_sub(self.since.0) as i128 * speed as i128 / 1_000_000;
+        self.reading.saturating_add(elapsed as i64)
     }
 }
 
@@ -90,9 +90,12 @@ impl Network {
 
     /// Returns the rate of a node's clock, in local microseconds per true second.
     pub(crate) fn speed(&self, node: NodeId) -> i64 {
-        let own = self.drifts.iter().filter(|(_, who, _)| *who == node);
-        let fast: i64 = own.map(|(_, _, millionths)| millionths).sum();
-        (TRUE_SPEED + fast).max(1)
+        let node_drifts = self
+            .drifts
+            .iter()
+            .filter(|(_, drifting, _)| *drifting == node);
+        let total_drift: i64 = node_drifts.map(|(_, _, millionths)| millionths).sum();
+        (TRUE_SPEED + total_drift).max(1)
     }
 
     /// Lowers the record of the slowest speed so far, if some clock is now slower.
@@ -123,7 +126,7 @@ impl Network {
         let drifting: Vec<NodeId> = self
             .drifts
             .iter()
-            .filter(|(by, _, _)| ends(*by))
+            .filter(|(action, _, _)| ends(*action))
             .map(|(_, node, _)| *node)
             .collect();
         drifting

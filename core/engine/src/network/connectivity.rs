@@ -56,6 +56,7 @@ impl Network {
         });
         let is_inside = |node: &NodeId| self.connects(member, *node);
         let group = Vec::from_iter(all().filter(is_inside));
+        // Each member must be connected to all other members, and hear nothing from any other node.
         let is_closed = |node: NodeId| {
             all().all(|other| {
                 if is_inside(&other) {
@@ -66,8 +67,8 @@ impl Network {
             })
         };
         // Of neighbouring nodes that no fault tells apart, only the first needs to be checked.
-        let mut distinct = group.chunk_by(|one, other| self.treats_alike(*one, *other));
-        distinct.all(|alike| is_closed(alike[0])).then_some(group)
+        let mut alike_runs = group.chunk_by(|one, other| self.treats_alike(*one, *other));
+        alike_runs.all(|alike| is_closed(alike[0])).then_some(group)
     }
 
     /// Returns whether no packet of any kind gets from one node to another.

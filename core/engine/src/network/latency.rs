@@ -1,7 +1,7 @@
 //! Latency models, which decide how long a message takes when no fault affects it.
 //!
-//! A model is a probability distribution, and a draw turns 64 random bits into a whole number of
-//! microseconds. Logarithms and similar functions come from `libm`, so that every platform draws
+//! A model is a probability distribution, and sampling turns 64 random bits into a whole number of
+//! microseconds. Logarithms and similar functions come from `libm`, so that every platform computes
 //! the same values. Published links depend on these exact numbers, so the golden vectors in the
 //! tests must never change.
 
@@ -53,7 +53,7 @@ pub enum Latency {
         min: Span,
         /// The shape parameter, in thousandths. A lower value gives a heavier tail.
         shape: u32,
-        /// The maximum latency, to which longer draws are clamped.
+        /// The maximum latency, to which longer samples are clamped.
         max: Span,
     },
     /// Half the round-trip time between the regions of the two nodes.

@@ -106,6 +106,8 @@ pub(crate) enum Tail {
 impl Tail {
     /// Samples a delay from 64 random bits.
     fn draw(self, spread: Span, bits: u64) -> Span {
+        // The Pareto shape is 1.5, in thousandths. Subtracting the spread makes that delay start at
+        // zero.
         match self {
             Self::Uniform => Span(below(bits, spread.0 + 1)),
             Self::Exponential => exponential(spread, bits),
@@ -190,6 +192,8 @@ impl LinkRule {
 
     /// Applies the rule to a packet's fate, and returns whether the rule affects the packet.
     pub(super) fn apply(&self, rng: Rng, packet: &Packet, fate: &mut PacketFate) -> bool {
+        // Mix the bits again, because `hits` has already used them to decide whether the rule
+        // applies.
         let Some(bits) = self.hits(rng, packet).map(mix) else {
             return false;
         };

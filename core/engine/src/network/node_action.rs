@@ -27,7 +27,7 @@ pub enum NodeAction {
         read: bool,
         /// The key of the request, or `None` for a random key.
         key: Option<u32>,
-        /// The service time of the request, or `None` to draw it from the workload.
+        /// The service time of the request, or `None` to sample it from the workload.
         work: Option<Span>,
     },
     /// Triggers a scripted event at a node.
@@ -43,7 +43,7 @@ pub enum NodeAction {
     Command(Option<NodeId>, Command),
     /// Starts random crashes and repairs.
     RandomCrashes {
-        /// The index of the script action, which keys the random draws.
+        /// The index of the script action, which keys the random numbers.
         action: u32,
         /// The node; `None` for all but the clients.
         node: Option<NodeId>,

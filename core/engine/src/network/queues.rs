@@ -72,14 +72,14 @@ impl Queue {
 
     /// Returns the queue's length at `now`, and its capacity.
     pub(super) fn occupancy(&self, now: Time) -> (u64, u64) {
-        let inside = self.backlog.left(now).0.div_ceil(self.service.0.max(1));
-        (inside.min(self.capacity), self.capacity)
+        let length = self.backlog.left(now).0.div_ceil(self.service.0.max(1));
+        (length.min(self.capacity), self.capacity)
     }
 
     /// Enqueues a message at `now`, and returns its departure time, or `None` if the queue is full.
     pub(super) fn enqueue(&mut self, now: Time) -> Option<Time> {
-        let (inside, capacity) = self.occupancy(now);
-        if inside >= capacity {
+        let (length, capacity) = self.occupancy(now);
+        if length >= capacity {
             return None;
         }
         Some(self.backlog.add(now, Span(self.service.0.max(1))))
@@ -89,10 +89,10 @@ impl Queue {
 impl super::Network {
     /// Returns how much longer the last packet in a node's router queue stays there.
     pub(crate) fn router_wait(&self, node: NodeId, now: Time) -> Span {
-        let last = self
+        let last_queue = self
             .queues
             .iter()
             .rfind(|queue| queue.is_at(node, QueueAt::Egress));
-        last.map_or(Span::ZERO, |queue| queue.backlog.left(now))
+        last_queue.map_or(Span::ZERO, |queue| queue.backlog.left(now))
     }
 }

@@ -56,6 +56,7 @@ impl Rules {
             Some(group) => {
                 group.size += 1;
                 group.joined.push(rule.action);
+                // The fixed delays of a group add up.
                 if let LinkEffect::Delay { extra, .. } = &mut group.rule.effect {
                     *extra = *extra + fixed_delay(&rule).unwrap_or_default();
                 }

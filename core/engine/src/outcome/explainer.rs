@@ -80,14 +80,14 @@ impl Backlog {
     #[must_use]
     pub const fn of(explainer: Option<&Explainer>) -> Self {
         let (waiting, is_incomplete) = match explainer {
-            Some(own) => (own.waiting, own.is_incomplete),
+            Some(declared) => (declared.waiting, declared.is_incomplete),
             None => const { (Explainer::GENERAL.waiting, Explainer::GENERAL.is_incomplete) },
         };
         Self {
             waiting,
             is_incomplete,
             electorates: match explainer {
-                Some(own) => own.electorates,
+                Some(declared) => declared.electorates,
                 None => const { Explainer::GENERAL.electorates },
             },
         }
@@ -152,7 +152,7 @@ impl Explainer {
             awaited: Self::PLAIN.awaited,
             obstacle: Self::PLAIN.obstacle,
             ..match explainer {
-                Some(own) => *own,
+                Some(declared) => *declared,
                 None => Self::GENERAL,
             }
         }
@@ -234,26 +234,28 @@ impl Reason {
     pub fn two_quorums(world: &dyn World, fact: String, table: VoteCounts) -> Self {
         let table = table.marking_overlap(t!("in both quorums"));
         let quorums = [0, 1].map(|value| table.rows[value].voters_for(value));
-        let mut correct = table.marked.clone();
-        correct.retain(|node| !table.traitors.contains(node));
-        let mut forgetful = correct.clone();
+        let mut correct_in_both = table.marked.clone();
+        correct_in_both.retain(|node| !table.traitors.contains(node));
+        let mut forgetful = correct_in_both.clone();
         forgetful.retain(|node| world.node_status(*node).stale);
         let sizes = world.scenario().votes();
-        let is_sized = world.scenario().quorums().is_some()
+        // The argument about overlap applies only if both sides really have a quorum, and quorums
+        // must intersect.
+        let are_full_quorums = world.scenario().quorums().is_some()
             && sizes.overlap() > 0
             && quorums
                 .iter()
                 .all(|voters| voters.len() >= sizes.quorum as usize);
         let template = if table.marked.is_empty() {
             "The two quorums share no {one}, so nobody had to choose between {first} and {second}."
-        } else if correct.is_empty() && is_sized {
+        } else if correct_in_both.is_empty() && are_full_quorums {
             "Two quorums of {quorum} among {n} {many} share at least {overlap}, but here \
                 {shared:only a traitor is|only traitors are} in both, so no correct {one} had to \
                 choose."
-        } else if correct.is_empty() {
+        } else if correct_in_both.is_empty() {
             "{shared:Only a traitor is|Only traitors are} in both quorums, so no correct {one} had \
                 to choose between {first} and {second}."
-        } else if forgetful == correct {
+        } else if forgetful == correct_in_both {
             "{Who} {who:is|are} in both quorums, but lost {who:its|their} state in between."
         } else {
             ""
@@ -263,7 +265,7 @@ impl Reason {
             .number("n", sizes.n)
             .number("overlap", sizes.overlap().unsigned_abs())
             .number("shared", table.marked.len() as u64)
-            .nodes("who", &correct)
+            .nodes("who", &correct_in_both)
             .text("first", &table.values[0])
             .text("second", &table.values[1]);
         let cause = say(template, &fields).text;
@@ -283,10 +285,10 @@ pub fn fields(world: &dyn World) -> Fields<'_> {
 
 /// Returns the same fields as [`fields`], given only a scenario.
 #[must_use]
-pub fn scenario_fields(setup: &Scenario) -> Fields<'_> {
-    let role = setup.membership.role(NodeId(0));
-    let words = setup.spec.words;
-    Fields::new(&setup.membership)
+pub fn scenario_fields(scenario: &Scenario) -> Fields<'_> {
+    let role = scenario.membership.role(NodeId(0));
+    let words = scenario.spec.words;
+    Fields::new(&scenario.membership)
         .text("one", role.noun())
         .text("many", role.nouns())
         .maybe("term", words.round)

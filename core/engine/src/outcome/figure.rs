@@ -62,8 +62,8 @@ impl VoteRow {
 
     /// Returns the values for which `voter` has voted.
     pub fn votes_of(&self, voter: NodeId) -> impl Iterator<Item = usize> + '_ {
-        let own = self.votes.iter().filter(move |(node, _)| *node == voter);
-        own.map(|(_, value)| *value)
+        let votes = self.votes.iter().filter(move |(node, _)| *node == voter);
+        votes.map(|(_, value)| *value)
     }
 
     /// Returns the nodes that have voted for `value`.

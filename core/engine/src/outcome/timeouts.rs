@@ -53,10 +53,11 @@ pub fn headroom(scenario: &Scenario, timeouts: &[Timeout]) -> Option<u64> {
     };
     let factor = |timeout: &Timeout| {
         let span = scenario.settings.span(timeout.setting)?;
-        let follows = scenario.default_timeout(timeout.setting) == Some(Value::Span(span));
-        let wait = max.times(timeout.slowest) - min.times(timeout.fastest);
-        let factor = span.times(1000).0.checked_div(wait.0);
-        factor.filter(|_| !follows && span > Span::ZERO)
+        let follows_latency = scenario.default_timeout(timeout.setting) == Some(Value::Span(span));
+        let longest_wait = max.times(timeout.slowest) - min.times(timeout.fastest);
+        // A timeout that waits for no message gives no factor.
+        let factor = span.times(1000).0.checked_div(longest_wait.0);
+        factor.filter(|_| !follows_latency && span > Span::ZERO)
     };
     timeouts.iter().filter_map(factor).min()
 }
@@ -76,6 +77,7 @@ pub fn are_off(scenario: &Scenario, timeouts: &[Timeout]) -> bool {
 /// without faults. The factor is at least 2.
 #[must_use]
 pub fn fitting_factor(scenario: &Scenario, timeouts: &[Timeout]) -> u64 {
+    // The headroom is in thousandths, so the target of 1.5 is 1500.
     let headroom = headroom(scenario, timeouts).unwrap_or(1000).max(1);
     1500u64.div_ceil(headroom).next_power_of_two().max(2)
 }
@@ -89,20 +91,21 @@ pub fn raised(scenario: &Scenario, timeouts: &[Timeout]) -> Scenario {
 /// Returns the scenario with all timeouts multiplied by `factor`.
 #[must_use]
 pub fn scaled(scenario: &Scenario, timeouts: &[Timeout], factor: u64) -> Scenario {
-    let mut raised = scenario.clone();
+    let mut changed = scenario.clone();
     // The script's timing depends on any list of fixed timeouts, so such a list grows only if the
     // latency demands it.
     let is_tight = headroom(scenario, timeouts).is_some_and(|headroom| headroom < 1000);
     for Timeout { setting, .. } in timeouts {
         if let Some(span) = scenario.settings.span(setting) {
             let longer = Value::Span(span.times(factor).min(Span::MAX));
-            raised.settings.0.insert(setting, longer);
-        } else if let Some(Value::Numbers(each)) = raised.settings.0.get_mut(setting)
+            changed.settings.0.insert(setting, longer);
+        } else if let Some(Value::Numbers(timeouts_ms)) = changed.settings.0.get_mut(setting)
             && is_tight
         {
-            each.iter_mut()
+            timeouts_ms
+                .iter_mut()
                 .for_each(|ms| *ms = ms.saturating_mul(factor as i64));
         }
     }
-    raised
+    changed
 }

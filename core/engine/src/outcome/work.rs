@@ -20,8 +20,9 @@ pub fn is_unfinished(world: &dyn World, explainer: &Explainer) -> bool {
 
 /// Returns the first violation of the property `progress`, if there is one.
 pub fn late_response(world: &dyn World) -> Option<&Witness> {
-    let mut all = world.properties().iter();
-    all.find(|status| status.promise.name == PROGRESS.name)?
+    let mut properties = world.properties().iter();
+    properties
+        .find(|status| status.promise.name == PROGRESS.name)?
         .witnesses
         .first()
 }
@@ -29,14 +30,14 @@ pub fn late_response(world: &dyn World) -> Option<&Witness> {
 /// Returns the status of the property `termination`, which says that the nodes reach a decision, if
 /// the system has it.
 pub fn termination(world: &dyn World) -> Option<&PropertyStatus> {
-    let mut all = world.properties().iter();
-    all.find(|status| status.promise.name == "termination")
+    let mut properties = world.properties().iter();
+    properties.find(|status| status.promise.name == "termination")
 }
 
 /// Returns whether the run ended before the nodes had decided.
 pub(crate) fn is_undecided(world: &dyn World) -> bool {
-    let is_cut = world.now() >= world.scenario().until;
-    termination(world).is_some_and(|status| !status.holds() || is_cut && !status.checked)
+    let is_at_time_limit = world.now() >= world.scenario().until;
+    termination(world).is_some_and(|status| !status.holds() || is_at_time_limit && !status.checked)
 }
 
 /// Returns the requests that count as the run's work. A programmable system has none, because its
@@ -91,19 +92,21 @@ pub fn alert(world: &dyn World) -> Option<String> {
 /// The system's own conclusion is preferred, then the number of answered requests, and then a
 /// property that held.
 pub fn conclusion(world: &dyn World) -> String {
-    let own = world
+    let system_conclusion = world
         .visuals()
         .conclusion()
         .map(|clause| sentence(world, clause));
-    let result = own.or_else(|| answered(world)).or_else(|| kept(world));
+    let result = system_conclusion
+        .or_else(|| answered(world))
+        .or_else(|| kept(world));
     result.unwrap_or_else(|| t!("No property could be checked.").into())
 }
 
 /// Returns a sentence about the most specific property that was checked and holds. That is the last
 /// such property, since those common to all programs are listed first.
 fn kept(world: &dyn World) -> Option<String> {
-    let mut all = world.properties().iter();
-    let property = all.rfind(|status| status.is_satisfied())?.promise;
+    let mut properties = world.properties().iter();
+    let property = properties.rfind(|status| status.is_satisfied())?.promise;
     let title = world.scenario().spec.property_title(property.name);
     Some(t!(
         "The property “{title}” was checked and was not violated.",

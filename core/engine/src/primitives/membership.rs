@@ -257,6 +257,7 @@ impl Membership {
         if self.names.is_empty() {
             return resized;
         }
+        // Carry each explicit name over to the ID that its node now has.
         let mut names = vec![""; resized.total.into()];
         for (node, name) in self.explicit_names() {
             if let Some(moved) = self.moved(node, &resized) {
@@ -323,6 +324,7 @@ impl Membership {
         if let Some(service) = node.0.checked_sub(self.total) {
             return line(self.service_names, NodeId(service));
         }
+        // Clients are numbered from 0 again, after the servers.
         let number = node.0.checked_sub(self.servers).unwrap_or(node.0);
         Some(interned(&format!("{}{number}", self.role(node).letter)))
     }
@@ -335,6 +337,8 @@ impl Membership {
         (0..)
             .map(NodeId)
             .map_while(move |node| {
+                // An explicit name comes first, then the system's name, and then the node's
+                // address. The iteration ends with the first node that has no line and no address.
                 let line = match (explicit.next(), defaults.next()) {
                     (None | Some(""), Some(default)) => Some(default),
                     (explicit, _) => explicit,
@@ -359,8 +363,8 @@ impl Membership {
 
     /// Returns the entries of the scenario's field `names`.
     pub(crate) fn explicit_names(&self) -> impl Iterator<Item = (NodeId, &'static str)> + use<> {
-        let all = (0..).map(NodeId).zip(self.names.split('\n'));
-        all.filter(|(_, name)| !name.is_empty())
+        let lines = (0..).map(NodeId).zip(self.names.split('\n'));
+        lines.filter(|(_, name)| !name.is_empty())
     }
 
     /// Returns the system's roles.
@@ -399,8 +403,8 @@ impl Membership {
     #[must_use]
     pub fn peers(&self) -> Range<u16> {
         let serving = self.role_ranges().filter(|(role, _)| role.serves);
-        let max = serving.map(|(_, nodes)| nodes).max_by_key(Range::len);
-        max.unwrap_or_default()
+        let largest = serving.map(|(_, nodes)| nodes).max_by_key(Range::len);
+        largest.unwrap_or_default()
     }
 
     /// Returns the number of nodes.
@@ -415,8 +419,9 @@ impl Membership {
     /// a service, so no action can name one.
     #[must_use]
     pub fn services(&self) -> Range<u16> {
-        let ends = self.service_names.bytes().filter(|byte| *byte == b'\n');
-        self.total..self.total + ends.count() as u16
+        // Each service's name ends with a line break.
+        let line_ends = self.service_names.bytes().filter(|byte| *byte == b'\n');
+        self.total..self.total + line_ends.count() as u16
     }
 
     /// Returns the number of servers, which are the nodes that are not pure clients. Servers have
@@ -454,9 +459,9 @@ impl Membership {
     #[must_use]
     pub fn moved(&self, node: NodeId, to: &Self) -> Option<NodeId> {
         let role = self.role_index(node);
-        let place = node.0.checked_sub(self.nodes_of(role).start)?;
+        let index_in_role = node.0.checked_sub(self.nodes_of(role).start)?;
         let nodes = to.nodes_of(role);
-        (place < to.count(role)).then(|| NodeId(nodes.start + place))
+        (index_in_role < to.count(role)).then(|| NodeId(nodes.start + index_in_role))
     }
 
     /// Returns whether a node is a pure client, or a service of the user's program.
@@ -468,6 +473,7 @@ impl Membership {
     /// Returns a node's lane in a space-time diagram. Clients come first, as papers draw them.
     #[must_use]
     pub const fn lane(&self, node: NodeId) -> u16 {
+        // A service keeps its ID as its lane, after all clients and servers.
         match node.0.checked_sub(self.servers) {
             Some(_) if node.0 >= self.total => node.0,
             Some(client) => client,

@@ -96,6 +96,7 @@ impl Op {
 impl fmt::Display for Op {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "c{}#{}", self.client, self.number)?;
+        // A conflicting variant gets a letter: `b` for variant 1, and so on up to `z`.
         match self.variant {
             0 => Ok(()),
             other => write!(f, "{}", char::from(b'a' + other.min(25))),

@@ -156,7 +156,7 @@ impl Entry<'_> {
     /// Returns the names of the declarations to which the system gives this meaning.
     pub fn names_meaning(self, meaning: Meaning) -> impl Iterator<Item = &'static str> + use<> {
         let rows = self.meanings().iter();
-        rows.filter(move |(_, own)| *own == meaning)
+        rows.filter(move |(_, declared)| *declared == meaning)
             .map(|(name, _)| *name)
     }
 
@@ -164,7 +164,7 @@ impl Entry<'_> {
     /// the length from which its list sets the number of nodes.
     pub fn per_node_settings(self) -> impl Iterator<Item = (&'static str, usize)> + use<> {
         self.meanings().iter().filter_map(|row| match *row {
-            (name, Meaning::PerNode(least)) => Some((name, least.into())),
+            (name, Meaning::PerNode(min_length)) => Some((name, min_length.into())),
             _ => None,
         })
     }

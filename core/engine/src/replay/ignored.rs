@@ -37,7 +37,9 @@ pub struct Ignored {
 /// roles and its script.
 #[must_use]
 pub fn inputs(scenario: &Scenario) -> Vec<Ignored> {
-    let own = registry::system(scenario.spec.name).needs();
+    let system_needs = registry::system(scenario.spec.name).needs();
+    // A shared need of the workload applies only if the scenario has the fields that its conditions
+    // name.
     let has_subject = |need: &&Need| {
         let mut subjects = need.any.iter().filter_map(|condition| condition.subject());
         subjects.all(|name| needs::lookup(scenario, name).is_some())
@@ -47,21 +49,21 @@ pub fn inputs(scenario: &Scenario) -> Vec<Ignored> {
         .filter(has_subject)
         .copied()
         .collect();
-    let stated = scenario.canonical();
-    let mut found = Vec::new();
+    let document = scenario.canonical();
+    let mut ignored = Vec::new();
     let sections = [
         ("settings", &scenario.settings, &[][..]),
         ("workload", &scenario.workload, &shared),
     ];
     for (section, args, shared) in sections {
-        for (name, reason) in unmet(scenario, [own, shared], "", args) {
+        for (name, reason) in unmet(scenario, [system_needs, shared], "", args) {
             // Warn only about the values that the scenario states.
-            let path = match (stated[section].get(name), stated.get(name)) {
+            let path = match (document[section].get(name), document.get(name)) {
                 (Some(_), _) => format!("{section}.{name}"),
                 (None, Some(_)) => name.into(),
                 (None, None) => continue,
             };
-            found.push(Ignored { path, reason });
+            ignored.push(Ignored { path, reason });
         }
     }
     // Check the number of nodes in each role, where it differs from the default.
@@ -73,13 +75,14 @@ pub fn inputs(scenario: &Scenario) -> Vec<Ignored> {
                 .insert(role.plural, Value::Number(nodes.len() as i64));
         }
     }
-    for (name, reason) in unmet(scenario, [own, &[]], "cast.", &sizes) {
+    for (name, reason) in unmet(scenario, [system_needs, &[]], "cast.", &sizes) {
         let path = format!("cast.{name}");
-        found.push(Ignored { path, reason });
+        ignored.push(Ignored { path, reason });
     }
+    // Check the arguments of each script action.
     for (index, action) in scenario.script.iter().enumerate() {
         if action.corrupts_messages() && !scenario.spec.delivers_corruption() {
-            found.push(Ignored {
+            ignored.push(Ignored {
                 path: format!("script[{index}].checksum"),
                 reason: t!(
                     "No effect: in this system a corrupted message cannot be parsed, so it is lost."
@@ -88,13 +91,18 @@ pub fn inputs(scenario: &Scenario) -> Vec<Ignored> {
             });
         }
         let prefix = format!("{}.", action.fault.name);
-        for (name, reason) in unmet(scenario, [own, needs::OF_ACTIONS], &prefix, &action.args) {
+        for (name, reason) in unmet(
+            scenario,
+            [system_needs, needs::OF_ACTIONS],
+            &prefix,
+            &action.args,
+        ) {
             let path = format!("script[{index}].{name}");
-            found.push(Ignored { path, reason });
+            ignored.push(Ignored { path, reason });
         }
     }
-    found.extend(listed_too_late(scenario));
-    found
+    ignored.extend(listed_too_late(scenario));
+    ignored
 }
 
 /// Returns whether a setting's needs are met, even if the scenario does not state that setting.
@@ -106,7 +114,7 @@ pub fn has_effect(scenario: &Scenario, setting: &str) -> bool {
     let needs = registry::system(scenario.spec.name).needs();
     let holds = |condition: &needs::Condition| condition.holds(scenario, value);
     let is_met = |need: &Need| {
-        !matches!(need.input, ScenarioInput::Setting(own) if own == setting)
+        !matches!(need.input, ScenarioInput::Setting(name) if name == setting)
             || need.any.iter().any(holds)
     };
     needs.iter().all(is_met)
@@ -122,15 +130,15 @@ fn unmet(
 ) -> Vec<(&'static str, String)> {
     let mut found = Vec::new();
     for (name, value) in &args.0 {
-        let mut own = needs.into_iter().flatten();
-        let failed = own.find(|need| {
+        let mut all_needs = needs.into_iter().flatten();
+        let unmet_need = all_needs.find(|need| {
             need.input.is(prefix, name, value)
                 && !need
                     .any
                     .iter()
                     .any(|condition| condition.holds(scenario, value))
         });
-        found.extend(failed.map(|need| (*name, need.reason(scenario))));
+        found.extend(unmet_need.map(|need| (*name, need.reason(scenario))));
     }
     found
 }
@@ -155,15 +163,16 @@ fn listed_too_late(scenario: &Scenario) -> Vec<Ignored> {
         } else if sender.is_none() && may_send(action) {
             senders.insert(action.at, index);
         }
-        let is_tied = is_fault(action) && action.at <= scenario.until;
-        Some((sender.filter(|_| is_tied)?, index))
+        let is_candidate = is_fault(action) && action.at <= scenario.until;
+        Some((sender.filter(|_| is_candidate)?, index))
     });
-    let missed = |(sender, late): (usize, usize)| {
+    // Move the fault just before the sender, and compare the messages of that instant in both runs.
+    let missed = |(sender, fault_index): (usize, usize)| {
         let mut moved = scenario.clone();
-        moved.script[sender..=late].rotate_right(1);
-        let at = script[late].at;
+        moved.script[sender..=fault_index].rotate_right(1);
+        let at = script[fault_index].at;
         (in_flight(scenario, at)? != in_flight(&moved, at)?).then(|| Ignored {
-            path: format!("script[{late}]"),
+            path: format!("script[{fault_index}]"),
             reason: t!(
                 "It misses messages that are sent at the same instant, because actions begin in the order of the script: list it before {sender}.",
                 sender = format!("script[{sender}]")
@@ -178,7 +187,10 @@ fn listed_too_late(scenario: &Scenario) -> Vec<Ignored> {
 fn in_flight(scenario: &Scenario, at: Time) -> Option<u64> {
     let mut world = open(scenario);
     let mut sum = 0u64;
+    // Give up if the run does not reach the instant within the limit.
     world.run_until(at, MAX_STEPS).then_some(())?;
+    // Hash each message's link, arrival time and loss. A sum does not depend on the order of the
+    // messages.
     world.in_flight(&mut |message| {
         let link = u64::from(message.transit.from.0) << 16 | u64::from(message.transit.to.0);
         let fate = mix(message.arrives_at.0 ^ u64::from(message.lost.is_some()) << 63);

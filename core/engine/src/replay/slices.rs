@@ -27,6 +27,7 @@ pub fn finish<T>(work: impl Future<Output = T>) -> T {
 
 /// Ends the current slice.
 pub fn pause() -> impl Future<Output = ()> {
+    // The future is pending on its first poll, and ready on its second.
     let mut has_paused = false;
     std::future::poll_fn(move |_| {
         if std::mem::replace(&mut has_paused, true) {

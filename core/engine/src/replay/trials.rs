@@ -1,8 +1,8 @@
 //! Runs variations of a scenario within a budget of events.
 //!
 //! An outcome is explained by trying changes, such as removing a fault, and comparing the runs.
-//! Because a run can be very long, all trials for one question draw on a shared budget, [`Trials`].
-//! The budget counts events rather than real time, so the answer is the same on every machine.
+//! Because a run can be very long, all trials for one question share a budget, [`Trials`]. The
+//! budget counts events rather than real time, so the answer is the same on every machine.
 
 use super::slices::pause;
 use crate::base::time::{Span, Time};
@@ -89,9 +89,9 @@ impl Trials {
     ) -> Option<Box<dyn World>> {
         let mut world = open(scenario);
         while !is_ready(&*world) {
-            let before = cost(&*world);
+            let cost_before = cost(&*world);
             world.step().then_some(())?;
-            self.spend(cost(&*world) - before)?;
+            self.spend(cost(&*world) - cost_before)?;
             pause().await;
         }
         Some(world)
@@ -109,9 +109,9 @@ impl Trials {
         let mut world = open(scenario);
         loop {
             pause().await;
-            let before = cost(&*world);
+            let cost_before = cost(&*world);
             let is_over = world.run_until(end, SLICE / event_cost(scenario));
-            self.spend(cost(&*world) - before)?;
+            self.spend(cost(&*world) - cost_before)?;
             if is_over || is_enough(&*world) {
                 return Some(world);
             }

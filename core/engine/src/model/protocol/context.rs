@@ -71,7 +71,7 @@ pub struct NodeContext<S> {
     pub quorums: Quorums,
     /// The system's settings from the scenario.
     pub settings: S,
-    /// The service time distribution, for subtasks whose times are drawn separately.
+    /// The service time distribution, for subtasks whose times are sampled separately.
     pub service_time: ServiceTime,
     /// Whether the operations of the run are reads and writes of keys.
     pub stores_keys: bool,
@@ -138,6 +138,8 @@ impl<S> NodeContext<S> {
     /// bandwidth is unlimited.
     #[must_use]
     pub fn transmission_time(&self, bytes: u64) -> Span {
+        // The bandwidth is in kbit/s, so the factor 8000 gives microseconds. A bandwidth of 0
+        // stands for unlimited.
         Span(
             (bytes * 8000)
                 .checked_div(self.membership.bandwidth.into())

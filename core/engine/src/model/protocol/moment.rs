@@ -6,7 +6,7 @@ use crate::base::time::Span;
 
 /// The environment of one step: the node's clock readings and its randomness.
 ///
-/// No node sees true time. Random draws are keyed by the node and its step count, so a fault
+/// No node sees true time. Random numbers are keyed by the node and its step count, so a fault
 /// elsewhere does not shift them.
 #[derive(Clone, Copy, Debug)]
 pub struct Moment {
@@ -42,14 +42,14 @@ impl Moment {
         self.monotonic
     }
 
-    /// Returns the `k`-th draw of this step, as 64 random bits. Within one step, the same `k`
+    /// Returns the `k`-th random sample of this step, as 64 bits. Within one step, the same `k`
     /// always gives the same bits.
     #[must_use]
     pub const fn bits(&self, k: u32) -> u64 {
         self.rng.draw(self.node.0 as u32, k, self.step)
     }
 
-    /// Returns a uniformly random span in `min..=max`, from the `k`-th draw of this step.
+    /// Returns a uniformly random span in `min..=max`, from the `k`-th sample of this step.
     #[must_use]
     pub const fn between(&self, min: Span, max: Span, k: u32) -> Span {
         let width = max.0.saturating_sub(min.0).saturating_add(1);

@@ -28,14 +28,18 @@ impl ScriptedEvent {
     /// Reads the arguments of an `event` action.
     #[must_use]
     pub fn of(args: &Args) -> Self {
-        let several = args.nodes("recipients").iter().copied();
+        let multicast_recipients = args.nodes("recipients").iter().copied();
         let name = args.name("name").map(str::trim);
         let received_as = args.name("received_as").into_iter();
         let received_as = received_as.flat_map(|names| names.split(','));
         let instant = |ms: &i64| Time::ZERO + Span::from_ms(ms.unsigned_abs());
         Self {
             name,
-            recipients: args.node("to").into_iter().chain(several).collect(),
+            recipients: args
+                .node("to")
+                .into_iter()
+                .chain(multicast_recipients)
+                .collect(),
             message_name: args.name("message_name").map(str::trim).or(name),
             received_as: received_as.map(str::trim).collect(),
             arrivals: args.numbers("arrives_ms").iter().map(instant).collect(),
@@ -51,8 +55,9 @@ impl ScriptedEvent {
     /// Returns when the message arrives at a recipient, if the script says so.
     #[must_use]
     pub fn arrival(&self, recipient: NodeId) -> Option<Time> {
-        let own = self.arrivals.get(self.place(recipient)?);
-        own.or(self.arrivals.first()).copied()
+        let own_arrival = self.arrivals.get(self.place(recipient)?);
+        // A single arrival time applies to all recipients.
+        own_arrival.or(self.arrivals.first()).copied()
     }
 
     fn place(&self, recipient: NodeId) -> Option<usize> {

@@ -39,8 +39,8 @@ impl Spec {
     /// Returns whether an action is one of this system's own.
     #[must_use]
     pub fn owns(&self, action: &Fault) -> bool {
-        let mut own = self.actions.iter();
-        own.any(|own_action| own_action.name == action.name)
+        let mut actions = self.actions.iter();
+        actions.any(|own_action| own_action.name == action.name)
     }
 
     /// Checks the arguments of one of the system's own actions against the nodes and the settings.

@@ -13,9 +13,9 @@ impl Spec {
     /// `two-choices`.
     #[must_use]
     pub fn choice_label(&self, parameter: &str, value: &str) -> String {
-        let mut all = self.parameters.iter().chain(self.workload);
-        let own = all.find(|own| own.name == parameter);
-        let label = own.and_then(|own| lookup(own.labels, value));
+        let mut parameters = self.parameters.iter().chain(self.workload);
+        let declared = parameters.find(|declared| declared.name == parameter);
+        let label = declared.and_then(|declared| lookup(declared.labels, value));
         capital(t(label.unwrap_or(value)))
     }
 

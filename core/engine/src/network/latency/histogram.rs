@@ -32,10 +32,12 @@ impl Latency {
             .get(samples.len() * 99 / 100)
             .copied()
             .unwrap_or_default();
+        // Adding 1 keeps the width above zero, and the number of bins within `points`.
         let width = (max - min) / (points.max(1) as u64) + 1;
         let bins = ((max - min) / width + 1) as usize;
         let mut shares = vec![0.0; bins];
         for span in samples {
+            // Samples beyond the last bin are left out.
             if let Some(share) = shares.get_mut(((span - min) / width) as usize) {
                 *share += 1.0 / DRAWS as f64;
             }
@@ -50,8 +52,8 @@ impl Latency {
     /// Returns the 99.9th percentile of the latency.
     #[must_use]
     pub fn p999(&self) -> Span {
-        let known = LAST_P999.take().filter(|(model, _)| model == self);
-        let (model, span) = known.unwrap_or_else(|| (self.clone(), self.sampled_p999()));
+        let cached = LAST_P999.take().filter(|(model, _)| model == self);
+        let (model, span) = cached.unwrap_or_else(|| (self.clone(), self.sampled_p999()));
         LAST_P999.set(Some((model, span)));
         span
     }
@@ -59,9 +61,10 @@ impl Latency {
     /// Estimates the 99.9th percentile, without using the cache.
     fn sampled_p999(&self) -> Span {
         let mut samples = BinaryHeap::from(self.samples());
-        let slower = DRAWS - 1 - DRAWS * 999 / 1000;
-        let max = std::iter::from_fn(|| samples.pop()).nth(slower as usize);
-        Span(max.unwrap_or_default())
+        // Pop the slowest samples from the heap, and skip those above the percentile.
+        let slower_samples = DRAWS - 1 - DRAWS * 999 / 1000;
+        let percentile = std::iter::from_fn(|| samples.pop()).nth(slower_samples as usize);
+        Span(percentile.unwrap_or_default())
     }
 
     /// Returns samples in microseconds, spread over all pairs of distinct nodes.
@@ -84,6 +87,8 @@ impl Latency {
             _ => 2,
         };
         let from = k % nodes;
+        // Each pass over the senders uses the next offset from 1 to `nodes - 1`, so the recipient
+        // is never the sender.
         let to = (from + 1 + k / nodes % (nodes - 1)) % nodes;
         (NodeId(from as u16), NodeId(to as u16))
     }

@@ -49,16 +49,18 @@ impl Regions {
 
     /// Returns the maximum one-way latency between any two regions, including jitter.
     pub(super) fn upper_bound(&self) -> Span {
-        let ways = self.round_trip.iter().flatten().map(|span| span.0 / 2);
-        Span(ways.max().unwrap_or(0) + self.jitter.0)
+        let one_way = self.round_trip.iter().flatten().map(|span| span.0 / 2);
+        Span(one_way.max().unwrap_or(0) + self.jitter.0)
     }
 
     /// Moves one node to a region, leaving the others where they are.
     pub fn assign(&mut self, node: NodeId, place: u16) {
-        let places = self.names.len().max(1);
-        let first = self.of.len();
+        let region_count = self.names.len().max(1);
+        let first_unassigned = self.of.len();
+        // Write out the round-robin regions of the nodes up to this node, so that those nodes stay
+        // where they are.
         self.of
-            .extend((first..=node.index()).map(|at| (at % places) as u16));
+            .extend((first_unassigned..=node.index()).map(|index| (index % region_count) as u16));
         self.of[node.index()] = place;
     }
 
@@ -105,13 +107,14 @@ const ROUND_TRIPS: [[u64; 8]; 8] = [
 /// Returns the round-trip times between these regions, if all of them are built in.
 pub(super) fn known_round_trips(places: &[String]) -> Option<Vec<Vec<Span>>> {
     let index = |place: &String| KNOWN_REGIONS.iter().position(|known| known == place);
-    let at: Option<Vec<usize>> = places.iter().map(index).collect();
-    let at = at?;
+    let indices: Option<Vec<usize>> = places.iter().map(index).collect();
+    let indices = indices?;
     let row = |&from: &usize| {
-        at.iter()
+        indices
+            .iter()
             .map(move |&to| Span::from_ms(ROUND_TRIPS[from][to]))
     };
-    Some(at.iter().map(|from| row(from).collect()).collect())
+    Some(indices.iter().map(|from| row(from).collect()).collect())
 }
 
 #[cfg(test)]

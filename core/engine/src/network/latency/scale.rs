@@ -23,15 +23,17 @@ pub fn with_mean(latency: &Latency, target: Span) -> Latency {
     if mean(latency) == target {
         return latency.clone();
     }
-    let old = match latency {
+    // A sampled mean is used unrounded here.
+    let old_mean = match latency {
         Latency::Pareto { .. } | Latency::Regions(_) => latency.sampled_mean(),
         exact => mean(exact),
     };
-    if old == Span::ZERO || target == Span::ZERO {
+    if old_mean == Span::ZERO || target == Span::ZERO {
         return Latency::Constant(target);
     }
-    let scale =
-        |span: &mut Span| span.0 = (span.0 as f64 * target.0 as f64 / old.0 as f64).round() as u64;
+    let scale = |span: &mut Span| {
+        span.0 = (span.0 as f64 * target.0 as f64 / old_mean.0 as f64).round() as u64;
+    };
     let mut scaled = latency.clone();
     match &mut scaled {
         Latency::Constant(span) => scale(span),
@@ -44,6 +46,7 @@ pub fn with_mean(latency: &Latency, target: Span) -> Latency {
                 1
             };
             min.0 = (min.0 + unit / 2) / unit * unit;
+            // Mirror the minimum around the target, so that the mean is exact.
             *max = target.times(2) - *min;
         }
         Latency::Normal {
