@@ -183,8 +183,8 @@ impl Scenario {
     /// all servers.
     #[must_use]
     pub fn votes(&self) -> Quorums {
-        let all = || Quorums::unanimous(self.servers().into());
-        self.quorums().unwrap_or_else(all)
+        let all_servers = || Quorums::unanimous(self.servers().into());
+        self.quorums().unwrap_or_else(all_servers)
     }
 
     /// Returns the name of a node's Byzantine behaviour, if the script has given it one by the
@@ -196,12 +196,18 @@ impl Scenario {
     pub fn behaviour_of(&self, node: NodeId, by: Time) -> Option<&'static str> {
         let mut actions = self.script.iter().filter(|action| action.at <= by);
         let mut behaviours = actions.clone().filter_map(|action| action.corrupts(node));
-        let Some(first) = behaviours.next() else {
+        // Without a `corrupt` action, the node is Byzantine only if the script dictates one of its
+        // messages.
+        let Some(first_behaviour) = behaviours.next() else {
             let lie = actions.find(|action| action.liar() == Some(node))?;
             let can_lie = self.membership.allows(node, NodeFilter::Corruptible);
             return can_lie.then_some(lie.fault.name);
         };
-        Some(behaviours.find(|name| *name != "silent").unwrap_or(first))
+        Some(
+            behaviours
+                .find(|name| *name != "silent")
+                .unwrap_or(first_behaviour),
+        )
     }
 
     /// Returns the nodes that the script has made Byzantine by the instant `by`, in ascending

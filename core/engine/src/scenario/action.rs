@@ -26,24 +26,29 @@ pub(super) struct ParseContext {
     pub(super) spec: &'static Spec,
 }
 
-/// Reads one script action for the scenario `of`, such as an action entered on the page.
+/// Reads one script action for a scenario, such as an action entered on the page.
 ///
 /// # Errors
 /// Rejects whatever the scenario parser would reject. The field paths in errors begin with `path`.
 pub fn action_from_value(
     value: &Value,
-    of: &Scenario,
+    scenario: &Scenario,
     path: &str,
 ) -> Result<FaultInjection, Problem> {
     let context = ParseContext {
-        membership: of.membership,
-        spec: of.spec,
+        membership: scenario.membership,
+        spec: scenario.spec,
     };
     let mut earlier = Writes::default();
-    for action in &of.script {
+    for action in &scenario.script {
         earlier.add(action);
     }
-    read_action(Field::new(value, path), &context, &of.settings, &earlier)
+    read_action(
+        Field::new(value, path),
+        &context,
+        &scenario.settings,
+        &earlier,
+    )
 }
 
 /// Reads and validates one action. `earlier` holds the writes that precede it in the script, whose
@@ -54,27 +59,28 @@ pub(super) fn read_action(
     settings: &Args,
     earlier: &Writes,
 ) -> Result<FaultInjection, Problem> {
-    let from = field.object()?;
-    let what = from.need("do", "the action, such as \"crash\"")?;
+    let object = field.object()?;
+    let do_field = object.need("do", "the action, such as \"crash\"")?;
     // Accept any known action name first, so that an action of another system gets a more helpful
     // error than an unknown name.
     let mut names: Vec<_> = actions::names().collect();
-    for own in context.spec.actions {
-        names.extend((!names.contains(&own.name)).then_some(own.name));
+    for system_action in context.spec.actions {
+        names.extend((!names.contains(&system_action.name)).then_some(system_action.name));
     }
-    let name = what.name(text!("action"), names.iter().copied())?;
+    let name = do_field.name(text!("action"), names.iter().copied())?;
     let fault = actions::accepted_by(context.spec).find(|fault| fault.name == name);
     let fault = fault.ok_or_else(|| {
         let action = quoted(name);
         let system = context.spec.name;
-        what.refuse(t!(
+        do_field.refuse(t!(
             "{order} has no effect in {system}",
             order = action,
             system
         ))
     })?;
+    // Read the arguments by their declared types, and collect the names of the valid fields.
     let mut parser = ArgumentParser {
-        from: &from,
+        from: &object,
         context,
         args: Args::default(),
         known: vec!["at_ms", "do"],
@@ -83,16 +89,17 @@ pub(super) fn read_action(
     if fault.has_duration {
         parser.known.push("until_ms");
     }
-    key_value::refuse_unused(&from, fault, context.spec)?;
+    key_value::refuse_unused(&object, fault, context.spec)?;
     parser.read(fault.parameters)?;
     parser.known.push(MUST_ACT);
-    let must_act = from.or(MUST_ACT, false, |field| field.flag())?;
+    let must_act = object.or(MUST_ACT, false, |field| field.flag())?;
     let ArgumentParser { args, known, .. } = parser;
-    reject_unknown_fields(&from, fault, &known)?;
-    check_behaviour_role(&from, &args, context)?;
-    refuse_paths(&from, &args, context, settings)?;
+    // Check that the arguments fit together, and that they suit the system and its settings.
+    reject_unknown_fields(&object, fault, &known)?;
+    check_behaviour_role(&object, &args, context)?;
+    refuse_paths(&object, &args, context, settings)?;
     let error =
-        |error: ValidationError| Problem::new(from.path_to(error.parameter), t(&error.message));
+        |error: ValidationError| Problem::new(object.path_to(error.parameter), t(&error.message));
     (fault.check)(&args).map_err(error)?;
     if context.spec.owns(fault) {
         context
@@ -103,28 +110,33 @@ pub(super) fn read_action(
     if let (names::WRITE, Some(check)) = (fault.name, context.spec.check_argument) {
         check(&args, settings).map_err(error)?;
     }
-    let at = from.or("at_ms", Time::ZERO, |f| Ok(Time::ZERO + f.span()?))?;
-    refuse_early_arrival(&from, &args, at)?;
+    // Read the times last, and check the action against them and against the earlier writes.
+    let at = object.or("at_ms", Time::ZERO, |field_value| {
+        Ok(Time::ZERO + field_value.span()?)
+    })?;
+    refuse_early_arrival(&object, &args, at)?;
     let action = FaultInjection {
         at,
-        until: from.or("until_ms", None, |f| end(&f, at).map(Some))?,
+        until: object.or("until_ms", None, |field_value| {
+            end(&field_value, at).map(Some)
+        })?,
         must_act,
         ..FaultInjection::new(fault, args)
     };
     if context.spec.takes_values() {
-        earlier.refuse_repeated(&from, &action)?;
+        earlier.refuse_repeated(&object, &action)?;
     }
     Ok(action)
 }
 
 /// Rejects a behaviour that the node's role cannot have.
 fn check_behaviour_role(
-    from: &Object<'_>,
+    object: &Object<'_>,
     args: &Args,
     context: &ParseContext,
 ) -> Result<(), Problem> {
-    let named = args.name("behaviour");
-    let behaviour = named.and_then(|name| context.spec.behaviour(name));
+    let behaviour_name = args.name("behaviour");
+    let behaviour = behaviour_name.and_then(|name| context.spec.behaviour(name));
     let (Some(behaviour), Some(node)) = (behaviour, args.node("node")) else {
         return Ok(());
     };
@@ -134,8 +146,8 @@ fn check_behaviour_role(
         // Any server may turn out to be the leader or a follower, so check a server that can have
         // the behaviour.
         Some(_) => {
-            let mut able = context.membership.matching(behaviour.by);
-            let server = able.find(|node| !context.membership.is_client(*node));
+            let mut candidates = context.membership.matching(behaviour.by);
+            let server = candidates.find(|node| !context.membership.is_client(*node));
             server.unwrap_or_default()
         }
     };
@@ -145,46 +157,48 @@ fn check_behaviour_role(
     let name = quoted(behaviour.name);
     let roles = context.membership.role(node).nouns();
     let message = t!("{name} is not a behaviour of {roles}", name, roles);
-    Err(Problem::new(from.path_to("behaviour"), message))
+    Err(Problem::new(object.path_to("behaviour"), message))
 }
 
 /// Rejects a message that would arrive before it is sent.
-fn refuse_early_arrival(from: &Object<'_>, args: &Args, at: Time) -> Result<(), Problem> {
+fn refuse_early_arrival(object: &Object<'_>, args: &Args, at: Time) -> Result<(), Problem> {
     let arrivals = ScriptedEvent::of(args).arrivals;
     if arrivals.iter().all(|arrival| *arrival >= at) {
         return Ok(());
     }
     let message = t!("must not be earlier than at_ms, which is {at}", at);
-    Err(Problem::new(from.path_to("arrives_ms"), message))
+    Err(Problem::new(object.path_to("arrives_ms"), message))
 }
 
 /// Rejects a message path that no message of the Byzantine node can take with these settings.
 fn refuse_paths(
-    from: &Object<'_>,
+    object: &Object<'_>,
     args: &Args,
     context: &ParseContext,
     settings: &Args,
 ) -> Result<(), Problem> {
-    let named = args.name("behaviour");
-    let behaviour = named.and_then(|name| context.spec.behaviour(name));
+    let behaviour_name = args.name("behaviour");
+    let behaviour = behaviour_name.and_then(|name| context.spec.behaviour(name));
     let (Some(behaviour), Some(node)) = (behaviour, args.node("node")) else {
         return Ok(());
     };
     let parameters = behaviour.parameters.iter();
     for parameter in parameters.filter(|parameter| parameter.value_type == ParameterType::Paths) {
-        for (place, path) in args.groups(parameter.name).iter().enumerate() {
+        for (index, path) in args.groups(parameter.name).iter().enumerate() {
             if NodeArgument::decode(node).reference().is_some() {
                 let message = t!("must be a number or a name here, because the paths depend on it");
-                return Err(Problem::new(from.path_to("node"), message));
+                return Err(Problem::new(object.path_to("node"), message));
             }
-            let mut asked = settings.clone();
+            // The system's check of its settings also validates a path, when it is given `node` and
+            // `path`.
+            let mut trial_settings = settings.clone();
             let path = crate::model::parameter::Value::Nodes(path.clone());
-            asked
+            trial_settings
                 .0
                 .insert("node", crate::model::parameter::Value::Node(node));
-            asked.0.insert("path", path);
-            (context.spec.check)(&asked, &context.membership).map_err(|error| {
-                let field = format!("{}[{place}]", from.path_to(parameter.name));
+            trial_settings.0.insert("path", path);
+            (context.spec.check)(&trial_settings, &context.membership).map_err(|error| {
+                let field = format!("{}[{index}]", object.path_to(parameter.name));
                 Problem::new(field, error.message)
             })?;
         }
@@ -195,11 +209,11 @@ fn refuse_paths(
 /// Rejects any field that is not in `known`, with a special error for an end time on an action that
 /// has no duration.
 fn reject_unknown_fields(
-    from: &Object<'_>,
+    object: &Object<'_>,
     fault: &Fault,
     known: &[&'static str],
 ) -> Result<(), Problem> {
-    if let Some(until) = from.get("until_ms")
+    if let Some(until) = object.get("until_ms")
         && !fault.has_duration
     {
         let action = quoted(fault.name);
@@ -209,7 +223,7 @@ fn reject_unknown_fields(
         );
         return Err(until.refuse(message));
     }
-    from.only(known)
+    object.only(known)
 }
 
 /// Reads the end time of an action, which must be later than its start `at`.
@@ -239,6 +253,7 @@ impl ArgumentParser<'_> {
         for parameter in parameters {
             self.known.push(parameter.name);
             let given = self.from.get(parameter.name);
+            // For a parameter that can stand for all nodes, `null` counts as omitted.
             let all = |field: &Field<'_>| {
                 parameter.value_type == ParameterType::NodeOrAll && field.is_null()
             };
@@ -247,6 +262,7 @@ impl ArgumentParser<'_> {
                 None if !parameter.is_required() => continue,
                 None => self.from.need(parameter.name, parameter.description)?,
             };
+            // A few parameters have their own readers. All others are read by their type.
             let programmable = self.context.spec.programmable;
             let value = match (parameter.name, parameter.value_type, programmable) {
                 ("body", _, Some(system)) => (system.read_body)(&field)?,
@@ -268,11 +284,11 @@ impl ArgumentParser<'_> {
             };
             self.args.0.insert(parameter.name, value);
             if parameter.value_type == ParameterType::Behaviour {
-                let named = self
+                let behaviour_found = self
                     .args
                     .name(parameter.name)
                     .and_then(|name| self.context.spec.behaviour(name));
-                self.read(named.map_or(&[], |behaviour| behaviour.parameters))?;
+                self.read(behaviour_found.map_or(&[], |behaviour| behaviour.parameters))?;
             }
         }
         Ok(())
@@ -289,8 +305,11 @@ pub fn action_to_value(action: &FaultInjection) -> Value {
     if let Some(until) = action.until {
         entry.insert("until_ms".into(), json::ms(until.since(Time::ZERO)));
     }
-    let everyone = action.fault.parameters.iter();
-    for parameter in everyone.filter(|parameter| parameter.value_type == ParameterType::NodeOrAll) {
+    // A parameter that stands for all nodes is written as `null`, unless an argument replaces that
+    // below.
+    let parameters = action.fault.parameters.iter();
+    for parameter in parameters.filter(|parameter| parameter.value_type == ParameterType::NodeOrAll)
+    {
         entry.insert(parameter.name.into(), Value::Null);
     }
     if action.must_act {
@@ -301,6 +320,7 @@ pub fn action_to_value(action: &FaultInjection) -> Value {
         if refers(value) {
             spell_references(&mut written);
         }
+        // The body of a call is stored as JSON text, but written as an object.
         if (action.fault.name, *name) == ("call", "body")
             && let Some(Ok(body)) = written.as_str().map(json::parse)
         {

@@ -64,6 +64,7 @@ impl Code {
     /// Returns the program as the value of the field `code`.
     #[must_use]
     pub fn to_json(&self) -> Value {
+        // A program that consists only of the default main file is written as plain text.
         if let [(name, text)] = &self.files[..]
             && name == Self::MAIN
             && *name == self.main
@@ -101,22 +102,24 @@ impl Code {
 
     /// Reads a program that is given as an object with `main` and `files`.
     fn read_files(field: Field<'_>) -> Result<Self, Problem> {
-        let from = field.object()?;
-        from.only(&["main", "files"])?;
-        let given = from.need("files", "The text of each file, by its name.")?;
-        let all = given
+        let object = field.object()?;
+        object.only(&["main", "files"])?;
+        let files_field = object.need("files", "The text of each file, by its name.")?;
+        let texts = files_field
             .value
             .as_object()
-            .filter(|all| (1..=Self::MAX_FILES).contains(&all.len()));
-        let all = all.ok_or_else(|| {
-            given.refuse(t!(
+            .filter(|texts| (1..=Self::MAX_FILES).contains(&texts.len()));
+        let texts = texts.ok_or_else(|| {
+            files_field.refuse(t!(
                 "must give the texts of 1 to {most} files, by name",
                 most = Self::MAX_FILES
             ))
         })?;
         let mut files = Vec::new();
-        for (name, text) in all {
-            let file = Field::new(text, format!("{}.{}", given.path, clipped(name)));
+        for (name, text) in texts {
+            let file = Field::new(text, format!("{}.{}", files_field.path, clipped(name)));
+            // Reject a path with an empty, `.` or `..` part, a path that is too long, and
+            // characters that are special in file systems.
             if name
                 .split('/')
                 .any(|part| part.trim_matches(['.', ' ']).is_empty())
@@ -129,11 +132,11 @@ impl Code {
             }
             files.push((name.clone(), file.text()?.into()));
         }
-        let main = from.or("main", Self::MAIN, |field| field.text())?;
-        if !all.contains_key(main) {
-            let names: Vec<&str> = all.keys().map(String::as_str).collect();
+        let main = object.or("main", Self::MAIN, |field| field.text())?;
+        if !texts.contains_key(main) {
+            let names: Vec<&str> = texts.keys().map(String::as_str).collect();
             return Err(Problem::new(
-                from.path_to("main"),
+                object.path_to("main"),
                 unknown(text!("file"), main, &names),
             ));
         }

@@ -43,13 +43,13 @@ impl Note {
     }
 
     fn read(field: Field<'_>) -> Result<Self, Problem> {
-        let from = field.object()?;
-        from.only(&["at_ms", "text", "pause"])?;
-        let text = from.need("text", "The text of the note.")?;
+        let object = field.object()?;
+        object.only(&["at_ms", "text", "pause"])?;
+        let text = object.need("text", "The text of the note.")?;
         Ok(Self {
-            at: from.or("at_ms", Time::ZERO, |f| Ok(Time::ZERO + f.span()?))?,
+            at: object.or("at_ms", Time::ZERO, |value| Ok(Time::ZERO + value.span()?))?,
             text: free_text(&text, Self::MAX_CHARACTERS)?.trim().into(),
-            pause: from.or("pause", false, |f| f.flag())?,
+            pause: object.or("pause", false, |value| value.flag())?,
         })
     }
 
@@ -86,12 +86,12 @@ impl Commentary {
         self.notes.insert(place, note);
     }
 
-    pub(super) fn read(from: &Object<'_>) -> Result<Self, Problem> {
-        let text = |name, most| {
-            from.or(name, "", |field| {
+    pub(super) fn read(object: &Object<'_>) -> Result<Self, Problem> {
+        let text = |name, max_characters| {
+            object.or(name, "", |field| {
                 match field.value.as_str().map(str::trim) {
                     Some("") => Ok(""),
-                    _ => free_text(&field, most).map(str::trim),
+                    _ => free_text(&field, max_characters).map(str::trim),
                 }
             })
         };
@@ -100,7 +100,9 @@ impl Commentary {
             description: text("description", Self::MAX_DESCRIPTION_CHARACTERS)?.into(),
             notes: Vec::new(),
         };
-        for entry in from.or("notes", Vec::new(), |f| f.list(Self::MAX_NOTES))? {
+        for entry in object.or("notes", Vec::new(), |list_field| {
+            list_field.list(Self::MAX_NOTES)
+        })? {
             commentary.add_note(Note::read(entry)?);
         }
         Ok(commentary)
@@ -149,18 +151,18 @@ impl Scenario {
     /// determines the run.
     #[must_use]
     pub fn unannotated(&self) -> Self {
-        let mut plain = self.clone();
-        plain.commentary = Commentary::default();
-        plain.membership = plain.membership.named(&[]).with_request_names(&[]);
-        plain
+        let mut stripped = self.clone();
+        stripped.commentary = Commentary::default();
+        stripped.membership = stripped.membership.named(&[]).with_request_names(&[]);
+        stripped
     }
 
     /// Returns the scenario without its commentary, but with its display names.
     #[must_use]
     pub fn without_commentary(&self) -> Self {
-        let mut plain = self.clone();
-        plain.commentary = Commentary::default();
-        plain
+        let mut stripped = self.clone();
+        stripped.commentary = Commentary::default();
+        stripped
     }
 
     /// Returns the notes with the times at which the run reaches them. A note beyond the time limit

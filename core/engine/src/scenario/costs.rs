@@ -87,27 +87,27 @@ impl Scenario {
 /// Rejects the fields that only systems with message sizes support, with an error that lists those
 /// systems.
 pub(super) fn check_support(document: &Value, spec: &Spec) -> Result<(), Problem> {
-    let given = [
+    let size_fields = [
         ("", document, BANDWIDTH),
         ("workload.", &document["workload"], REQUEST_BYTES.name),
         ("workload.", &document["workload"], CONCURRENCY.name),
     ];
-    for (section, object, name) in given {
-        let is_own = spec.workload.iter().any(|parameter| parameter.name == name);
-        if !object[name].is_null() && !is_own && !workload::has_sizes(spec.workload) {
+    for (section, object, name) in size_fields {
+        let is_in_workload = spec.workload.iter().any(|parameter| parameter.name == name);
+        if !object[name].is_null() && !is_in_workload && !workload::has_sizes(spec.workload) {
             let listed = registry::listed_names().iter().copied();
-            let sized = listed.filter(|system| registry::system(system).has_sizes());
-            let names = Vec::from_iter(sized).join(", ");
-            let says = t!("applies only to these systems: {names}", names);
-            return Err(Problem::new([section, name].concat(), says));
+            let sized_systems = listed.filter(|system| registry::system(system).has_sizes());
+            let names = Vec::from_iter(sized_systems).join(", ");
+            let message = t!("applies only to these systems: {names}", names);
+            return Err(Problem::new([section, name].concat(), message));
         }
     }
     Ok(())
 }
 
 /// Reads the processing time and the bandwidth into a scenario, if the document gives them.
-pub(super) fn read(scenario: &mut Scenario, from: &Object<'_>) -> Result<(), Problem> {
-    let given = |name| from.get(name).filter(|field| !field.is_null());
+pub(super) fn read(scenario: &mut Scenario, object: &Object<'_>) -> Result<(), Problem> {
+    let given = |name| object.get(name).filter(|field| !field.is_null());
     if let Some(field) = given(PROCESSING) {
         scenario.membership.processing = thousandths(&field, 0)?;
     }
@@ -120,6 +120,7 @@ pub(super) fn read(scenario: &mut Scenario, from: &Object<'_>) -> Result<(), Pro
 /// Reads a number with up to three decimals, and returns it in thousandths. The result must be at
 /// least `least`.
 fn thousandths(field: &Field<'_>, least: u32) -> Result<u32, Problem> {
+    // Reading the number as milliseconds gives microseconds, which are its thousandths.
     let number = field
         .span()
         .ok()
@@ -137,14 +138,14 @@ fn thousandths(field: &Field<'_>, least: u32) -> Result<u32, Problem> {
 }
 
 /// Writes the fields that differ from their defaults.
-pub(super) fn write(scenario: &Scenario, to: &mut Map<String, Value>) {
+pub(super) fn write(scenario: &Scenario, fields: &mut Map<String, Value>) {
     let membership = &scenario.membership;
     for (name, value) in [
         (PROCESSING, membership.processing),
         (BANDWIDTH, membership.bandwidth),
     ] {
         if value > 0 {
-            to.insert(name.into(), ms(Span(value.into())));
+            fields.insert(name.into(), ms(Span(value.into())));
         }
     }
 }

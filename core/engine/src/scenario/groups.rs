@@ -20,8 +20,8 @@ impl Groups {
     /// Reads only the role sizes and node names of a document. Returns `None` if they are invalid.
     #[must_use]
     pub fn of(document: &Value, spec: &'static Spec) -> Option<Self> {
-        let from = Field::new(document, "").object().ok()?;
-        let membership = names::read(&from, read::membership(&from, spec).ok()?).ok()?;
+        let object = Field::new(document, "").object().ok()?;
+        let membership = names::read(&object, read::membership(&object, spec).ok()?).ok()?;
         Some(Self(ParseContext { membership, spec }))
     }
 

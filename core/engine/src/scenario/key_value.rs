@@ -21,6 +21,8 @@ pub(super) fn key(field: &Field<'_>) -> Result<Value, Problem> {
 pub(super) fn value(field: &Field<'_>) -> Result<Value, Problem> {
     let max = WrittenValue::MAX_CHARACTERS;
     let text = field.value.as_str().unwrap_or_default().trim();
+    // A text counts as a number only in its canonical spelling, and within the range that JSON
+    // represents exactly.
     let exact = |number: &i64| number.to_string() == text && number.unsigned_abs() < 1 << 53;
     let number = field.whole(-MAX_WHOLE, MAX_WHOLE).ok();
     if let Some(number) = number.or(text.parse().ok().filter(exact)) {
@@ -36,13 +38,17 @@ pub(super) fn value(field: &Field<'_>) -> Result<Value, Problem> {
 }
 
 /// Rejects a key or a value that the system's operations do not have.
-pub(super) fn refuse_unused(from: &Object<'_>, fault: &Fault, spec: &Spec) -> Result<(), Problem> {
+pub(super) fn refuse_unused(
+    object: &Object<'_>,
+    fault: &Fault,
+    spec: &Spec,
+) -> Result<(), Problem> {
     let unused = fault
         .parameters
         .iter()
         .filter(|parameter| !fault.uses(parameter, spec));
     for parameter in unused {
-        if let Some(field) = from.get(parameter.name) {
+        if let Some(field) = object.get(parameter.name) {
             let system = quoted(spec.name);
             return Err(field.refuse(match parameter.name {
                 "key" => t!(
@@ -74,7 +80,7 @@ impl Writes {
     /// unique, because the consistency checks need to know which write a read returned.
     pub(super) fn refuse_repeated(
         &self,
-        from: &Object<'_>,
+        object: &Object<'_>,
         action: &FaultInjection,
     ) -> Result<(), Problem> {
         let written = entry(action).filter(|_| action.fault.name == names::WRITE);
@@ -86,7 +92,7 @@ impl Writes {
              tell which one a read returned",
             entry = format!("{} = {value}", key_name(key as u32))
         );
-        Err(Problem::new(from.path_to("value"), message))
+        Err(Problem::new(object.path_to("value"), message))
     }
 }
 

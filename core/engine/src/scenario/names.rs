@@ -21,11 +21,11 @@ const MAX_REQUEST_CHARACTERS: usize = 12;
 
 /// Reads the names of the requests m1, m2 and so on.
 pub(super) fn read_requests(
-    from: &Object<'_>,
+    object: &Object<'_>,
     spec: &Spec,
     membership: Membership,
 ) -> Result<Membership, Problem> {
-    let Some(field) = from.get(REQUESTS) else {
+    let Some(field) = object.get(REQUESTS) else {
         return Ok(membership);
     };
     if !spec.numbers_requests {
@@ -38,6 +38,7 @@ pub(super) fn read_requests(
         if name.contains(char::is_control) {
             return Err(entry.refuse(t!("must not contain control characters")));
         }
+        // A name such as `m3` or `3` could be mistaken for the number of another request.
         let digits = name.strip_prefix('m').unwrap_or(name);
         if names.contains(&name) || digits.bytes().all(|byte| byte.is_ascii_digit()) {
             let name = quoted(name);
@@ -50,8 +51,8 @@ pub(super) fn read_requests(
 
 /// Reads the field `names`, which is either a list in order of node number, or an object whose keys
 /// are node numbers.
-pub(super) fn read(from: &Object<'_>, membership: Membership) -> Result<Membership, Problem> {
-    let Some(field) = from.get("names") else {
+pub(super) fn read(object: &Object<'_>, membership: Membership) -> Result<Membership, Problem> {
+    let Some(field) = object.get("names") else {
         return Ok(membership);
     };
     let mut names = vec![""; membership.total().into()];

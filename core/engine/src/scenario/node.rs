@@ -41,8 +41,8 @@ impl NodeParser<'_> {
         field: Field<'_>,
         taken: &mut Vec<NodeId>,
     ) -> Result<Vec<NodeId>, Problem> {
-        let empty = field.refuse(t!("is empty: it must name at least one node"));
-        let first = taken.len();
+        let empty_error = field.refuse(t!("is empty: it must name at least one node"));
+        let start = taken.len();
         for entry in field.list(self.context.membership.total().into())? {
             for node in self.entry(&entry, true)? {
                 if taken.contains(&node) {
@@ -55,8 +55,8 @@ impl NodeParser<'_> {
                 taken.push(node);
             }
         }
-        match &taken[first..] {
-            [] => Err(empty),
+        match &taken[start..] {
+            [] => Err(empty_error),
             nodes => Ok(nodes.to_vec()),
         }
     }
@@ -66,11 +66,12 @@ impl NodeParser<'_> {
     pub(super) fn entry(self, field: &Field<'_>, in_list: bool) -> Result<Vec<NodeId>, Problem> {
         let membership = &self.context.membership;
         let text = field.value.as_str().map(str::trim);
-        let single = match text {
+        // Try a given name or a number first, then a role, and finally a reference.
+        let single_node = match text {
             Some(text) => given(membership, text).or_else(|| numbered(membership, text)),
             None => (field.whole(0, u16::MAX.into()).ok()).map(|index| NodeId(index as u16)),
         };
-        let nodes = match (single, text) {
+        let nodes = match (single_node, text) {
             (Some(node), _) => vec![node],
             (None, None) => return Err(self.expected(field)),
             (None, Some(text)) => match role(field, membership, text, in_list)? {
@@ -95,7 +96,8 @@ impl NodeParser<'_> {
         let expected = self.expected(field);
         let name = membership.name_with_number(&node.to_string());
         let fits = |name: &&str| {
-            given(membership, name).is_some_and(|named| membership.allows(named, self.among))
+            given(membership, name)
+                .is_some_and(|named_node| membership.allows(named_node, self.among))
         };
         let Some(meant) = name.filter(fits).map(quoted) else {
             return expected;
@@ -107,18 +109,23 @@ impl NodeParser<'_> {
     /// Parses a `NodeReference`, such as `"leader"`, into its placeholder node number.
     fn reference(self, field: &Field<'_>, text: &str, in_list: bool) -> Result<NodeId, Problem> {
         let ParseContext { membership, spec } = self.context;
-        let mut all = NodeReference::ALL.iter().copied();
-        let found = all.find(|reference| reference.words().iter().any(|word| alike(word, text)));
+        // Recognise a reference's own words, an indexed follower, or the system's word for its
+        // leader.
+        let mut references = NodeReference::ALL.iter().copied();
+        let found =
+            references.find(|reference| reference.words().iter().any(|word| alike(word, text)));
         let indexed = indexed_follower(text);
         let found = found.or(indexed.map(|_| NodeReference::Follower));
-        let own_word = spec.words.leads.filter(|word| alike(word, text));
-        let Some(reference) = found.or(own_word.map(|_| NodeReference::Leader)) else {
+        let system_leader_word = spec.words.leads.filter(|word| alike(word, text));
+        let Some(reference) = found.or(system_leader_word.map(|_| NodeReference::Leader)) else {
             return Err(self.unknown(field, text));
         };
         let name = quoted(text);
-        let by_lead = reference != NodeReference::Crashed;
-        let possible = |node| !by_lead || !membership.is_client(node);
-        let why = if by_lead && spec.words.leads.is_none() {
+        // Accept the reference if it can resolve to a node that this field allows, and otherwise
+        // say why not.
+        let depends_on_leader = reference != NodeReference::Crashed;
+        let possible = |node| !depends_on_leader || !membership.is_client(node);
+        let why = if depends_on_leader && spec.words.leads.is_none() {
             let system = quoted(spec.name);
             t!("is {name}, but {system} has no leader", name, system)
         } else if !self.references {
@@ -137,8 +144,8 @@ impl NodeParser<'_> {
     /// Returns the roles that the field accepts, with their nodes.
     fn parts(self) -> Vec<(&'static Role, Range<u16>)> {
         let parts = self.context.membership.role_ranges();
-        let fitting = parts.filter(|(role, nodes)| role.allows(self.among) && !nodes.is_empty());
-        fitting.collect()
+        let accepted = parts.filter(|(role, nodes)| role.allows(self.among) && !nodes.is_empty());
+        accepted.collect()
     }
 
     /// Describes the accepted roles and their nodes, as in `replicas are 0 to 3; 4 is the client`.
@@ -184,31 +191,43 @@ impl NodeParser<'_> {
     /// Returns the error for an unknown node name, with the closest match or some valid examples.
     fn unknown(self, field: &Field<'_>, text: &str) -> Problem {
         let ParseContext { membership, spec } = self.context;
-        let mut known = Vec::new();
+        // Collect the names that the author may have meant, and a few examples for when none is
+        // close.
+        let mut valid_names = Vec::new();
         let mut examples = Vec::new();
         if self.references && self.among != NodeFilter::Requesting {
             let possible = |reference: &&NodeReference| {
                 spec.words.leads.is_some() || **reference == NodeReference::Crashed
             };
             for reference in NodeReference::ALL.iter().filter(possible) {
-                known.extend(reference.words());
+                valid_names.extend(reference.words());
                 if *reference != NodeReference::Followers {
                     examples.push(quoted(reference.words()[0]));
                 }
             }
         }
-        known.extend(membership.given_names().map(|(_, name)| name));
+        valid_names.extend(membership.given_names().map(|(_, name)| name));
         for (role, nodes) in self.parts() {
             examples.push(quoted(&membership.short(NodeId(nodes.start))));
             // A text that ends in a number means a single node, so do not suggest a role for it.
             if !text.ends_with(|sign: char| sign.is_ascii_digit()) {
-                known.extend([role.name, role.noun(), role.plural, role.nouns()]);
+                valid_names.extend([role.name, role.noun(), role.plural, role.nouns()]);
             }
         }
         let problem = self.expected(field).message.clone();
-        let lower: Vec<String> = known.iter().map(|name| name.to_ascii_lowercase()).collect();
-        let meant = closest(text, &lower.iter().map(String::as_str).collect::<Vec<_>>());
-        let meant = meant.and_then(|meant| known.iter().find(|name| alike(name, meant)));
+        // Compare in lower case, but suggest the name in its original spelling.
+        let lowercase_names: Vec<String> = valid_names
+            .iter()
+            .map(|name| name.to_ascii_lowercase())
+            .collect();
+        let meant = closest(
+            text,
+            &lowercase_names
+                .iter()
+                .map(String::as_str)
+                .collect::<Vec<_>>(),
+        );
+        let meant = meant.and_then(|meant| valid_names.iter().find(|name| alike(name, meant)));
         field.refuse(match meant.map(|name| quoted(name)) {
             Some(meant) => t!("{problem}; did you mean {meant}?", problem, meant),
             None if examples.is_empty() => problem,
@@ -237,23 +256,24 @@ fn alike(one: &str, other: &str) -> bool {
 fn given(membership: &Membership, text: &str) -> Option<NodeId> {
     let wanted = capital(text);
     let exact = membership.given_names().find(|(_, name)| *name == text);
-    let mut all = membership.given_names();
-    let found = exact.or_else(|| all.find(|(_, name)| capital(name).eq_ignore_ascii_case(&wanted)));
+    let mut names = membership.given_names();
+    let found =
+        exact.or_else(|| names.find(|(_, name)| capital(name).eq_ignore_ascii_case(&wanted)));
     found.map(|(node, _)| node)
 }
 
 /// Returns the node that `text` names by number, as in `2`, `S2`, `server 2` or `node 2`.
 fn numbered(membership: &Membership, text: &str) -> Option<NodeId> {
-    let word = text.trim_end_matches(|sign: char| sign.is_ascii_digit());
-    let node = NodeId(text[word.len()..].parse().ok()?);
+    let prefix = text.trim_end_matches(|sign: char| sign.is_ascii_digit());
+    let node = NodeId(text[prefix.len()..].parse().ok()?);
     let role = membership.role(node);
     // Where `N8` is the node with the identifier 8, `N5` must not select node number 5.
-    let is_identifier = |name: &str| name.starts_with('N') && alike("N", word);
+    let is_identifier = |name: &str| name.starts_with('N') && alike("N", prefix);
     if membership.default_name(node).is_some_and(is_identifier) {
         return None;
     }
     let words = ["node", &role.prefix(), role.name, role.noun()];
-    (word.is_empty() || words.iter().any(|known| alike(known, word))).then_some(node)
+    (prefix.is_empty() || words.iter().any(|known_word| alike(known_word, prefix))).then_some(node)
 }
 
 /// Returns the nodes of the role that `text` names, if it names one. Only a plural within a list
@@ -265,8 +285,8 @@ fn role(
     in_list: bool,
 ) -> Result<Option<Range<u16>>, Problem> {
     for (role, nodes) in membership.role_ranges() {
-        let plural = alike(role.plural, text) || alike(role.nouns(), text);
-        if !(plural || alike(role.name, text) || alike(role.noun(), text)) {
+        let is_plural = alike(role.plural, text) || alike(role.nouns(), text);
+        if !(is_plural || alike(role.name, text) || alike(role.noun(), text)) {
             continue;
         }
         let name = quoted(text);
@@ -275,7 +295,7 @@ fn role(
         let short = |node| quoted(&membership.short(NodeId(node)));
         return match count {
             0 => Err(field.refuse(t!("is {name}, but there are no {roles}", name, roles))),
-            2.. if !(plural && in_list) => Err(field.refuse(t!(
+            2.. if !(is_plural && in_list) => Err(field.refuse(t!(
                 "is {name}, but there are {count} {roles}: name one, from {first} to {last}",
                 name,
                 count,

@@ -36,7 +36,7 @@ pub(super) fn read_argument(
         references,
     };
     let spec = context.spec;
-    let all = i64::from(context.membership.servers().max(1));
+    let max_votes = i64::from(context.membership.servers().max(1));
     Ok(match value_type {
         ParameterType::Node(among) => Value::Node(of(among).node(&field)?),
         ParameterType::NodeOrAll => Value::Node(of(NodeFilter::Any).node(&field)?),
@@ -54,7 +54,7 @@ pub(super) fn read_argument(
         ParameterType::Number { min, max } => Value::Number(field.whole(min, max)?),
         ParameterType::SEQUENCES => sequences(field)?,
         ParameterType::Numbers { min, max } => Value::Numbers(numbers(field, min, max)?),
-        ParameterType::Votes => Value::Number(field.whole(1, all)?),
+        ParameterType::Votes => Value::Number(field.whole(1, max_votes)?),
         ParameterType::TEXT => Value::text(free_text(&field, MAX_CHARACTERS)?),
         ParameterType::Choice(names) => {
             Value::Name(field.name(text!("choice"), names.iter().copied())?)
@@ -127,13 +127,13 @@ fn numbers(field: Field<'_>, min: i64, max: i64) -> Result<Vec<i64>, Problem> {
     if !field.value.is_array() {
         return Ok(vec![field.whole(min, max)?]);
     }
-    let empty = field.refuse(t!("is empty: it must have at least one number"));
+    let empty_error = field.refuse(t!("is empty: it must have at least one number"));
     let entries = field.list(MAX_NUMBERS)?.into_iter();
     let numbers: Vec<i64> = entries
         .map(|entry| entry.whole(min, max))
         .collect::<Result<_, _>>()?;
     if numbers.is_empty() {
-        return Err(empty);
+        return Err(empty_error);
     }
     Ok(numbers)
 }
@@ -143,10 +143,13 @@ const MAX_ITEMS: usize = 100;
 
 /// Reads sequences of numbers, each written as a list (`[1, 2]`) or as digits (`12`).
 fn sequences(field: Field<'_>) -> Result<Value, Problem> {
-    let has_list = |all: &Vec<serde_json::Value>| all.iter().any(serde_json::Value::is_array);
+    let has_list =
+        |entries: &Vec<serde_json::Value>| entries.iter().any(serde_json::Value::is_array);
     if !field.value.as_array().is_some_and(has_list) {
         return Ok(Value::Numbers(numbers(field, 0, MAX_DIGITS)?));
     }
+    // Sequences with a list among them are stored as groups, with each item in the place of a node
+    // ID.
     let mut sequences = Vec::new();
     for entry in field.list(MAX_NUMBERS)? {
         let mut items = Vec::new();
@@ -170,10 +173,10 @@ const MAX_PATHS: usize = 1024;
 /// case they may overlap.
 fn groups(
     field: Field<'_>,
-    position: NodeParser<'_>,
+    parser: NodeParser<'_>,
     paths: bool,
 ) -> Result<Vec<Vec<NodeId>>, Problem> {
-    let empty = field.refuse(t!("is empty: it must name at least one group"));
+    let empty_error = field.refuse(t!("is empty: it must name at least one group"));
     let max = if paths {
         MAX_PATHS
     } else {
@@ -182,13 +185,13 @@ fn groups(
     let mut taken = Vec::new();
     let mut groups = Vec::new();
     for group in field.list(max)? {
-        groups.push(position.nodes(group, &mut taken)?);
+        groups.push(parser.nodes(group, &mut taken)?);
         if paths {
             taken.clear();
         }
     }
     if groups.is_empty() && !paths {
-        Err(empty)
+        Err(empty_error)
     } else {
         Ok(groups)
     }
@@ -197,13 +200,13 @@ fn groups(
 /// Reads a non-empty list of the system's message kinds.
 fn kinds(field: Field<'_>, context: &ParseContext) -> Result<Vec<&'static str>, Problem> {
     let known: Vec<&'static str> = context.spec.kinds.iter().map(|kind| kind.name).collect();
-    let empty = field.refuse(t!("is empty: leave it out for all message types"));
+    let empty_error = field.refuse(t!("is empty: leave it out for all message types"));
     let mut kinds = Vec::new();
     for entry in field.list(known.len())? {
         kinds.push(entry.name("message type", known.iter().copied())?);
     }
     if kinds.is_empty() {
-        return Err(empty);
+        return Err(empty_error);
     }
     Ok(kinds)
 }

@@ -31,41 +31,49 @@ const MAX_ACTIONS: usize = 10_000;
 
 /// Reads a whole document, and stops at the first invalid field.
 pub(super) fn scenario(document: &Value) -> Result<Scenario, Problem> {
-    let from = Field::new(document, "").object()?;
-    version(&from)?;
-    from.only(TOP_LEVEL_FIELDS)?;
-    let spec = from.or("protocol", registry::first(), |f| system(&f))?;
+    let object = Field::new(document, "").object()?;
+    version(&object)?;
+    object.only(TOP_LEVEL_FIELDS)?;
+    let spec = object.or("protocol", registry::first(), |field| system(&field))?;
     costs::check_support(document, spec)?;
     let defaults = Scenario::of(spec);
-    let named = names::read(&from, membership(&from, spec)?)?;
+    // Read the nodes and the settings first, because the other fields refer to them.
+    let named_membership = names::read(&object, membership(&object, spec)?)?;
     let mut context = ParseContext {
-        membership: names::read_requests(&from, spec, named)?,
+        membership: names::read_requests(&object, spec, named_membership)?,
         spec,
     };
     let nodes = context.membership.total();
-    let seed = from.or("seed", defaults.seed, |f| seed::read(&f))?;
-    let settings = settings(&from, &context, seed)?;
+    let seed = object.or("seed", defaults.seed, |field| seed::read(&field))?;
+    let settings = settings(&object, &context, seed)?;
     context.membership = spec.name_nodes(context.membership, &settings, seed);
     let mut scenario = Scenario {
         spec,
         membership: context.membership,
         seed,
-        latency: from.or("latency", defaults.latency, |f| latency::read(f, nodes))?,
-        workload: workload(&from, &context)?,
-        script: from.or("script", Vec::new(), |f| script(f, &context, &settings))?,
+        latency: object.or("latency", defaults.latency, |field| {
+            latency::read(field, nodes)
+        })?,
+        workload: workload(&object, &context)?,
+        script: object.or("script", Vec::new(), |field| {
+            script(field, &context, &settings)
+        })?,
         settings,
-        until: from.or("until_ms", defaults.until, |f| Ok(Time::ZERO + f.span()?))?,
+        until: object.or("until_ms", defaults.until, |field| {
+            Ok(Time::ZERO + field.span()?)
+        })?,
         fifo: None,
         commentary: Commentary::default(),
         #[cfg(feature = "flaws")]
         flaw: None,
     };
-    costs::read(&mut scenario, &from)?;
+    // Read the remaining fields, and derive the defaults that depend on several fields.
+    costs::read(&mut scenario, &object)?;
     code::read(&mut scenario, &document[code::FIELD])?;
     scenario.derive_timeouts(|name| document["settings"][name].is_null());
     scenario.derive_workload(document, None);
-    scenario.set_fifo(from.or("fifo", scenario.is_fifo(), |f| f.flag())?);
-    scenario.commentary = Commentary::read(&from)?;
+    scenario.set_fifo(object.or("fifo", scenario.is_fifo(), |field| field.flag())?);
+    scenario.commentary = Commentary::read(&object)?;
     (spec.check_scenario)(&scenario)?;
     registry::require_auditor(&scenario)?;
     Ok(scenario)
@@ -83,8 +91,8 @@ fn system(field: &Field<'_>) -> Result<&'static Spec, Problem> {
 }
 
 /// Reads the node count of each role, from `cast` or the shorthands `nodes` and `clients`.
-pub(super) fn membership(from: &Object<'_>, spec: &'static Spec) -> Result<Membership, Problem> {
-    let counts = from.get("cast").map(Field::object).transpose()?;
+pub(super) fn membership(object: &Object<'_>, spec: &'static Spec) -> Result<Membership, Problem> {
+    let counts = object.get("cast").map(Field::object).transpose()?;
     if let Some(counts) = &counts {
         let plurals: Vec<&'static str> = spec.roles.iter().map(|role| role.plural).collect();
         counts.only(&plurals)?;
@@ -98,22 +106,27 @@ pub(super) fn membership(from: &Object<'_>, spec: &'static Spec) -> Result<Membe
     };
     let mut membership = Membership::with_default_counts(spec.roles);
     for (index, role) in spec.roles.iter().enumerate() {
-        let long = counts.as_ref().and_then(|counts| counts.get(role.plural));
-        let short = shorthand(index).and_then(|name| from.get(name));
-        let field = match (long, short) {
-            (Some(_), Some(short)) => return Err(short.refuse(t!("is already given in cast"))),
-            (long, short) => long.or(short),
+        let cast_field = counts.as_ref().and_then(|counts| counts.get(role.plural));
+        let shorthand_field = shorthand(index).and_then(|name| object.get(name));
+        let field = match (cast_field, shorthand_field) {
+            (Some(_), Some(shorthand_field)) => {
+                return Err(shorthand_field.refuse(t!("is already given in cast")));
+            }
+            (cast_field, shorthand_field) => cast_field.or(shorthand_field),
         };
         if let Some(field) = field {
             let (min, max) = role.bounds;
             membership = membership.with(index, field.whole(min.into(), max.into())? as u16);
         }
     }
-    let foreign = |name: &&&str| (0..spec.roles.len()).all(|i| shorthand(i) != Some(**name));
+    // Reject a shorthand that stands for none of this system's roles.
+    let foreign = |name: &&&str| {
+        (0..spec.roles.len()).all(|role_index| shorthand(role_index) != Some(**name))
+    };
     match ["nodes", "clients"]
         .iter()
         .filter(foreign)
-        .find_map(|name| from.get(name))
+        .find_map(|name| object.get(name))
     {
         Some(field) => {
             let system = quoted(spec.name);
@@ -136,8 +149,8 @@ pub(super) fn short_form(spec: &Spec, index: usize) -> Option<&'static str> {
 
 /// Checks the field `version`. A document of a newer version gets an error that asks for a newer
 /// program, instead of being called invalid.
-fn version(from: &Object<'_>) -> Result<(), Problem> {
-    let Some(field) = from.get("version") else {
+fn version(object: &Object<'_>) -> Result<(), Problem> {
+    let Some(field) = object.get("version") else {
         return Ok(());
     };
     match field.whole(1, MAX_WHOLE)? {
@@ -151,10 +164,10 @@ fn version(from: &Object<'_>) -> Result<(), Problem> {
     }
 }
 
-fn workload(from: &Object<'_>, context: &ParseContext) -> Result<Args, Problem> {
-    let given = from.get("workload").map(Field::object).transpose()?;
+fn workload(object: &Object<'_>, context: &ParseContext) -> Result<Args, Problem> {
+    let given = object.get("workload").map(Field::object).transpose()?;
     let args = parameters(given.as_ref(), context.spec.workload, None, context, None)?;
-    workload::check(&args).map_err(|error| refuse(from, "workload", given.as_ref(), &error))?;
+    workload::check(&args).map_err(|error| refuse(object, "workload", given.as_ref(), &error))?;
     Ok(args)
 }
 
@@ -191,6 +204,8 @@ fn parameters(
         match field.filter(|field| !is_default(field)) {
             Some(field) => {
                 let mut context = *context;
+                // A node list may use the system's node names, which depend on the settings read so
+                // far.
                 if let (ParameterType::Nodes, Some(seed)) = (parameter.value_type, seed) {
                     let mut settings = args.clone();
                     parameters
@@ -217,27 +232,29 @@ fn parameters(
 
 /// Turns a validation error in an object's parameters into a problem with the field's path.
 fn refuse(
-    from: &Object<'_>,
+    object: &Object<'_>,
     name: &str,
     given: Option<&Object<'_>>,
     error: &ValidationError,
 ) -> Problem {
+    // The error is at the top level if it concerns a quorum that the object does not hold, or the
+    // size of a role.
     let path = match given {
         _ if error.parameter == AT_TOP && given.is_none_or(|given| given.get(AT_TOP).is_none()) => {
-            from.path_to(AT_TOP)
+            object.path_to(AT_TOP)
         }
-        _ if error.parameter.starts_with("cast.") => from.path_to(error.parameter),
+        _ if error.parameter.starts_with("cast.") => object.path_to(error.parameter),
         Some(given) => given.path_to(error.parameter),
-        None => from.path_to(name),
+        None => object.path_to(name),
     };
     Problem::new(path, t(&error.message))
 }
 
 /// Reads and validates the system's settings, including a `quorum` at the top level.
-fn settings(from: &Object<'_>, context: &ParseContext, seed: u64) -> Result<Args, Problem> {
+fn settings(object: &Object<'_>, context: &ParseContext, seed: u64) -> Result<Args, Problem> {
     let spec = context.spec;
-    let given = from.get("settings").map(Field::object).transpose()?;
-    let at_top = from.get(AT_TOP);
+    let given = object.get("settings").map(Field::object).transpose()?;
+    let at_top = object.get(AT_TOP);
     if let Some(field) = &at_top
         && !spec
             .parameters
@@ -263,7 +280,7 @@ fn settings(from: &Object<'_>, context: &ParseContext, seed: u64) -> Result<Args
         Some(seed),
     )?;
     (spec.check)(&args, &context.membership)
-        .map_err(|error| refuse(from, "settings", given.as_ref(), &error))?;
+        .map_err(|error| refuse(object, "settings", given.as_ref(), &error))?;
     Ok(args)
 }
 

@@ -52,6 +52,7 @@ pub fn resized(
     };
     let (script, lost) = renumber_script(&scenario.script, scenario.membership, membership, &moved);
     changed.script = script;
+    // A setting that counts votes cannot exceed the new number of servers.
     for parameter in scenario
         .spec
         .parameters
@@ -67,6 +68,7 @@ pub fn resized(
                 .with(&scenario.settings, parameter.name, value);
         }
     }
+    // A list of several weights is truncated, or padded with its last entry.
     for name in weight_lists {
         if let Some(Value::Numbers(weights)) = changed.settings.0.get_mut(name)
             && let [_, .., last] = weights[..]
@@ -92,6 +94,7 @@ pub fn fitted(mut scenario: Scenario, kept: &str, sizes: Option<(u16, u16)>) -> 
         let Err(problem) = Scenario::from_value(&scenario.to_value()) else {
             return Some(scenario);
         };
+        // The path of the problem tells which section and which parameter the parser has rejected.
         let steps = || problem.path.split(['.', '[']);
         let (parameters, args) = match steps().next()? {
             "script" => return None,
@@ -99,12 +102,12 @@ pub fn fitted(mut scenario: Scenario, kept: &str, sizes: Option<(u16, u16)>) -> 
             _ => (spec.parameters, &mut scenario.settings),
         };
         let mut names = parameters.iter().map(|parameter| parameter.name);
-        let name = names.find(|name| *name != kept && steps().any(|step| step == *name))?;
+        let name = names.find(|name| *name != kept && steps().any(|segment| segment == *name))?;
         match (args.0.get_mut(name), sizes) {
-            (Some(Value::Numbers(list)), Some((old, new)))
-                if old != new && list.len() == usize::from(old) =>
+            (Some(Value::Numbers(list)), Some((old_size, new_size)))
+                if old_size != new_size && list.len() == usize::from(old_size) =>
             {
-                list.resize(new.into(), *list.last()?);
+                list.resize(new_size.into(), *list.last()?);
             }
             _ => *args = parameter::with(parameters, args, name, None),
         }
@@ -126,9 +129,13 @@ fn preserve_regions(changed: &mut Scenario, scenario: &Scenario) {
         // before a system's declarations have loaded.
         let is_demo = scenario.settings.name(super::DEMO).is_some();
         let client = |node: NodeId| {
-            let rank = node.0 - new.nodes_of(new.role_index(node)).start;
-            is_demo.then_some(NodeId(old.servers() + rank.checked_rem(old.clients())?))
+            let index_in_role = node.0 - new.nodes_of(new.role_index(node)).start;
+            is_demo.then_some(NodeId(
+                old.servers() + index_in_role.checked_rem(old.clients())?,
+            ))
         };
+        // A node takes the region that it had under its old ID. A new node takes that of its client
+        // in a demo, or else that of the old node with the same ID.
         let before = |node: NodeId| {
             new.moved(node, &old)
                 .or_else(|| client(node))
@@ -138,9 +145,9 @@ fn preserve_regions(changed: &mut Scenario, scenario: &Scenario) {
         let assigned = nodes.map(|node| regions.region_of(node) as u16).collect();
         Rc::make_mut(regions).of = assigned;
     }
-    let last = usize::from(new.total());
-    if regions.of.len() > last {
-        Rc::make_mut(regions).of.truncate(last);
+    let node_count = usize::from(new.total());
+    if regions.of.len() > node_count {
+        Rc::make_mut(regions).of.truncate(node_count);
     }
 }
 
@@ -199,20 +206,24 @@ fn stand_ins(
     new: Membership,
     moved: &impl Fn(NodeId) -> Option<NodeId>,
 ) -> Vec<(NodeId, NodeId)> {
-    let mut own = Vec::new();
+    let mut must_act_victims = Vec::new();
     let mut harmed = Vec::new();
     for action in script.iter().filter(|action| action.is_failure()) {
         let nodes = victims(action);
         harmed.extend(nodes.iter().copied().filter_map(moved));
-        own.extend(nodes.into_iter().filter(|_| action.must_act));
+        must_act_victims.extend(nodes.into_iter().filter(|_| action.must_act));
     }
-    let mut taken = Vec::from_iter(own.iter().copied().filter_map(moved));
+    // A node that is already a victim of an action with `must_act` cannot also be a stand-in.
+    let mut taken = Vec::from_iter(must_act_victims.iter().copied().filter_map(moved));
     let mut pairs: Vec<(NodeId, NodeId)> = Vec::new();
-    for node in own.into_iter().filter(|node| moved(*node).is_none()) {
+    for node in must_act_victims
+        .into_iter()
+        .filter(|node| moved(*node).is_none())
+    {
         let peers = new.nodes_of(old.role_index(node)).map(NodeId);
-        let free = peers.filter(|peer| !taken.contains(peer));
+        let available = peers.filter(|peer| !taken.contains(peer));
         if pairs.iter().all(|(removed, _)| *removed != node)
-            && let Some(stand_in) = free.max_by_key(|peer| !harmed.contains(peer))
+            && let Some(stand_in) = available.max_by_key(|peer| !harmed.contains(peer))
         {
             taken.push(stand_in);
             pairs.push((node, stand_in));
@@ -227,6 +238,7 @@ fn relocate(
     stand_ins: &[(NodeId, NodeId)],
     moved: &impl Fn(NodeId) -> Option<NodeId>,
 ) -> Option<(FaultInjection, bool)> {
+    // Only an action with `must_act` is moved.
     let victims = action.must_act.then(|| victims(action))?;
     let own = || stand_ins.iter().filter(|(old, _)| victims.contains(old));
     let (action, _) = renumber_action(action, &|node| {
@@ -240,18 +252,18 @@ fn relocate(
 /// Moves an initial Byzantine behaviour to the highest-numbered server that is still correct.
 fn reassign_byzantine(
     action: &FaultInjection,
-    nodes: u16,
+    servers: u16,
     kept: &[Option<FaultInjection>],
     moved: &impl Fn(NodeId) -> Option<NodeId>,
 ) -> Option<FaultInjection> {
     let taken = |node: NodeId| {
-        let mut others = kept.iter().flatten();
-        others.any(|action| action.at == Time::ZERO && action.corrupts(node).is_some())
+        let mut actions = kept.iter().flatten();
+        actions.any(|action| action.at == Time::ZERO && action.corrupts(node).is_some())
     };
-    let replacement = (0..nodes).rev().map(NodeId).find(|node| !taken(*node))?;
-    let old = action.args.node("node")?;
+    let replacement = (0..servers).rev().map(NodeId).find(|node| !taken(*node))?;
+    let removed = action.args.node("node")?;
     renumber_action(action, &|node| {
-        if node == old {
+        if node == removed {
             Some(replacement)
         } else {
             moved(node)
@@ -266,8 +278,9 @@ fn renumber_action(
     action: &FaultInjection,
     moved: &impl Fn(NodeId) -> Option<NodeId>,
 ) -> Option<(FaultInjection, bool)> {
+    // A reference such as `leader` is kept as it is.
     let moved = |node| NodeArgument::decode(node).fixed().map_or(Some(node), moved);
-    let mut renamed = action.unbound();
+    let mut renumbered = action.unbound();
     let mut lost_nodes = false;
     let mut list = |nodes: &mut Vec<NodeId>| {
         let count = nodes.len();
@@ -275,7 +288,7 @@ fn renumber_action(
         lost_nodes |= nodes.len() < count;
     };
     let mut degenerate_groups = Vec::new();
-    for (name, value) in &mut renamed.args.0 {
+    for (name, value) in &mut renumbered.args.0 {
         match value {
             Value::Node(node) => *node = moved(*node)?,
             Value::Nodes(nodes) => {
@@ -297,6 +310,8 @@ fn renumber_action(
             _ => {}
         }
     }
+    // Degenerate groups are removed from the action. If the action requires them, the whole action
+    // is dropped.
     let is_required = |name| {
         let mut parameters = action.fault.parameters.iter();
         parameters.any(|parameter| {
@@ -309,7 +324,7 @@ fn renumber_action(
         if is_required(name) {
             return None;
         }
-        renamed.args.0.remove(name);
+        renumbered.args.0.remove(name);
     }
-    Some((renamed, lost_nodes))
+    Some((renumbered, lost_nodes))
 }

@@ -26,8 +26,8 @@ impl Scenario {
     pub fn with_timeouts_following(mut self, before: &Self) -> Self {
         let edited = self.settings.clone();
         self.derive_timeouts(|name| {
-            let old = before.settings.0.get(name);
-            old == edited.0.get(name) && old == before.default_timeout(name).as_ref()
+            let old_value = before.settings.0.get(name);
+            old_value == edited.0.get(name) && old_value == before.default_timeout(name).as_ref()
         });
         self
     }

@@ -23,10 +23,10 @@ fn needed(scenario: &Scenario, count: usize) -> Option<(&'static Parameter, Valu
     let spec = scenario.spec;
     spec.parameters.iter().find_map(|setting| {
         let mut args = spec.with(&scenario.settings, setting.name, None);
-        let usual = (spec.derived_default)(setting.name, &args, &scenario.membership)?;
+        let usual_default = (spec.derived_default)(setting.name, &args, &scenario.membership)?;
         args.0.insert(TRAITORS, Value::Number(count as i64));
         let value = (spec.derived_default)(setting.name, &args, &scenario.membership)?;
-        (value != usual).then_some((setting, value))
+        (value != usual_default).then_some((setting, value))
     })
 }
 
@@ -42,6 +42,7 @@ pub fn raised(scenario: &Scenario, count: usize) -> Result<Scenario, Problem> {
         && !scenario.settings.0.contains_key(setting.name)
     {
         let context = ParseContext { membership, spec };
+        // Parse the new value, which checks the value against the limits of its type.
         read_value(
             Field::new(&write_value(&value), setting.name),
             setting.value_type,
@@ -87,13 +88,15 @@ pub fn following(before: &Scenario, edited: Scenario) -> Scenario {
         .iter()
         .filter(|action| is_initial_corruption(action, &before.membership))
         .count();
-    let plain = lowered(before);
-    if raised(&plain, count).is_ok_and(|automatic| automatic.settings != before.settings) {
+    let unconfigured = lowered(before);
+    // Keep the edit as it is if the former settings were not the automatic ones.
+    if raised(&unconfigured, count).is_ok_and(|automatic| automatic.settings != before.settings) {
         return edited;
     }
     let mut changed = edited.clone();
+    // Reset each setting that was raised automatically, unless the edit has changed that setting.
     for (name, value) in &before.settings.0 {
-        if !plain.settings.0.contains_key(name) {
+        if !unconfigured.settings.0.contains_key(name) {
             if edited.settings.0.get(name) != Some(value) {
                 return edited;
             }

@@ -196,6 +196,7 @@ impl TopLevelField {
         if let Some(role) = self.role(scenario.spec) {
             return scenario.membership.count(role).into();
         }
+        // A document leaves some fields out when they are off, unlimited or zero.
         match (scenario.to_value()[self.name].take(), self.value_type) {
             (Value::Null, Flag) => false.into(),
             (Value::Null, Limit) => "unlimited".into(),

@@ -18,25 +18,25 @@ impl Traitors {
     #[must_use]
     pub fn of(scenario: &Scenario) -> Self {
         let can_lie = |node: &NodeId| scenario.membership.allows(*node, NodeFilter::Corruptible);
-        let mut found: Vec<(NodeId, Time)> = Vec::new();
+        let mut traitors: Vec<(NodeId, Time)> = Vec::new();
         for action in &scenario.script {
             let target = action.args.node("node");
             let corrupted = target.filter(|node| action.corrupts(*node).is_some());
             let Some(node) = corrupted.or_else(|| action.liar().filter(can_lie)) else {
                 continue;
             };
-            match found.iter_mut().find(|(known, _)| *known == node) {
+            match traitors.iter_mut().find(|(traitor, _)| *traitor == node) {
                 Some((_, since)) => *since = action.at.min(*since),
-                None => found.push((node, action.at)),
+                None => traitors.push((node, action.at)),
             }
         }
-        Self(found)
+        Self(traitors)
     }
 
     /// Returns whether the script has made `node` Byzantine by the instant `by`.
     #[must_use]
     pub fn includes(&self, node: NodeId, by: Time) -> bool {
-        let mut all = self.0.iter();
-        all.any(|(traitor, since)| *traitor == node && *since <= by)
+        let mut traitors = self.0.iter();
+        traitors.any(|(traitor, since)| *traitor == node && *since <= by)
     }
 }

@@ -42,61 +42,66 @@ impl Writer {
 }
 
 /// Writes a whole scenario, omitting default values if `brief` is set.
-pub(super) fn scenario(of: &Scenario, brief: bool) -> Value {
-    let default = Scenario::of(of.spec);
+pub(super) fn scenario(scenario: &Scenario, brief: bool) -> Value {
+    let default = Scenario::of(scenario.spec);
     let until = |time: Time| ms(time.since(Time::ZERO));
-    let script: Vec<Value> = of
+    let script: Vec<Value> = scenario
         .script
         .iter()
         .map(|action| entry(action, brief))
         .collect();
     let default_latency = latency::write(&default.latency, brief);
     let empty = || json!({});
-    let mut to = Writer::new(brief);
-    to.fields.insert("version".into(), VERSION.into());
-    to.put("protocol", of.spec.name, registry::first().name);
-    membership(of, &mut to);
-    to.put("seed", of.seed, default.seed);
-    if of
+    let mut writer = Writer::new(brief);
+    writer.fields.insert("version".into(), VERSION.into());
+    writer.put("protocol", scenario.spec.name, registry::first().name);
+    membership(scenario, &mut writer);
+    writer.put("seed", scenario.seed, default.seed);
+    if scenario
         .spec
         .parameters
         .iter()
         .any(|parameter| parameter.name == AT_TOP)
     {
-        to.put(AT_TOP, of.settings.number(AT_TOP), Value::Null);
+        writer.put(AT_TOP, scenario.settings.number(AT_TOP), Value::Null);
     }
-    to.put(
+    writer.put(
         "latency",
-        latency::write(&of.latency, brief),
+        latency::write(&scenario.latency, brief),
         default_latency,
     );
-    if of.is_fifo() || of.is_fifo_by_default() {
-        to.put("fifo", of.is_fifo(), of.is_fifo_by_default());
+    if scenario.is_fifo() || scenario.is_fifo_by_default() {
+        writer.put("fifo", scenario.is_fifo(), scenario.is_fifo_by_default());
     }
-    to.put(
+    writer.put(
         "workload",
-        parameters(of, of.spec.workload, &of.workload, brief),
+        parameters(scenario, scenario.spec.workload, &scenario.workload, brief),
         empty(),
     );
-    to.put(
+    writer.put(
         "settings",
-        parameters(of, of.spec.parameters, &of.settings, brief),
+        parameters(
+            scenario,
+            scenario.spec.parameters,
+            &scenario.settings,
+            brief,
+        ),
         empty(),
     );
-    to.put("script", script, Vec::<Value>::new());
-    to.put("until_ms", until(of.until), until(default.until));
-    if let Some(system) = of.spec.programmable {
-        (system.write_code)(of, brief, &mut to.fields);
+    writer.put("script", script, Vec::<Value>::new());
+    writer.put("until_ms", until(scenario.until), until(default.until));
+    if let Some(system) = scenario.spec.programmable {
+        (system.write_code)(scenario, brief, &mut writer.fields);
     }
-    costs::write(of, &mut to.fields);
-    names::write(&of.membership, &mut to.fields);
-    of.commentary.write(&mut to.fields);
-    to.done()
+    costs::write(scenario, &mut writer.fields);
+    names::write(&scenario.membership, &mut writer.fields);
+    scenario.commentary.write(&mut writer.fields);
+    writer.done()
 }
 
 /// Writes a script action, omitting default values if `brief` is set.
-fn entry(of: &FaultInjection, brief: bool) -> Value {
-    let mut entry = action_to_value(of);
+fn entry(action: &FaultInjection, brief: bool) -> Value {
+    let mut entry = action_to_value(action);
     if let Some(fields) = entry.as_object_mut()
         && brief
     {
@@ -107,40 +112,41 @@ fn entry(of: &FaultInjection, brief: bool) -> Value {
 }
 
 /// Writes parameter values as a JSON object, except `quorum`, which is a top-level field.
-fn parameters(of: &Scenario, parameters: &[Parameter], args: &Args, brief: bool) -> Value {
-    let mut to = Writer::new(brief);
+fn parameters(scenario: &Scenario, parameters: &[Parameter], args: &Args, brief: bool) -> Value {
+    let mut writer = Writer::new(brief);
     for parameter in parameters
         .iter()
         .filter(|parameter| parameter.name != AT_TOP)
     {
         let value = |value: Option<&parameter::Value>| value.map_or(Value::Null, write_value);
-        let is = args.0.get(parameter.name);
-        let default = of
+        let actual = args.0.get(parameter.name);
+        let default = scenario
             .default_timeout(parameter.name)
-            .or_else(|| of.workload_default(parameter.name, None))
+            .or_else(|| scenario.workload_default(parameter.name, None))
             .or_else(|| parameter.default(args));
         // A setting that removes guarantees or services is written only if it differs from its
         // default.
-        let takes_away = !parameter.voids_guarantees.is_empty() || parameter.name == NO_SERVICES;
-        if takes_away && is == default.as_ref() {
+        let is_restrictive =
+            !parameter.voids_guarantees.is_empty() || parameter.name == NO_SERVICES;
+        if is_restrictive && actual == default.as_ref() {
             continue;
         }
-        to.put(parameter.name, value(is), value(default.as_ref()));
+        writer.put(parameter.name, value(actual), value(default.as_ref()));
     }
-    to.done()
+    writer.done()
 }
 
 /// Writes the node count of each role, in the short form where there is one.
-fn membership(of: &Scenario, to: &mut Writer) {
-    let mut long = Writer::new(to.brief);
-    for (index, role) in of.spec.roles.iter().enumerate() {
-        let count = of.membership.count(index);
-        match short_form(of.spec, index) {
-            Some(name) => to.put(name, count, role.default_count),
-            None => long.put(role.plural, count, role.default_count),
+fn membership(scenario: &Scenario, writer: &mut Writer) {
+    let mut cast = Writer::new(writer.brief);
+    for (index, role) in scenario.spec.roles.iter().enumerate() {
+        let count = scenario.membership.count(index);
+        match short_form(scenario.spec, index) {
+            Some(name) => writer.put(name, count, role.default_count),
+            None => cast.put(role.plural, count, role.default_count),
         }
     }
-    if !long.fields.is_empty() {
-        to.fields.insert("cast".into(), long.done());
+    if !cast.fields.is_empty() {
+        writer.fields.insert("cast".into(), cast.done());
     }
 }

@@ -109,11 +109,12 @@ impl<T> Chain<T> {
 
     /// Returns the prefix up to and including `index`.
     pub fn upto(&self, index: u64) -> &Self {
-        let mut at = self;
-        while let Some(link) = at.0.as_ref().filter(|link| link.index > index) {
-            at = link.back(link.jump.len() >= index);
+        let mut prefix = self;
+        while let Some(link) = prefix.0.as_ref().filter(|link| link.index > index) {
+            // Take the jump unless it would overshoot the index.
+            prefix = link.back(link.jump.len() >= index);
         }
-        at
+        prefix
     }
 
     /// Returns the entry at `index`, if the chain has it.
@@ -125,11 +126,11 @@ impl<T> Chain<T> {
     /// Returns the index of the last entry for which `later` is false. `later` must be true for a
     /// suffix of the chain, and false before it.
     pub fn last_before(&self, later: impl Fn(&T) -> bool) -> u64 {
-        let mut at = self;
-        while let Some(link) = at.0.as_ref().filter(|link| later(&link.value)) {
-            at = link.back(link.jump.last().is_some_and(&later));
+        let mut prefix = self;
+        while let Some(link) = prefix.0.as_ref().filter(|link| later(&link.value)) {
+            prefix = link.back(link.jump.last().is_some_and(&later));
         }
-        at.len()
+        prefix.len()
     }
 }
 

@@ -70,21 +70,26 @@ impl Checker for AgreementChecker {
         };
         let node = context.node;
         self.decisions.push((slot, node, value));
-        let mut earlier = self.decisions.iter();
-        let first = earlier.find(|(other, by, _)| *other == slot && context.honest[by.index()]);
-        let Some(first) = first.filter(|first| first.2 != value) else {
+        // Compare with the first decision in this slot by a node that is still correct.
+        let mut decisions = self.decisions.iter();
+        let first_decision = decisions.find(|(decided_slot, decider, _)| {
+            *decided_slot == slot && context.honest[decider.index()]
+        });
+        let Some(first_decision) =
+            first_decision.filter(|first_decision| first_decision.2 != value)
+        else {
             return;
         };
         let fields = Fields::new(&context.membership)
-            .node("first", first.1)
-            .text("one", self.values[first.2].name)
+            .node("first", first_decision.1)
+            .text("one", self.values[first_decision.2].name)
             .node("second", node)
             .text("other", self.values[value].name);
         context.breaks.push(Witness {
             at: context.now,
-            nodes: vec![first.1, node],
+            nodes: vec![first_decision.1, node],
             sequence: slot,
-            values: [first.2, value]
+            values: [first_decision.2, value]
                 .map(|value| self.values[value].name.into())
                 .into(),
             says: say(self.template, &fields).text,
@@ -159,6 +164,8 @@ impl Checker for Unanimity {
 
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
         self.record_input(context.node, claim);
+        // Consider only the initial values of correct nodes, and those that count regardless of
+        // faults.
         let initial_values = self.initial_values.iter();
         let initial_values =
             initial_values.filter(|(node, _)| node.is_none_or(|node| context.honest[node.index()]));

@@ -47,7 +47,9 @@ impl<T: Clone> Disk<T> {
     pub fn earlier(&self, key: u32) -> impl Iterator<Item = T> {
         let recent = (0..self.undo_log.len()).rev().take(RECENT);
         let undo_log = recent.filter_map(|index| self.undo_log.get(index));
-        undo_log.filter_map(move |(written, before)| before.clone().filter(|_| *written == key))
+        undo_log.filter_map(move |(written_key, previous)| {
+            previous.clone().filter(|_| *written_key == key)
+        })
     }
 
     /// Writes a value, or deletes the key if given `None`.
@@ -74,8 +76,9 @@ impl<T: Clone> Disk<T> {
             DiskState::AllBut(lost) => {
                 let mut disk = self.clone();
                 let undone = disk.undo(lost as usize);
-                let left = disk.written.saturating_sub(undone).max(1);
-                (disk, (undone > 0).then_some(left))
+                // The number is at least 1, whereas a lost disk reports 0.
+                let last_surviving = disk.written.saturating_sub(undone).max(1);
+                (disk, (undone > 0).then_some(last_surviving))
             }
             _ => (Self::new(), (self.written > 0).then_some(0)),
         }
@@ -83,12 +86,12 @@ impl<T: Clone> Disk<T> {
 
     /// Undoes up to `lost` of the latest writes, and returns how many it undid.
     fn undo(&mut self, lost: usize) -> u64 {
-        let from = self.undo_log.len().saturating_sub(lost);
-        let undone: Vec<_> = self.undo_log.since(from).cloned().collect();
-        self.undo_log.truncate(from);
+        let first_undone = self.undo_log.len().saturating_sub(lost);
+        let undone: Vec<_> = self.undo_log.since(first_undone).cloned().collect();
+        self.undo_log.truncate(first_undone);
         let count = undone.len() as u64;
-        for (key, before) in undone.into_iter().rev() {
-            self.set(key, before);
+        for (key, previous) in undone.into_iter().rev() {
+            self.set(key, previous);
         }
         count
     }

@@ -28,16 +28,21 @@ impl Deadline {
     /// Creates the deadline for a protocol that, without faults, needs at most `timers` plus
     /// `delays` message delays.
     pub fn new(scenario: &Scenario, timers: Span, delays: u64) -> Self {
-        let late = scenario.script.iter().filter(|action| {
-            let queues = action.args.0.contains_key("capacity");
-            let duplicates = effect(action) == Some(FaultEffect::Duplication);
-            effect(action) == Some(FaultEffect::Delay) || queues || duplicates && scenario.is_fifo()
+        let delaying_faults = scenario.script.iter().filter(|action| {
+            let has_queue = action.args.0.contains_key("capacity");
+            let is_duplication = effect(action) == Some(FaultEffect::Duplication);
+            effect(action) == Some(FaultEffect::Delay)
+                || has_queue
+                || is_duplication && scenario.is_fifo()
         });
         Self {
             bound: scenario
                 .max_delay()
                 .map(|delay| timers + delay.times(delays)),
-            first_delay: late.map(|action| action.at).min().unwrap_or(Time::NEVER),
+            first_delay: delaying_faults
+                .map(|action| action.at)
+                .min()
+                .unwrap_or(Time::NEVER),
             last_change: Time::ZERO,
             is_quiet: true,
             is_over: false,

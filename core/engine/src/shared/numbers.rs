@@ -17,43 +17,45 @@ pub struct SequenceSet {
 impl SequenceSet {
     /// Returns whether the set contains `number`.
     pub fn contains(&self, number: u32) -> bool {
+        // The numbers in the dropped words are all present.
         let Some(word) = (number / 64).checked_sub(self.full) else {
             return true;
         };
         let word = match word.checked_sub(1) {
             None => self.word,
-            Some(place) => self.more.get(place as usize).copied().unwrap_or(0),
+            Some(index) => self.more.get(index as usize).copied().unwrap_or(0),
         };
         word >> (number % 64) & 1 == 1
     }
 
     /// Adds a number, and returns whether it is new.
     pub fn insert(&mut self, number: u32) -> bool {
+        // The numbers in the dropped words are all present.
         let Some(word) = (number / 64).checked_sub(self.full) else {
             return false;
         };
-        let after = word as usize;
+        let word_offset = word as usize;
         let bit = 1 << (number % 64);
-        self.more.resize(self.more.len().max(after), 0);
-        let word = match after.checked_sub(1) {
+        self.more.resize(self.more.len().max(word_offset), 0);
+        let word = match word_offset.checked_sub(1) {
             None => &mut self.word,
-            Some(place) => &mut self.more[place],
+            Some(index) => &mut self.more[index],
         };
-        let new = *word & bit == 0;
+        let is_new = *word & bit == 0;
         *word |= bit;
         if self.word == u64::MAX {
             self.drop_full_words();
         }
-        new
+        is_new
     }
 
     /// Drops the leading words that are full, so that `word` is again the first with a gap.
     fn drop_full_words(&mut self) {
-        let closed = self.more.iter().take_while(|word| **word == u64::MAX);
-        let closed = closed.count();
-        self.full += closed as u32 + 1;
-        self.word = self.more.get(closed).copied().unwrap_or(0);
-        self.more.drain(..(closed + 1).min(self.more.len()));
+        let full_words = self.more.iter().take_while(|word| **word == u64::MAX);
+        let full_words = full_words.count();
+        self.full += full_words as u32 + 1;
+        self.word = self.more.get(full_words).copied().unwrap_or(0);
+        self.more.drain(..(full_words + 1).min(self.more.len()));
     }
 }
 

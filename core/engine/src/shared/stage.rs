@@ -40,8 +40,8 @@ impl<'a> Connectivity<'a> {
         let world = self.world;
         let sends = |from, to| {
             let status = world.node_status(from);
-            let open = from == to || !world.is_link_down(from, to);
-            status.up && !status.silent && !world.is_paused(from) && open
+            let is_link_up = from == to || !world.is_link_down(from, to);
+            status.up && !status.silent && !world.is_paused(from) && is_link_up
         };
         sends(one, other) && sends(other, one)
     }

@@ -16,8 +16,8 @@ pub struct SortedMap<K, T> {
 impl<K: Clone, T: Clone> Clone for SortedMap<K, T> {
     fn clone(&self) -> Self {
         let mut rows = Vec::with_capacity(self.len);
-        let there = self.rows.iter().filter(|row| row.1.is_some());
-        rows.extend(there.cloned());
+        let live = self.rows.iter().filter(|row| row.1.is_some());
+        rows.extend(live.cloned());
         Self {
             rows,
             first: 0,
@@ -70,28 +70,29 @@ impl<K: Ord + Copy, T> SortedMap<K, T> {
 
     /// Inserts a value, replacing any previous one.
     pub fn insert(&mut self, key: K, value: T) {
-        let at = self.find(key).unwrap_or_else(|at| {
-            self.rows.insert(at, (key, None));
-            at
+        let index = self.find(key).unwrap_or_else(|index| {
+            self.rows.insert(index, (key, None));
+            index
         });
-        self.first = self.first.min(at);
-        self.len += usize::from(self.rows[at].1.is_none());
-        self.rows[at].1 = Some(value);
+        self.first = self.first.min(index);
+        self.len += usize::from(self.rows[index].1.is_none());
+        self.rows[index].1 = Some(value);
     }
 
     /// Removes and returns a value.
     pub fn remove(&mut self, key: K) -> Option<T> {
-        let at = self.find(key).ok()?;
-        let gone = self.rows[at].1.take()?;
+        let index = self.find(key).ok()?;
+        let removed = self.rows[index].1.take()?;
         self.len -= 1;
         while self.rows.get(self.first).is_some_and(|row| row.1.is_none()) {
             self.first += 1;
         }
+        // Compact the vector once the tombstones outnumber the live entries by more than 32.
         if self.rows.len() > 2 * self.len + 32 {
             self.rows.retain(|row| row.1.is_some());
             self.first = 0;
         }
-        Some(gone)
+        Some(removed)
     }
 
     /// Returns the lowest key, if any.
