@@ -1,7 +1,7 @@
 //! Schedules the workload's requests while load spikes change their arrival rate.
 //!
 //! The wait for a client's next request elapses at the current arrival rate, and stands still while
-//! that rate is zero. When the rate changes, the remaining waits are rescaled rather than drawn
+//! that rate is zero. When the rate changes, the remaining waits are rescaled rather than sampled
 //! again. A Poisson process therefore remains a Poisson process, and evenly spaced clients stay
 //! evenly spaced.
 
@@ -29,12 +29,12 @@ impl Run {
     pub(super) fn prolong_workload(&mut self, args: &Args) {
         let count = args.number(PER_CLIENT.name).unwrap_or(0) as u32;
         let membership = self.scenario.membership;
-        for (place, client) in (0..).zip(membership.matching(NodeFilter::Requesting)) {
-            let left = &mut self.state.nodes[client.index()].requests_left;
-            let has_finished = *left == 0;
-            *left = count.max(*left);
+        for (client_index, client) in (0..).zip(membership.matching(NodeFilter::Requesting)) {
+            let requests_left = &mut self.state.nodes[client.index()].requests_left;
+            let has_finished = *requests_left == 0;
+            *requests_left = count.max(*requests_left);
             if has_finished {
-                self.schedule_request(client, self.workload.first(client, place));
+                self.schedule_request(client, self.workload.first(client, client_index));
             }
         }
     }
@@ -45,16 +45,17 @@ impl Run {
         if state.network.arrival_rate().to_bits() == former_rate.to_bits() {
             return;
         }
+        // Take the pending requests out of the event queue, each with its remaining wait.
         let mut queued = Vec::<(NodeId, Span)>::new();
         let mut others = Vec::new();
         for (at, word) in state.queue.entries() {
             if let Item::Request(client) = Item::of(word) {
                 // Keep the requests sorted by time. Rounding can merge two instants, and the order
                 // of their requests must not depend on the queue's layout.
-                let left = at.since(state.now);
+                let remaining_wait = at.since(state.now);
                 queued.insert(
-                    queued.partition_point(|request| request.1 <= left),
-                    (client, left),
+                    queued.partition_point(|request| request.1 <= remaining_wait),
+                    (client, remaining_wait),
                 );
             } else {
                 others.push((at, word));
@@ -66,8 +67,11 @@ impl Run {
             self.schedule_request(client, wait);
         }
         // Convert each remaining wait back to the normal rate, which `schedule_request` expects.
-        for (client, left) in queued {
-            self.schedule_request(client, Span((left.0 as f64 * former_rate + 0.5) as u64));
+        for (client, remaining_wait) in queued {
+            self.schedule_request(
+                client,
+                Span((remaining_wait.0 as f64 * former_rate + 0.5) as u64),
+            );
         }
     }
 }

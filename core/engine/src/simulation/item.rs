@@ -51,6 +51,8 @@ impl Multicast {
     /// skipped.
     #[inline(always)]
     pub(super) const fn after(self, copies: u8, from: NodeId) -> Self {
+        // The subtraction wraps if the sender precedes the first recipient, which makes the test
+        // fail.
         let passes_sender = from.0.wrapping_sub(self.to.0) <= copies as u16;
         Self {
             envelope: self.envelope,
@@ -61,7 +63,7 @@ impl Multicast {
 
     /// Returns the recipients in order, skipping the sender `from`.
     pub(super) fn recipients(self, from: NodeId) -> impl Iterator<Item = NodeId> {
-        (0..self.copies).map(move |before| self.after(before, from).to)
+        (0..self.copies).map(move |skipped| self.after(skipped, from).to)
     }
 }
 

@@ -43,17 +43,20 @@ impl Uptimes<'_> {
         let states = nodes.map(|node| &self.nodes[node.index()]);
         let working = states.filter(|state| state.is_working());
         let times = sorted::few_ascending(working.map(|state| state.up_since.0));
+        // Enough nodes have been working since the start of the node that came up `count`-th.
         Some(Time(*times.get(count.saturating_sub(1))?).max(self.last_disturbance))
     }
 }
 
 impl Reachability for Uptimes<'_> {
     fn quorum_since(&self, node: NodeId, peers: Range<u16>, count: usize) -> Option<Time> {
-        let is_honest = self.nodes.iter().all(|node| node.byzantine.is_none());
-        let mut reached = (peers.map(NodeId)).filter(|peer| self.network.connects(node, *peer));
-        let since = self.since(&mut reached, count)?;
-        let own = &self.nodes[node.index()];
-        (is_honest && own.up && self.network.has_normal_timing()).then(|| since.max(own.up_since))
+        let are_all_honest = self.nodes.iter().all(|node| node.byzantine.is_none());
+        let mut connected_peers =
+            (peers.map(NodeId)).filter(|peer| self.network.connects(node, *peer));
+        let since = self.since(&mut connected_peers, count)?;
+        let state = &self.nodes[node.index()];
+        (are_all_honest && state.up && self.network.has_normal_timing())
+            .then(|| since.max(state.up_since))
     }
 }
 
@@ -74,6 +77,8 @@ impl Run {
         let within = self.bound_with_queues()? + backlog;
         let servers = self.scenario.servers();
         let mut since = self.quorate_since(nodes, &|_| true)?;
+        // The nodes after the servers are the clients, which may have lost a request along with
+        // their disk.
         if self.state.nodes[servers.into()..]
             .iter()
             .any(|node| node.stale)
@@ -84,8 +89,8 @@ impl Run {
         // Under network faults, the quorum must lie within a group that the faults leave intact.
         if !network.is_fault_free() {
             let group = network.closed_group(servers).ok_or(Unbounded::Disturbed)?;
-            let inside = self.quorate_since(nodes, &|node| group.binary_search(node).is_ok());
-            since = inside.map_err(|_| Unbounded::Disturbed)?;
+            let group_since = self.quorate_since(nodes, &|node| group.binary_search(node).is_ok());
+            since = group_since.map_err(|_| Unbounded::Disturbed)?;
             let is_cut_off =
                 |node: &NodeId| !group.iter().all(|member| network.connects(*node, *member));
             cut_off.extend(
@@ -113,6 +118,7 @@ impl Run {
         let mut bound = self.response_bound.ok_or(Unbounded::Timing)?;
         if self.queueing_delay() > Span::ZERO {
             let wait = self.scenario.excused_wait(self.queueing_delay());
+            // Ask the system for its bound again, as if the wait were part of a constant latency.
             let mut slower = self.scenario.clone();
             let latency = slower
                 .latency
@@ -159,18 +165,23 @@ impl Run {
         };
         let states = state.nodes[..servers.len()].iter();
         let byzantine = states.filter(|state| state.byzantine.is_some()).count() as u32;
-        let groups = nodes.configurations();
-        if groups.is_empty() {
+        let configurations = nodes.configurations();
+        // With a fixed membership, a quorum must be working, and at most f servers may be missing.
+        if configurations.is_empty() {
             let all_but =
                 |missing: u32| since(&servers, servers.len().saturating_sub(missing as usize));
-            let quorate =
+            let quorum_since =
                 all_but(quorums.n.saturating_sub(quorums.quorum)).ok_or(Unbounded::NoQuorum)?;
-            let tolerant = all_but(quorums.f).filter(|_| quorums.safe_with(byzantine));
-            return Ok(tolerant.ok_or(Unbounded::NotTolerated)?.max(quorate));
+            let tolerated_since = all_but(quorums.f).filter(|_| quorums.safe_with(byzantine));
+            return Ok(tolerated_since
+                .ok_or(Unbounded::NotTolerated)?
+                .max(quorum_since));
         }
+        // With a changing membership, each configuration needs a working majority quorum, and no
+        // server may be Byzantine.
         let mut latest = Time::ZERO;
         let mut is_tolerated = byzantine == 0;
-        for (group, needed) in &groups {
+        for (group, needed) in &configurations {
             latest = latest.max(since(group, *needed).ok_or(Unbounded::NoQuorum)?);
             is_tolerated &= 2 * needed > group.len();
         }

@@ -39,11 +39,11 @@ impl World for Simulation {
     }
 
     fn step(&mut self) -> bool {
-        let going = self.advance(self.run.scenario.until, 1) > 0;
-        if !going {
+        let has_advanced = self.advance(self.run.scenario.until, 1) > 0;
+        if !has_advanced {
             self.run.conclude(&*self.nodes, self.run.scenario.until);
         }
-        going
+        has_advanced
     }
 
     fn ended(&self) -> bool {
@@ -52,14 +52,14 @@ impl World for Simulation {
 
     fn run_until(&mut self, until: Time, max: u64) -> bool {
         let limit = until.min(self.run.scenario.until);
-        let mut left = max;
-        while left > 0 {
-            match self.advance(limit, left) {
+        let mut remaining = max;
+        while remaining > 0 {
+            match self.advance(limit, remaining) {
                 0 => {
                     self.run.conclude(&*self.nodes, limit);
                     return true;
                 }
-                happened => left -= happened,
+                events => remaining -= events,
             }
         }
         false
@@ -161,9 +161,10 @@ impl World for Simulation {
             });
         };
         let several = |multicast: Multicast| {
-            let all = state.envelopes.recipients(multicast);
-            all.filter(move |to| is_sampled(multicast.envelope, *to, thin))
+            let recipients = state.envelopes.recipients(multicast);
+            recipients.filter(move |to| is_sampled(multicast.envelope, *to, thin))
         };
+        // A multicast that has been delivered only in part is no longer in the queue.
         if let Some(multicast) = state.rest {
             several(multicast)
                 .for_each(|to| show((multicast.envelope, to), state.now, None, false));
@@ -273,16 +274,18 @@ impl World for Simulation {
     }
 
     fn why_unchecked(&self, property: usize) -> Option<String> {
-        let own = self.run.state.monitor.why_unchecked(property);
-        let general = self.properties().get(property)?.promise.description == PROGRESS.description;
-        let unbounded = general.then(|| match self.run.progress_bound(&*self.nodes) {
+        let checker_reason = self.run.state.monitor.why_unchecked(property);
+        // For the shared liveness property, a missing time bound is the better explanation.
+        let is_general_liveness =
+            self.properties().get(property)?.promise.description == PROGRESS.description;
+        let unbounded = is_general_liveness.then(|| match self.run.progress_bound(&*self.nodes) {
             Ok(bound) => (!bound.cut_off.is_empty()).then_some(Unbounded::Disturbed),
             Err(why) => Some(why),
         });
         unbounded
             .flatten()
             .map(|why| why.description().into())
-            .or(own)
+            .or(checker_reason)
     }
 
     fn executed(&self, node: NodeId) -> Vec<&Executed> {
@@ -350,8 +353,8 @@ impl dyn World {
     #[must_use]
     pub fn checker<T: Checker + 'static>(&self) -> Option<&T> {
         let simulation = (self as &dyn Any).downcast_ref::<Simulation>()?;
-        let mut all = simulation.run.state.monitor.checkers();
-        all.find_map(|checker| checker.as_any()?.downcast_ref())
+        let mut checkers = simulation.run.state.monitor.checkers();
+        checkers.find_map(|checker| checker.as_any()?.downcast_ref())
     }
 
     /// Returns whether the run has ended by itself, so that nothing is pending even beyond its time
@@ -393,13 +396,14 @@ impl Simulation {
         let now = self.run.state.now;
         let end = self.run.scenario.until;
         let follows = |action: &FaultInjection| {
-            let ends = action.until.is_none_or(|until| until > action.at);
-            action.at > now && action.at <= end && ends
+            let has_valid_end = action.until.is_none_or(|until| until > action.at);
+            action.at > now && action.at <= end && has_valid_end
         };
         if !actions.iter().all(follows) {
             return None;
         }
         let run = self.run.fork(actions);
+        // The new actions must not change what the nodes started with.
         let settings = run.scenario.spec.node_settings;
         let start = |scenario| (settings(scenario), Scenario::stores_keys(scenario));
         if start(&run.scenario) != start(&self.run.scenario) {
@@ -417,6 +421,8 @@ impl Simulation {
 /// of its envelope and recipient.
 #[inline]
 fn is_sampled(envelope: u32, to: NodeId, thin: u32) -> bool {
+    // The multipliers only scramble the bits. A hash has `thin` leading zeros with a probability of
+    // one in 2^`thin`.
     let mixed = envelope.wrapping_mul(0x9E37_79B1) ^ u32::from(to.0);
     mixed.wrapping_mul(0x85EB_CA6B).leading_zeros() >= thin
 }
@@ -445,9 +451,9 @@ impl Run {
     }
 
     /// Evaluates the properties that depend on the current state rather than on reported `Claim`s.
-    fn evaluate_properties(&mut self, open: &dyn Nodes) {
+    fn evaluate_properties(&mut self, protocol_nodes: &dyn Nodes) {
         self.report_effects();
-        let bound = self.progress_bound(open).ok();
+        let bound = self.progress_bound(protocol_nodes).ok();
         let cut_off = bound.as_ref().map_or(&[][..], |bound| &bound.cut_off);
         let mut status = RunStatus {
             quorate_since: bound.as_ref().map(|bound| bound.since),
@@ -476,9 +482,11 @@ impl Run {
             let correct = self.correct_servers();
             audit.brief(&mut self.state.monitor, &self.scenario, correct);
         }
-        let works = self.scenario.spec.uses.work;
-        let all = (0..self.scenario.total_nodes()).map(NodeId);
-        let waiting = all.filter(|_| works).map(|node| open.summary(node).waiting);
+        let models_work = self.scenario.spec.uses.work;
+        let node_ids = (0..self.scenario.total_nodes()).map(NodeId);
+        let waiting = node_ids
+            .filter(|_| models_work)
+            .map(|node| protocol_nodes.summary(node).waiting);
         let waiting: Vec<u32> = waiting.collect();
         let State {
             monitor,
@@ -488,11 +496,21 @@ impl Run {
             ..
         } = &mut self.state;
         // A response is due only to a client that is working and is not cut off.
-        let asked = counters.requests.iter().zip(nodes);
-        let asked = asked.map(|(&asked, node)| if node.is_working() { asked } else { 0 });
-        let mut asked: Vec<u32> = asked.collect();
-        cut_off.iter().for_each(|client| asked[client.index()] = 0);
+        let request_counts = counters.requests.iter().zip(nodes);
+        let request_counts = request_counts
+            .map(|(&request_counts, node)| if node.is_working() { request_counts } else { 0 });
+        let mut request_counts: Vec<u32> = request_counts.collect();
+        cut_off
+            .iter()
+            .for_each(|client| request_counts[client.index()] = 0);
         let bound = bound.map(|bound| bound.within);
-        monitor.evaluate(*now, bound, &status, &asked, &waiting, &self.event_log);
+        monitor.evaluate(
+            *now,
+            bound,
+            &status,
+            &request_counts,
+            &waiting,
+            &self.event_log,
+        );
     }
 }

@@ -76,13 +76,13 @@ impl<P: Protocol> PlainRun<P> {
     /// Creates a run that has not begun.
     #[must_use]
     pub fn new(scenario: &Scenario) -> Self {
-        let asking: Vec<NodeId> = scenario
+        let clients: Vec<NodeId> = scenario
             .membership
             .matching(NodeFilter::Requesting)
             .collect();
         let args = &scenario.workload;
         let verbs = scenario.spec.operation_types;
-        let workload = Workload::new(args, verbs, asking.len() as u32, scenario.seed);
+        let workload = Workload::new(args, verbs, clients.len() as u32, scenario.seed);
         let settings = super::nodes::typed::settings::<P>(scenario);
         let total = scenario.total_nodes();
         let host = |id| {
@@ -104,7 +104,7 @@ impl<P: Protocol> PlainRun<P> {
                 awaited: 0,
             }
         };
-        let mut plain = Self {
+        let mut run = Self {
             hosts: (0..total).map(host).collect(),
             latency: Rng::new(scenario.seed, Stream::Latency),
             node_rng: Rng::new(scenario.seed, Stream::Nodes),
@@ -118,14 +118,14 @@ impl<P: Protocol> PlainRun<P> {
             workload: workload.clone(),
         };
         for id in 0..total {
-            plain.push(Span::ZERO, PlainItem::Start(NodeId(id)));
+            run.push(Span::ZERO, PlainItem::Start(NodeId(id)));
         }
-        let asking = asking.into_iter().filter(|_| workload.requests > 0);
-        for (host, client) in (0..).zip(asking) {
-            let first = workload.first(client, host);
-            plain.push(first, PlainItem::Request(client));
+        let clients = clients.into_iter().filter(|_| workload.requests > 0);
+        for (host, client) in (0..).zip(clients) {
+            let first_wait = workload.first(client, host);
+            run.push(first_wait, PlainItem::Request(client));
         }
-        plain
+        run
     }
 
     /// Returns how many messages have been sent.
@@ -157,6 +157,7 @@ impl<P: Protocol> PlainRun<P> {
             return false;
         }
         let item = self.items[(number - self.first) as usize].take();
+        // Drop the events at the front that have already run.
         while self.items.front().is_some_and(Option::is_none) {
             self.items.pop_front();
             self.first += 1;
@@ -164,13 +165,13 @@ impl<P: Protocol> PlainRun<P> {
         // A stopped timer is not an event, and does not advance the time.
         if let Some(PlainItem::Expire(node, timer)) = item {
             let running = &mut self.hosts[node.index()].timers;
-            let Some(place) = running
+            let Some(index) = running
                 .iter()
                 .position(|running| *running == (timer, number))
             else {
                 return true;
             };
-            running.remove(place);
+            running.remove(index);
         }
         self.now = at;
         match item {
@@ -266,9 +267,10 @@ impl<P: Protocol> PlainRun<P> {
         *count += 1;
         self.sent += 1;
         let mut span = self.scenario.latency.draw(from, to, bits);
-        if let Some(last) = self.hosts[from.index()].arrivals.get_mut(to.index()) {
-            span = span.max(last.since(self.now));
-            *last = self.now + span;
+        // On a FIFO channel, a message arrives no earlier than its predecessor.
+        if let Some(last_arrival) = self.hosts[from.index()].arrivals.get_mut(to.index()) {
+            span = span.max(last_arrival.since(self.now));
+            *last_arrival = self.now + span;
         }
         self.push(span, PlainItem::Arrive(from, to, Rc::clone(msg)));
     }
@@ -296,13 +298,13 @@ impl<P: Protocol> PlainRun<P> {
         }
         (host.requests_left, host.issued) = (host.requests_left - 1, host.issued + 1);
         let number = host.issued;
-        let left = host.requests_left;
+        let requests_left = host.requests_left;
         let op = self.workload.op(client, number, None);
         self.step_node(client, Input::Request(op));
         self.hosts[client.index()].awaited = number;
-        let next = self.workload.inter_arrival_time(client, number + 1);
-        if let Some(distance) = next.filter(|_| left > 0) {
-            self.push(distance, PlainItem::Request(client));
+        let next_interval = self.workload.inter_arrival_time(client, number + 1);
+        if let Some(interval) = next_interval.filter(|_| requests_left > 0) {
+            self.push(interval, PlainItem::Request(client));
         }
     }
 

@@ -101,9 +101,11 @@ impl EventQueue {
     #[inline(never)]
     fn push_soon(&mut self, at: Time, word: Word) {
         let len = self.list.len();
-        let deep = len - self.next > MAX_SHIFT && self.list[len - MAX_SHIFT].0 > at;
-        let first = self.bucket + u64::from(self.late.waiting > 0);
-        if deep || bucket_of(at) < first {
+        let shifts_too_many = len - self.next > MAX_SHIFT && self.list[len - MAX_SHIFT].0 > at;
+        // While late entries wait, new entries of the current bucket must join them, to keep their
+        // order.
+        let first_listed_bucket = self.bucket + u64::from(self.late.waiting > 0);
+        if shifts_too_many || bucket_of(at) < first_listed_bucket {
             return self.push_slow(at, word);
         }
         if len == self.list.capacity() {
@@ -123,27 +125,28 @@ impl EventQueue {
     #[inline(never)]
     fn push_slow(&mut self, at: Time, word: Word) {
         let bucket = bucket_of(at);
-        let being_taken = self.next > 0 && self.ring.first_with(bucket) <= self.bucket;
+        let is_slot_being_popped = self.next > 0 && self.ring.first_with(bucket) <= self.bucket;
         if bucket == self.bucket {
             self.late.push(at, word);
-        } else if bucket < self.bucket || being_taken {
-            let mut all = self.entries();
-            all.push((at, word));
+        } else if bucket < self.bucket || is_slot_being_popped {
+            // This rare case rebuilds the whole queue.
+            let mut entries = self.entries();
+            entries.push((at, word));
             if bucket < self.bucket {
                 self.bucket = bucket;
             } else {
                 // With delays this short, a slot would be re-sorted for each of its buckets.
                 self.ring.grain = 1;
             }
-            self.replace(&all);
+            self.replace(&entries);
         } else {
             // Too many entries for the list: the ring takes over from this bucket on.
             self.horizon = bucket;
-            let stay = self
+            let staying = self
                 .listed()
                 .partition_point(|(at, _)| bucket_of(*at) < bucket);
             self.list.push((at, word));
-            for (at, word) in self.list.drain(self.next + stay..) {
+            for (at, word) in self.list.drain(self.next + staying..) {
                 self.ring.push(at, word);
             }
         }
@@ -168,6 +171,7 @@ impl EventQueue {
             };
             debug_assert!(at <= limit && bucket_of(at) >= self.bucket);
             self.bucket = bucket_of(at);
+            // The current bucket has entered the next page.
             if self.bucket + (1 << PAGE) >= self.end {
                 self.advance_page(&mut is_stale);
             }
@@ -247,6 +251,7 @@ impl EventQueue {
     #[inline(never)]
     fn advance_page(&mut self, is_stale: &mut impl FnMut(Word) -> bool) {
         let end = end_from(self.bucket);
+        // An unused ring stays unused, so the list covers the new page too.
         if self.horizon == self.end {
             self.horizon = end;
         }
@@ -270,7 +275,7 @@ impl EventQueue {
     pub(crate) fn first(&self, live: impl Fn(Word) -> bool) -> Option<Time> {
         let live = |entry: &Entry| live(entry.1).then_some(entry.0);
         let listed = self.listed().iter().find_map(live);
-        let soon = listed.into_iter().chain(self.late.iter().find_map(live));
+        let from_list = listed.into_iter().chain(self.late.iter().find_map(live));
         let of_bucket = |bucket| {
             self.ring
                 .entries(bucket)
@@ -287,20 +292,21 @@ impl EventQueue {
                 .pages()
                 .find_map(|page| page.iter().filter_map(live).min())
         };
-        soon.min().or_else(near).or_else(far)
+        // The tiers cover consecutive times, so the first tier with a live entry has the answer.
+        from_list.min().or_else(near).or_else(far)
     }
 
     /// Returns whether `found` holds for any entry. Entries of the same instant are visited in
     /// order.
     pub(crate) fn any(&self, found: &mut dyn FnMut(Time, Word) -> bool) -> bool {
         let mut found = |(at, word): Entry| found(at, word);
-        let mut near = self.ring.occupied(self.horizon..self.end);
+        let mut ring_buckets = self.ring.occupied(self.horizon..self.end);
         self.listed()
             .iter()
             .chain(self.late.iter())
             .copied()
             .any(&mut found)
-            || near.any(|bucket| self.ring.entries(bucket).any(&mut found))
+            || ring_buckets.any(|bucket| self.ring.entries(bucket).any(&mut found))
             || self.far.pages().flatten().copied().any(found)
     }
 
@@ -327,17 +333,17 @@ impl EventQueue {
     /// Returns all entries. They are not sorted by time, but entries of the same instant are in
     /// order.
     pub(crate) fn entries(&self) -> Vec<Entry> {
-        let mut all = Vec::new();
-        self.each(|at, word| all.push((at, word)));
-        all
+        let mut entries = Vec::new();
+        self.each(|at, word| entries.push((at, word)));
+        entries
     }
 
     /// Removes the first entry found for which `chosen` holds. This is slow, and meant for script
     /// actions.
     pub(crate) fn extract(&mut self, chosen: impl Fn(Word) -> bool) -> Option<Entry> {
-        let mut all = self.entries();
-        let found = all.remove(all.iter().position(|(_, word)| chosen(*word))?);
-        self.replace(&all);
+        let mut entries = self.entries();
+        let found = entries.remove(entries.iter().position(|(_, word)| chosen(*word))?);
+        self.replace(&entries);
         Some(found)
     }
 

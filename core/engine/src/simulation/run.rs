@@ -70,7 +70,7 @@ pub(super) struct Run {
     /// How many requests a client may have in flight.
     pub(super) concurrency: u16,
     pub(super) latency_rng: Rng,
-    /// The source of the nodes' own random draws.
+    /// The source of the nodes' own random numbers.
     node_rng: Rng,
     pub(super) workload: Workload,
     /// The bound on response time with a connected quorum, if theory guarantees one.
@@ -297,12 +297,12 @@ impl Run {
             // while an action waits.
             let is_waiting = !self.state.waiting.is_empty();
             let max = if is_waiting { 1 } else { max };
-            let happened = self.pop_and_run(nodes, Time(just_before).min(limit), max);
-            if happened > 0 {
+            let events = self.pop_and_run(nodes, Time(just_before).min(limit), max);
+            if events > 0 {
                 if is_waiting {
                     self.look_for_leader(nodes);
                 }
-                return happened;
+                return events;
             }
         }
         if next_change > limit {
@@ -316,21 +316,21 @@ impl Run {
 
     /// Like [`Self::advance`], but runs only queue entries and no script actions.
     fn pop_and_run(&mut self, nodes: &mut dyn Nodes, limit: Time, max: u64) -> u64 {
-        let mut left = max;
+        let mut remaining = max;
         // The last call may have reached its `max` in the middle of a multicast.
         if self.state.rest.is_some() && self.state.now > limit {
             return 0;
         }
         if let Some(multicast) = self.state.rest.take() {
-            left -= self.arrive_multicast(nodes, multicast, left);
+            remaining -= self.arrive_multicast(nodes, multicast, remaining);
         }
-        while left > 0
+        while remaining > 0
             && let Some(word) = self.state.pop(limit)
         {
             // An arrival can run many events, and subtracts them from `live` itself.
-            left -= match Item::of(word) {
-                Item::Arrive { envelope, to } => self.arrive(nodes, envelope, to, limit, left),
-                Item::ArriveAll(multicast) => self.arrive_multicast(nodes, multicast, left),
+            remaining -= match Item::of(word) {
+                Item::Arrive { envelope, to } => self.arrive(nodes, envelope, to, limit, remaining),
+                Item::ArriveAll(multicast) => self.arrive_multicast(nodes, multicast, remaining),
                 _ => {
                     self.state.live -= 1;
                     self.run_other(nodes, word);
@@ -338,7 +338,7 @@ impl Run {
                 }
             };
         }
-        max - left
+        max - remaining
     }
 
     /// Runs an entry that is not an arrival. This is not inlined, to keep the hot path short.
@@ -476,14 +476,15 @@ impl State {
 
     /// Schedules the first requests of each client. Each request later schedules its successor.
     fn schedule_first_requests(&mut self, scenario: &Scenario, workload: &Workload) {
-        let at_once = match workload.arrivals {
+        // A closed loop starts with as many requests as a client may have in flight.
+        let initial_requests = match workload.arrivals {
             Arrivals::Closed(_) => workload.requests.min(scenario.concurrency().into()),
             _ => 1,
         };
         let clients = scenario.membership.matching(NodeFilter::Requesting);
         for (index, client) in (0..).zip(clients) {
             let at = Time::ZERO + workload.first(client, index);
-            for _ in 0..at_once {
+            for _ in 0..initial_requests {
                 self.push(at, Item::Request(client).packed(), 1);
             }
         }

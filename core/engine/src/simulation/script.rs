@@ -118,6 +118,8 @@ impl Run {
             self.add_kind(name);
         }
         self.state.monitor.on_action(&injection);
+        // Let the fault change the network, and then carry out whatever the fault asks of the
+        // nodes.
         let scope = Scope {
             args: &injection.args,
             action_index: index,
@@ -194,7 +196,7 @@ impl Run {
     pub(super) fn begun_actions(&self) -> Vec<BegunAction<'_>> {
         let state = &self.state;
         let log = &self.event_log;
-        let mut all: Vec<BegunAction<'_>> = Vec::new();
+        let mut actions: Vec<BegunAction<'_>> = Vec::new();
         for &index in &self.agenda[..state.next_action] {
             // An action that still waits for a leader is listed only at the end of the run, as
             // having had no effect.
@@ -202,6 +204,8 @@ impl Run {
             if is_waiting && !self.is_over() {
                 continue;
             }
+            // An action has not acted if it has a warning, or if its fault, lie or traitor has not
+            // made a difference yet.
             let is_idle = is_waiting
                 || log.no_effect.get(&index).is_some()
                 || log.warnings.contains_key(&index)
@@ -216,10 +220,10 @@ impl Run {
                 has_acted: !is_idle,
                 has_only_withheld: !is_idle && awaits_deviation,
             };
-            let place = all.partition_point(|earlier| earlier.action.at <= begun.action.at);
-            all.insert(place, begun);
+            let position = actions.partition_point(|earlier| earlier.action.at <= begun.action.at);
+            actions.insert(position, begun);
         }
-        all
+        actions
     }
 
     /// Returns whether nothing has happened since an event, except perhaps that a node has cited
@@ -257,7 +261,7 @@ impl Run {
     /// messages.
     fn release_held(&mut self, nodes: &mut dyn Nodes, action: u32) {
         let held = std::mem::take(&mut self.state.held);
-        let (freed, kept): (Vec<Held>, Vec<Held>) =
+        let (released, kept): (Vec<Held>, Vec<Held>) =
             held.into_iter().partition(|held| held.action == action);
         self.state.held = kept;
         let mut channels = LiteMap::<_, _>::new();
@@ -266,7 +270,7 @@ impl Run {
             to,
             extra,
             ..
-        } in freed
+        } in released
         {
             if self.state.channels.is_some() {
                 channels.insert((self.state.envelopes.at(envelope).from, to), ());
@@ -397,6 +401,8 @@ impl Run {
     ) -> Option<NoEffectReason> {
         self.start_first(nodes, node);
         let timeouts = self.scenario.spec.timeouts;
+        // A node without a pending timeout may still handle the action itself, if the node has
+        // waiting work.
         let Some(number) = self.earliest_timer(nodes, node, timeouts) else {
             if self.scenario.spec.forced_timeouts && nodes.summary(node).waiting > 0 {
                 return self.own_action(nodes, node, "time-out", &Args::default(), event);
@@ -426,8 +432,8 @@ impl Run {
     fn earliest_timer(&self, nodes: &dyn Nodes, node: NodeId, names: &[&str]) -> Option<u32> {
         let timers = &self.state.timers;
         let running = nodes.running_timers(node).into_iter();
-        let named = running.filter(|number| names.contains(&timers.get(*number).name));
-        named.min_by_key(|number| timers.get(*number).due)
+        let matching = running.filter(|number| names.contains(&timers.get(*number).name));
+        matching.min_by_key(|number| timers.get(*number).due)
     }
 
     /// Returns when the node's [earliest timer](Self::earliest_timer) with one of these names was

@@ -92,30 +92,31 @@ impl Catalogue {
     /// Returns the translation of a text, by binary search for its hash.
     fn find(&self, english: &str) -> Option<&'static str> {
         let key = digest(english);
-        let mut from = 0;
-        let mut to = self.keys.len() / WIDTH;
-        while from < to {
-            let middle = usize::midpoint(from, to);
+        let mut low = 0;
+        let mut high = self.keys.len() / WIDTH;
+        while low < high {
+            let middle = usize::midpoint(low, high);
             if number(self.keys, middle)? < key {
-                from = middle + 1;
+                low = middle + 1;
             } else {
-                to = middle;
+                high = middle;
             }
         }
-        if number(self.keys, from)? != key {
+        if number(self.keys, low)? != key {
             return None;
         }
-        let start = from
+        // A translation starts where the previous translation ends.
+        let start = low
             .checked_sub(1)
-            .map_or(Some(0), |before| number(self.ends, before))?;
+            .map_or(Some(0), |previous| number(self.ends, previous))?;
         self.texts
-            .get(start as usize..number(self.ends, from)? as usize)
+            .get(start as usize..number(self.ends, low)? as usize)
     }
 }
 
 /// Returns the integer with this index in a section of a catalogue.
-fn number(bytes: &[u8], place: usize) -> Option<u32> {
-    let bytes = bytes.get(place * WIDTH..)?.first_chunk()?;
+fn number(bytes: &[u8], index: usize) -> Option<u32> {
+    let bytes = bytes.get(index * WIDTH..)?.first_chunk()?;
     Some(u32::from_le_bytes(*bytes))
 }
 
@@ -153,8 +154,9 @@ impl Translator {
 #[must_use]
 pub fn t(english: &str) -> &str {
     CURRENT.with_borrow(|current| {
-        let mut all = current.catalogues.iter();
-        all.find_map(|catalogue| catalogue.find(english))
+        let mut catalogues = current.catalogues.iter();
+        catalogues
+            .find_map(|catalogue| catalogue.find(english))
             .unwrap_or_else(|| without_context(english))
     })
 }

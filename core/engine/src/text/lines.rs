@@ -41,19 +41,20 @@ pub fn wrap_words(paragraph: &str, fits: &dyn Fn(&str) -> bool) -> Vec<String> {
 #[must_use]
 pub fn wrap(paragraph: &str, fits: &dyn Fn(&str) -> bool) -> Vec<String> {
     let mut lines = Vec::new();
-    for whole in wrap_words(paragraph, fits) {
-        if fits(&whole) {
-            lines.push(whole);
+    for line in wrap_words(paragraph, fits) {
+        if fits(&line) {
+            lines.push(line);
             continue;
         }
+        // The line is a single long word, so break the word between characters.
         let mut start = 0;
-        for (index, letter) in whole.char_indices() {
-            if index > start && !fits(&whole[start..index + letter.len_utf8()]) {
-                lines.push(whole[start..index].into());
+        for (index, letter) in line.char_indices() {
+            if index > start && !fits(&line[start..index + letter.len_utf8()]) {
+                lines.push(line[start..index].into());
                 start = index;
             }
         }
-        lines.push(whole[start..].into());
+        lines.push(line[start..].into());
     }
     if lines.is_empty() {
         lines.push(String::new());
@@ -66,15 +67,14 @@ pub fn wrap(paragraph: &str, fits: &dyn Fn(&str) -> bool) -> Vec<String> {
 /// The middle is left out, as in `data…t-2`, because names often differ only in their endings.
 #[must_use]
 pub fn elided(name: &str, length: usize) -> String {
-    let all = name.chars().count();
-    if all <= length {
+    let total = name.chars().count();
+    if total <= length {
         return name.into();
     }
-    let end = length / 3;
-    let start = name.chars().take(length.saturating_sub(end + 1));
-    start
-        .chain(['…'])
-        .chain(name.chars().skip(all - end))
+    let tail_length = length / 3;
+    let head = name.chars().take(length.saturating_sub(tail_length + 1));
+    head.chain(['…'])
+        .chain(name.chars().skip(total - tail_length))
         .collect()
 }
 

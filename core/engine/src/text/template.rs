@@ -99,7 +99,7 @@ impl<'a> Fields<'a> {
     pub fn nodes(self, name: &'static str, nodes: &[NodeId]) -> Self {
         match nodes {
             [] => self,
-            some => self.with(name, Arg::Nodes(some.to_vec())),
+            listed => self.with(name, Arg::Nodes(listed.to_vec())),
         }
     }
 
@@ -147,8 +147,8 @@ impl<'a> Fields<'a> {
 
     /// Looks up a field, ignoring case.
     fn get(&self, name: &str) -> Option<&(&'static str, Arg)> {
-        let mut all = self.values.iter();
-        all.find(|(known, _)| known.eq_ignore_ascii_case(name))
+        let mut fields = self.values.iter();
+        fields.find(|(known, _)| known.eq_ignore_ascii_case(name))
     }
 }
 
@@ -160,10 +160,11 @@ pub fn say(template: &str, fields: &Fields<'_>) -> Rendered {
     while let Some((before, optional)) = rest.split_once('[') {
         let (part, after) = optional.split_once(']').unwrap_or((optional, ""));
         rendered.add(before, fields);
-        let mut whole = Rendered::default();
-        if whole.add(part, fields) {
-            rendered.text.push_str(&whole.text);
-            rendered.values.append(&mut whole.values);
+        // Render an optional part separately, and keep the part only if all its fields have values.
+        let mut optional_part = Rendered::default();
+        if optional_part.add(part, fields) {
+            rendered.text.push_str(&optional_part.text);
+            rendered.values.append(&mut optional_part.values);
         }
         rest = after;
     }
@@ -218,31 +219,32 @@ impl Rendered {
     /// Appends a fragment that has no optional parts, and returns whether all its fields have
     /// values.
     fn add(&mut self, mut part: &str, fields: &Fields<'_>) -> bool {
-        let mut complete = true;
+        let mut is_complete = true;
         while let Some((before, field)) = part.split_once('{') {
             let (field, after) = field.split_once('}').unwrap_or((field, ""));
             self.text.push_str(before);
-            complete &= self.fill(field, fields);
+            is_complete &= self.fill(field, fields);
             part = after;
         }
         self.text.push_str(part);
-        complete
+        is_complete
     }
 
     /// Appends one field, given the text between its braces. Returns whether the field has a value
     /// or a fallback.
     fn fill(&mut self, field: &str, fields: &Fields<'_>) -> bool {
         let end = field.find([':', '|']).unwrap_or(field.len());
-        let (name, more) = field.split_at(end);
+        let (name, suffix) = field.split_at(end);
         let found = fields.get(name.trim_start_matches('?'));
-        let Some((known, value)) = found else {
-            self.text.push_str(more.strip_prefix('|').unwrap_or(""));
-            return more.starts_with('|');
+        // A field without a value prints its fallback, if the field has one.
+        let Some((field_name, value)) = found else {
+            self.text.push_str(suffix.strip_prefix('|').unwrap_or(""));
+            return suffix.starts_with('|');
         };
         if name.starts_with('?') {
             return true;
         }
-        match more.strip_prefix(':') {
+        match suffix.strip_prefix(':') {
             Some(forms) => {
                 let count = value.count();
                 let mut forms = forms.split('|');
@@ -250,22 +252,22 @@ impl Rendered {
                 let chosen = forms.clone().nth(form(count)).or(forms.next_back());
                 let chosen = chosen.unwrap_or_default();
                 if chosen.contains('#') {
-                    self.values.push((known, value.clone()));
+                    self.values.push((field_name, value.clone()));
                 }
                 self.text.push_str(&chosen.replace('#', &count.to_string()));
             }
             None => {
                 let text = match value {
-                    Arg::Text(name) if VERBATIM.contains(known) => name.clone(),
+                    Arg::Text(name) if VERBATIM.contains(field_name) => name.clone(),
                     _ => value.text(fields.membership),
                 };
-                let starts = name.starts_with(|letter: char| letter.is_ascii_uppercase());
-                self.text.push_str(&if starts {
+                let starts_sentence = name.starts_with(|letter: char| letter.is_ascii_uppercase());
+                self.text.push_str(&if starts_sentence {
                     sentence_case(&text, fields.membership)
                 } else {
                     text
                 });
-                self.values.push((known, value.clone()));
+                self.values.push((field_name, value.clone()));
             }
         }
         true
@@ -307,12 +309,12 @@ impl Arg {
 #[must_use]
 pub fn capital(text: &str) -> String {
     let mut letters = text.chars();
-    let first = letters.next().map(|letter| match letter {
+    let first_letter = letters.next().map(|letter| match letter {
         // Latin-1 capitals are 32 code points lower.
         'à'..='ö' | 'ø'..='þ' => char::from(letter as u8 - 32),
         _ => letter.to_ascii_uppercase(),
     });
-    first.into_iter().chain(letters).collect()
+    first_letter.into_iter().chain(letters).collect()
 }
 
 /// Capitalizes a text, unless it begins with a name that the scenario gives to a node.
@@ -333,7 +335,7 @@ pub fn list(items: &[String]) -> String {
     match items {
         [] => String::new(),
         [one] => one.clone(),
-        [some @ .., last] => crate::t!("{some} and {last}", some = some.join(", "), last),
+        [leading @ .., last] => crate::t!("{some} and {last}", some = leading.join(", "), last),
     }
 }
 
@@ -346,27 +348,35 @@ pub fn names(nodes: &[NodeId], membership: &Membership) -> String {
             && numbered(one)
             && numbered(other)
     };
-    let mut named = Vec::new();
-    let mut left = nodes.len();
+    let mut parts = Vec::new();
+    let mut remaining = nodes.len();
+    // Neighbouring unnamed nodes of one role are listed together, as in `replicas 0 and 1`.
     for group in nodes.chunk_by(alike) {
-        if named.len() == MAX_LIST_ITEMS - 1 && left > group.len() && !nodes.iter().all(numbered) {
-            named.push(crate::t!("{left} others", left));
+        if parts.len() == MAX_LIST_ITEMS - 1
+            && remaining > group.len()
+            && !nodes.iter().all(numbered)
+        {
+            parts.push(crate::t!("{left} others", left = remaining));
             break;
         }
-        named.push(match group {
+        parts.push(match group {
             [one] => membership.name(*one),
-            some => format!("{} {}", t(membership.role(some[0]).nouns()), numbers(some)),
+            several => format!(
+                "{} {}",
+                t(membership.role(several[0]).nouns()),
+                numbers(several)
+            ),
         });
-        left -= group.len();
+        remaining -= group.len();
     }
-    list(&named)
+    list(&parts)
 }
 
 /// Lists node IDs: `0, 1 and 3`, or `0 to 6 and 9`, or `0, 2, 4, 6, 8 and 7 others`.
 fn numbers(nodes: &[NodeId]) -> String {
-    let all: Vec<String> = nodes.iter().map(ToString::to_string).collect();
-    if all.len() <= MAX_LIST_ITEMS {
-        return list(&all);
+    let ids: Vec<String> = nodes.iter().map(ToString::to_string).collect();
+    if ids.len() <= MAX_LIST_ITEMS {
+        return list(&ids);
     }
     // The list is too long, so write three or more consecutive IDs as a range.
     let mut runs: Vec<&[NodeId]> = Vec::new();
@@ -384,9 +394,9 @@ fn numbers(nodes: &[NodeId]) -> String {
         return list(&runs.iter().map(piece).collect::<Vec<_>>());
     }
     let shown = &runs[..MAX_LIST_ITEMS - 1];
-    let left = nodes.len() - shown.iter().map(|run| run.len()).sum::<usize>();
+    let remaining = nodes.len() - shown.iter().map(|run| run.len()).sum::<usize>();
     let mut pieces: Vec<String> = shown.iter().map(piece).collect();
-    pieces.push(crate::t!("{left} others", left));
+    pieces.push(crate::t!("{left} others", left = remaining));
     list(&pieces)
 }
 

@@ -31,20 +31,20 @@ pub fn rounded(span: Span) -> String {
 /// [`rounded`]. Two different times stay exact if rounding would make them equal.
 #[must_use]
 pub fn with_rounded_times(text: &str) -> String {
-    let found = times(text);
+    let all_times = times(text);
     let mut result = String::new();
-    let mut from = 0;
-    for (place, micros) in &found {
-        let near = three_digits(*micros);
-        let is_confusable =
-            (found.iter()).any(|(_, other)| other != micros && three_digits(*other) == near);
-        if near != *micros && !is_confusable {
-            result.push_str(&text[from..place.start]);
-            result.push_str(&rounded(Span(near)));
-            from = place.end;
+    let mut copied_until = 0;
+    for (range, micros) in &all_times {
+        let rounded_micros = three_digits(*micros);
+        let is_confusable = (all_times.iter())
+            .any(|(_, other)| other != micros && three_digits(*other) == rounded_micros);
+        if rounded_micros != *micros && !is_confusable {
+            result.push_str(&text[copied_until..range.start]);
+            result.push_str(&rounded(Span(rounded_micros)));
+            copied_until = range.end;
         }
     }
-    result + &text[from..]
+    result + &text[copied_until..]
 }
 
 /// Rounds a number to three significant digits.
@@ -60,17 +60,19 @@ const fn three_digits(number: u64) -> u64 {
 /// value in microseconds.
 fn times(text: &str) -> Vec<(Range<usize>, u64)> {
     let point = t(".");
-    let time = |(unit, _): (usize, &str)| {
-        let end = unit + UNIT.len();
-        let before = text[..unit]
+    let time = |(unit_start, _): (usize, &str)| {
+        let end = unit_start + UNIT.len();
+        let prefix = text[..unit_start]
             .trim_end_matches(|letter: char| letter.is_ascii_digit() || point.contains(letter));
-        let number = &text[before.len()..unit];
+        let number = &text[prefix.len()..unit_start];
         let (whole, decimals) = number.split_once(point).unwrap_or((number, ""));
+        // The scale converts the decimals to microseconds. A number with more than three decimals
+        // is not a time.
         let scale = *[THOUSAND, 100, 10, 1].get(decimals.len())?;
         let micros = (whole.parse::<u64>().ok()?.checked_mul(THOUSAND)?)
             .checked_add(decimals.parse().unwrap_or(0_u64) * scale)?;
-        let goes_on = text[end..].starts_with(|letter: char| letter.is_ascii_alphabetic());
-        (!goes_on).then_some((before.len()..end, micros))
+        let is_longer_word = text[end..].starts_with(|letter: char| letter.is_ascii_alphabetic());
+        (!is_longer_word).then_some((prefix.len()..end, micros))
     };
     text.match_indices(UNIT).filter_map(time).collect()
 }

@@ -67,9 +67,9 @@ impl RequestRecord {
     /// Returns when the request leaves a client that has one request in flight for each identity.
     ///
     /// The request waits for the response to the previous request of the same identity, if there is
-    /// such a response. `all` holds all requests of the client.
-    pub fn sent_after(&self, all: &[Self]) -> Time {
-        let mut earlier = all[..self.op.number as usize - 1].iter();
+    /// such a response. `requests` holds all requests of the client.
+    pub fn sent_after(&self, requests: &[Self]) -> Time {
+        let mut earlier = requests[..self.op.number as usize - 1].iter();
         let previous = earlier.rfind(|request| request.op.identity == self.op.identity);
         previous
             .and_then(|previous| previous.response)
@@ -241,6 +241,7 @@ impl SurvivingEntries {
             *self = Self::default();
         }
         for entry in &log[self.read..written] {
+            // A new execution replaces the entries at the same or later positions.
             while self
                 .entries
                 .last()
@@ -320,6 +321,7 @@ impl EventLog {
         let mut warnings = self.warnings.clone();
         warnings.retain(|action, _| begun.contains(action) && !open.contains(action));
         let requests = self.requests.iter().zip(requests);
+        // Forget the outcomes that lie after the fork.
         let known = |entry: &RequestRecord| RequestRecord {
             response: entry.response.filter(|(at, _)| *at <= now),
             failed: entry.failed.filter(|(at, _)| *at <= now),
@@ -384,6 +386,7 @@ impl EventLog {
         let written = &self.executed[replica.index()][..extent.written as usize];
         let mut surviving: Vec<&Executed> = Vec::with_capacity(written.len());
         for entry in written {
+            // A new execution replaces the entries at the same or later positions.
             while surviving
                 .pop_if(|last| last.sequence >= entry.sequence)
                 .is_some()
@@ -407,13 +410,15 @@ impl EventLog {
     #[inline(always)]
     pub fn lacks(&mut self, id: EventId) -> bool {
         let first = self.events.first().map_or(id, |first| first.id);
-        let place = id.wrapping_sub(first);
-        let held = self.events.len() as u64;
-        if place < held {
+        // For an event before the first, the subtraction wraps, so the event counts as apart from
+        // the log.
+        let offset = id.wrapping_sub(first);
+        let length = self.events.len() as u64;
+        if offset < length {
             return false;
         }
-        if place > held || self.events.len() == self.events.capacity() {
-            self.make_room(place > held);
+        if offset > length || self.events.len() == self.events.capacity() {
+            self.make_room(offset > length);
         }
         true
     }
@@ -459,12 +464,12 @@ impl EventLog {
     /// Growing copies all events. With a limit, the capacity therefore grows fourfold up to that
     /// limit, so that at most a third of the limit is copied in total.
     fn capacity_for(&self, held: usize) -> usize {
-        let step = if self.max_events == usize::MAX { 2 } else { 4 };
-        let mut room = self.max_events;
-        while room / step > held.max(64) {
-            room /= step;
+        let growth_factor = if self.max_events == usize::MAX { 2 } else { 4 };
+        let mut capacity = self.max_events;
+        while capacity / growth_factor > held.max(64) {
+            capacity /= growth_factor;
         }
-        room
+        capacity
     }
 
     /// Evicts the older half of the events, and the digest entries of old operations.
@@ -473,13 +478,13 @@ impl EventLog {
         /// How many operations count as recent, over all clients.
         const RECENT: usize = 20_000;
         self.events.drain(..self.events.len().div_ceil(2));
-        let first = self.events.first().map_or(0, |event| event.id);
-        self.stays.retain(|key, _| key.0 >= first);
+        let first_kept = self.events.first().map_or(0, |event| event.id);
+        self.stays.retain(|key, _| key.0 >= first_kept);
         let requests = &self.requests;
         let clients = requests.iter().filter(|list| !list.is_empty()).count();
         let recent = |op: &Op| {
-            let all = requests[op.client.index()].len();
-            op.number as usize + RECENT / clients.max(1) >= all
+            let issued = requests[op.client.index()].len();
+            op.number as usize + RECENT / clients.max(1) >= issued
         };
         self.values.retain(|_, ops| ops.iter().any(recent));
     }

@@ -42,7 +42,10 @@ impl Meter {
         if self.wave == 0 {
             (self.first.at, self.first.busy) = (at, busy);
         }
+        // The first wave grows until the first response arrives.
         self.wave += u64::from(self.last.responses == 0);
+        // A new request follows the last response or failure, so the steady period extends to
+        // there.
         self.steady[1] = self.last.clone();
     }
 

@@ -79,10 +79,10 @@ impl EventLog {
         let sender = stay(Time::NEVER);
         let receiver = stay(event.at);
         // A partition may have held the message, and released it before its turn on the uplink.
-        let before = event.at.since(transit.sent + receiver.total());
-        let transmission = sender.service.min(before);
+        let time_to_recipient = event.at.since(transit.sent + receiver.total());
+        let transmission = sender.service.min(time_to_recipient);
         Waits {
-            sender_queue: sender.queue.min(before - transmission),
+            sender_queue: sender.queue.min(time_to_recipient - transmission),
             transmission,
             receiver_queue: receiver.queue,
             processing: receiver.service,

@@ -30,7 +30,7 @@ impl State {
     ) -> usize {
         let entries = self.queue.ready();
         let entries = &entries[..max.min(entries.len() as u64) as usize];
-        let gates = &mut self.hot[..nodes.len()];
+        let hot_states = &mut self.hot[..nodes.len()];
         let mut count = 0;
         while let Some(absorb) = P::FAST_PATH
             && let Some(&(at, word)) = entries.get(count)
@@ -38,13 +38,15 @@ impl State {
             && let Item::Arrive { envelope: body, to } = Item::of(word)
         {
             let envelope = self.envelopes.at(body);
-            let gate = &mut gates[to.index()];
+            let recipient_state = &mut hot_states[to.index()];
             let from = AuthenticatedSender::new(envelope.from);
             let msg = &bodies[body as usize];
-            if envelope.cause < gate.fast_path_from || !absorb(&mut nodes[to.index()], from, msg) {
+            if envelope.cause < recipient_state.fast_path_from
+                || !absorb(&mut nodes[to.index()], from, msg)
+            {
                 break;
             }
-            gate.steps += 1;
+            recipient_state.steps += 1;
             count += 1;
         }
         count

@@ -19,7 +19,7 @@ use crate::simulation::run::{EQUIVOCATOR, NO_GROUP, Run, State};
 use crate::trace::event_log::{RequestRecord, set_or_push};
 use crate::trace::{DropReason, EventId, EventKind, NO_CAUSE, Transit};
 
-/// The attributes of a request that a script action fixes. The workload draws the others.
+/// The attributes of a request that a script action fixes. The workload chooses the others.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct RequestOverrides {
     pub(crate) read: Option<bool>,
@@ -39,6 +39,7 @@ impl Run {
         limit: Time,
         max: u64,
     ) -> u64 {
+        // With receive buffers, each message takes the general path on its own.
         if self.state.network.buffers() {
             self.state.live -= 1;
             self.receive(nodes, body, to, false);
@@ -107,9 +108,9 @@ impl Run {
         if self.state.network.buffers() {
             multicast
                 .recipients(from)
-                .for_each(|to| self.receive(nodes, multicast.envelope, to, false))
+                .for_each(|to| self.receive(nodes, multicast.envelope, to, false));
         } else {
-            nodes.deliver_multicast(self, multicast)
+            nodes.deliver_multicast(self, multicast);
         }
         copies.into()
     }
@@ -122,11 +123,11 @@ impl Run {
     pub(crate) fn receive(&mut self, nodes: &mut dyn Nodes, body: u32, to: NodeId, waited: bool) {
         let envelope = self.state.envelopes.at(body);
         let node = &self.state.nodes[to.index()];
-        let up = node.up;
+        let is_up = node.up;
         let twins = node.twins;
-        let ignores = node.byzantine.as_ref().and_then(|plan| plan.ignores);
+        let ignored_client = node.byzantine.as_ref().and_then(|plan| plan.ignores);
         // The message is lost if the recipient is down, or has crashed since the message was sent.
-        if !up || envelope.cause < node.crashed {
+        if !is_up || envelope.cause < node.crashed {
             self.lose(nodes, body, to, DropReason::Crashed as u8);
             return;
         }
@@ -136,6 +137,7 @@ impl Run {
         } else {
             Item::Arrive { envelope: body, to }
         };
+        // A paused recipient gets the message later.
         if self.defers(to, item) {
             return;
         }
@@ -144,7 +146,7 @@ impl Run {
         }
         let event = self.record_delivery(body, &envelope, to);
         let from = envelope.from;
-        if ignores.is_some() && ignores == nodes.client_of(body) {
+        if ignored_client.is_some() && ignored_client == nodes.client_of(body) {
             // The Byzantine node ignores the message.
             self.state.deviations.record(to);
         } else if twins == 1 {
@@ -205,6 +207,7 @@ impl Run {
         };
         let now = self.state.now;
         let mut arrival = self.state.network.arrive(now, &packet, waited);
+        // On FIFO channels, a message must not overtake those that are already in the buffer.
         if let Some(channels) = self.state.channels.as_mut().filter(|_| !waited) {
             self.state.network.keep_buffers();
             arrival = channels.behind_buffered(to, now, arrival);
@@ -237,10 +240,10 @@ impl Run {
     ) {
         let Envelope { from, twin, .. } = *self.state.envelopes.at(body);
         let groups = self.state.groups.clone();
-        let only = paired_twin(twin, groups.as_deref(), from);
+        let paired = paired_twin(twin, groups.as_deref(), from);
         for twin in 0..twins {
-            let receives = match only {
-                Some(only) => only == twin,
+            let receives = match paired {
+                Some(paired) => paired == twin,
                 None => twin_receives(groups.as_deref(), from, twin, NO_GROUP),
             };
             if receives {
@@ -281,6 +284,7 @@ impl Run {
     ) {
         let State { counters, now, .. } = &mut self.state;
         counters.stats.dropped[why as usize] += 1;
+        // Mix the reason and the recipient into the trace hash, along with the label.
         let (a, b) = words(transit.label);
         let a = a ^ (why as u64) << 56 ^ u64::from(transit.to.0) << 40;
         let event = counters.count(Tag::Dropped, *now, node, a, b ^ transit.message.0);
@@ -352,28 +356,29 @@ impl Run {
     /// Fires a Byzantine node's disruptive timer early, and schedules the next firing.
     pub(crate) fn fire_early(&mut self, nodes: &mut dyn Nodes, node: NodeId) {
         let state = &self.state.nodes[node.index()];
-        let up = state.up;
+        let is_up = state.up;
         let twins = state.twins;
-        let every = state
+        let period = state
             .byzantine
             .as_ref()
             .and_then(|rules| rules.disruption_period);
-        let (Some(every), Some(timer)) = (every, nodes.early_timer()) else {
+        let (Some(period), Some(timer)) = (period, nodes.early_timer()) else {
             return;
         };
         if self.defers(node, Item::FireEarly(node)) {
             return;
         }
-        self.schedule(self.state.now + every, Item::FireEarly(node));
-        let messages = self.state.counters.messages;
-        for twin in (0..twins).filter(|_| up) {
+        self.schedule(self.state.now + period, Item::FireEarly(node));
+        let messages_before = self.state.counters.messages;
+        for twin in (0..twins).filter(|_| is_up) {
             let event = self.timer_fired(node, timer, NO_CAUSE);
             self.state
                 .monitor
                 .overhear(node, ByzantineEvent::EarlyTimer);
             nodes.step(self, (node, twin), StepInput::EarlyTimer, event);
         }
-        if self.state.counters.messages != messages {
+        // The early timer counts as a deviation only if it made the node send something.
+        if self.state.counters.messages != messages_before {
             self.state.deviations.record(node);
         }
     }
@@ -382,19 +387,20 @@ impl Run {
     pub(crate) fn issue_next_request(&mut self, nodes: &mut dyn Nodes, client: NodeId) {
         let state = &self.state.nodes[client.index()];
         let requests_left = state.requests_left;
-        let up = state.up;
+        let is_up = state.up;
         if requests_left == 0 || self.defers(client, Item::Request(client)) {
             return;
         }
-        let is_closed = matches!(self.workload.arrivals, Arrivals::Closed(_));
-        if up {
+        let is_closed_loop = matches!(self.workload.arrivals, Arrivals::Closed(_));
+        if is_up {
             self.state.nodes[client.index()].requests_left -= 1;
             let number =
                 self.issue_request(nodes, client, RequestOverrides::default(), None, NO_CAUSE);
-            if is_closed {
+            if is_closed_loop {
                 self.state.nodes[client.index()].await_response(number);
             }
-        } else if is_closed {
+        } else if is_closed_loop {
+            // In a closed loop, a crashed client keeps the request, which is counted as missed.
             self.state.nodes[client.index()].missed += 1;
         } else {
             // In an open loop, a crashed client skips this request, and the next request still
@@ -415,7 +421,7 @@ impl Run {
     }
 
     /// Gives a client its next request, and returns the number of that request. The overrides
-    /// replace what the workload would draw.
+    /// replace what the workload would choose.
     pub(crate) fn issue_request(
         &mut self,
         nodes: &mut dyn Nodes,
@@ -427,32 +433,32 @@ impl Run {
         let index = client.index();
         let number = self.state.counters.requests[index] + 1;
         self.state.counters.requests[index] = number;
-        let mut drawn = self.workload.op(client, number, read);
+        let mut generated = self.workload.op(client, number, read);
         if self.concurrency > 1 {
-            drawn.identity = self.state.nodes[index].assign_identity(self.concurrency) as u16;
+            generated.identity = self.state.nodes[index].assign_identity(self.concurrency) as u16;
         }
         if let Some(servers) = &mut self.state.servers {
             servers.begin_request(self.state.now);
         }
         let op = Op {
-            key: key.unwrap_or(drawn.key),
-            work: work.unwrap_or(drawn.work),
-            ..argument.map_or(drawn, |argument| drawn.with_argument(argument))
+            key: key.unwrap_or(generated.key),
+            work: work.unwrap_or(generated.work),
+            ..argument.map_or(generated, |argument| generated.with_argument(argument))
         };
         let at = self.state.now;
         // After a rewind, the log may already hold this request. If so, keep its known outcome.
-        let known = self.event_log.requests[index].get(number as usize - 1);
-        let same = known.filter(|known| (known.op, known.at) == (op, at));
-        let asked = RequestRecord {
+        let logged = self.event_log.requests[index].get(number as usize - 1);
+        let matching = logged.filter(|logged| (logged.op, logged.at) == (op, at));
+        let record = RequestRecord {
             op,
             at,
-            response: same.and_then(|known| known.response),
-            failed: same.and_then(|known| known.failed),
+            response: matching.and_then(|logged| logged.response),
+            failed: matching.and_then(|logged| logged.failed),
         };
         set_or_push(
             &mut self.event_log.requests[index],
             number as usize - 1,
-            asked,
+            record,
         );
         let State { counters, now, .. } = &mut self.state;
         let event = counters.count(Tag::Requested, *now, client, number.into(), 0);

@@ -138,8 +138,8 @@ impl Envelopes {
 
     /// Returns the index of the body of a message, if the message is in flight.
     pub(crate) fn find(&self, id: MessageId) -> Option<u32> {
-        let named = |envelope: &Envelope| envelope.id == id && envelope.copies > 0;
-        Some(self.slots.iter().position(named)? as u32)
+        let is_wanted = |envelope: &Envelope| envelope.id == id && envelope.copies > 0;
+        Some(self.slots.iter().position(is_wanted)? as u32)
     }
 
     /// Returns how many bytes the envelopes take.

@@ -77,10 +77,14 @@ impl Channels {
 
     /// Makes an arriving message wait behind the messages already in the node's receive buffer.
     pub(crate) fn behind_buffered(&mut self, to: NodeId, now: Time, arrival: Arrival) -> Arrival {
-        let last = self.buffered.get(&to).copied().filter(|last| *last >= now);
-        let until = match (arrival, last) {
-            (Arrival::Waits(until), _) => until.max(last.unwrap_or(now)),
-            (Arrival::Delivered, Some(last)) => last,
+        let buffer_empty_at = self
+            .buffered
+            .get(&to)
+            .copied()
+            .filter(|buffer_empty_at| *buffer_empty_at >= now);
+        let until = match (arrival, buffer_empty_at) {
+            (Arrival::Waits(until), _) => until.max(buffer_empty_at.unwrap_or(now)),
+            (Arrival::Delivered, Some(buffer_empty_at)) => buffer_empty_at,
             (other, _) => return other,
         };
         self.buffered.insert(to, until);
@@ -89,18 +93,18 @@ impl Channels {
 
     /// Removes and returns the original arrival time of a message now scheduled for `arrives_at`.
     fn own_time(&mut self, message: MessageId, to: NodeId, arrives_at: Time) -> Time {
-        let same = |postponed: &Postponed| {
+        let is_wanted = |postponed: &Postponed| {
             (postponed.message, postponed.to, postponed.arrives_at) == (message, to, arrives_at)
         };
-        let found = self.postponed.iter().position(same);
+        let found = self.postponed.iter().position(is_wanted);
         (found.and_then(|index| self.postponed.remove(index)))
             .map_or(arrives_at, |postponed| postponed.own)
     }
 
     /// Returns the approximate size of a snapshot in bytes, without the rows that are shared.
     pub(crate) fn bytes(&self) -> usize {
-        let own = self.last.iter().filter(|row| Rc::strong_count(row) == 1);
-        own.count() * self.last.len() * size_of::<Time>()
+        let unshared_rows = self.last.iter().filter(|row| Rc::strong_count(row) == 1);
+        unshared_rows.count() * self.last.len() * size_of::<Time>()
             + (self.postponed.len() + self.blocked.len()) * size_of::<Postponed>()
     }
 }
@@ -133,11 +137,14 @@ impl Run {
                 });
             }
             arrives_at = own.max(*last).max(*now) + extra;
+            // An extra delay becomes part of the message's own time.
             if extra > Span::ZERO {
                 own = arrives_at;
             }
             *last = arrives_at;
             channels.longest = channels.longest.max(arrives_at.since(*now));
+            // Remember the own time of a postponed message, after forgetting the messages that have
+            // arrived.
             if arrives_at > own {
                 while channels
                     .postponed
@@ -210,11 +217,14 @@ impl Run {
         changed: &dyn Fn(NodeId, NodeId) -> bool,
     ) -> Vec<PendingMessage> {
         let all = || (0..self.scenario.node_capacity()).map(NodeId);
+        // Clear the last arrival time of each changed channel.
         for (from, to) in all().flat_map(|from| all().map(move |to| (from, to))) {
             if channels.last[from.index()][to.index()] > Time::ZERO && changed(from, to) {
                 *channels.last(from, to) = Time::ZERO;
             }
         }
+        // Take the messages from `since` on out of the queue. Earlier messages stay, and give their
+        // channels a new last arrival time.
         let mut pending = Vec::new();
         let mut kept = Vec::new();
         for (at, word) in self.state.queue.entries() {
@@ -240,6 +250,7 @@ impl Run {
             kept.push((at, word));
         }
         self.state.queue.replace(&kept);
+        // Add the messages that a fault holds back, and those that wait behind such a message.
         let is_changed = |message: &PendingMessage| {
             changed(self.state.envelopes.at(message.envelope).from, message.to)
         };

@@ -1,7 +1,7 @@
 //! Counts the packets that have been sent on each link.
 //!
-//! A packet's random draws, such as its latency, are keyed by its sender, its recipient and this
-//! count. Traffic on one link therefore does not change the draws on another.
+//! A packet's random values, such as its latency, are keyed by its sender, its recipient and this
+//! count. Traffic on one link therefore does not change the random values on another.
 //!
 //! There is a counter for every pair of nodes, so two measures keep the cost down. The counters are
 //! stored in chunks that snapshots share, and a multicast to all nodes of the first role increments
@@ -31,9 +31,9 @@ pub(crate) struct Links {
 impl Links {
     pub(crate) fn new(nodes: usize, all: u16) -> Self {
         let chunks = nodes.div_ceil(CHUNK);
-        let none = Rc::new([0; CHUNK]);
+        let zeroes = Rc::new([0; CHUNK]);
         Self {
-            counts: vec![none; nodes * chunks],
+            counts: vec![zeroes; nodes * chunks],
             multicasts: vec![0; nodes].into(),
             all,
             chunks,
@@ -74,6 +74,7 @@ impl Links {
     pub(crate) fn each(&self, from: NodeId, to: Range<u16>, mut each: impl FnMut(NodeId, u32)) {
         let mut next = to.start;
         let multicasts = self.multicasts_to(from, NodeId(to.start));
+        // Walk through the recipients one chunk of counters at a time.
         while next < to.end {
             let counts = &self.counts[self.chunk(from, next.into())][usize::from(next) % CHUNK..];
             for (count, to) in counts.iter().zip(next..to.end) {
@@ -99,9 +100,11 @@ impl Links {
 
     /// Returns the approximate size of a snapshot in bytes, without the chunks that are shared.
     pub(crate) fn bytes(&self) -> usize {
-        let own = self.counts.iter();
-        let own = own.filter(|counts| Rc::strong_count(counts) == 1).count();
-        size_of_val(&*self.counts) + own * size_of::<[u32; CHUNK]>()
+        let unshared = self.counts.iter();
+        let unshared = unshared
+            .filter(|counts| Rc::strong_count(counts) == 1)
+            .count();
+        size_of_val(&*self.counts) + unshared * size_of::<[u32; CHUNK]>()
     }
 }
 

@@ -88,8 +88,10 @@ impl Stations {
         }
         station.messages.push_back((done, send, to));
         let queue = done.since(ready) - service;
-        let contended = self.contention.backlog.left(now);
-        self.contention.add(now, queue.max(contended) - contended);
+        // Extend the period of contention so that it covers this message's wait.
+        let contended_for = self.contention.backlog.left(now);
+        self.contention
+            .add(now, queue.max(contended_for) - contended_for);
         self.longest = self.longest.max(queue + service);
         LinkStay { queue, service }
     }
@@ -150,9 +152,11 @@ impl Queues {
     fn utilization(&self, device: Device, node: Option<NodeId>, now: Time) -> f64 {
         let stations = &self.devices[device as usize];
         let station = node.map_or(&stations.contention, |node| &stations.each[node.index()]);
+        // The index follows the layout of the list that `busy` returns.
         let index = device as usize * (1 + self.devices[0].each.len())
             + node.map_or(0, |node| 1 + node.index());
         let (from, to) = self.meter.period();
+        // A measured period that has not ended yet lasts until now.
         let (end, busy) = to.map_or((now, station.worked(now)), |sample| {
             (sample.at, sample.busy[index])
         });
@@ -238,6 +242,7 @@ impl Run {
             Arrival::Waits(until) => until,
             Arrival::Lost(_) => return arrival,
         };
+        // The speed is in thousandths of the normal speed.
         let speed = self.state.network.cpu_speed(to).max(1);
         let service = Span((self.scenario.processing().0 * 1000).div_ceil(speed));
         let processors = self.state.stations(Device::Processor, to);
@@ -263,11 +268,12 @@ impl Run {
     pub(crate) fn drop_queued_messages(&mut self, node: NodeId) {
         let now = self.state.now;
         let mut unsent = Vec::new();
-        let mut is_empty = true;
+        let mut was_idle = true;
+        // Empty the node's stations, and note which copies had not left its uplink yet.
         for device in Device::ALL {
             if let Some(stations) = self.state.stations(device, node) {
                 let station = &mut stations.each[node.index()];
-                is_empty &= station.backlog.left(now) == Span::ZERO;
+                was_idle &= station.backlog.left(now) == Span::ZERO;
                 (station.accepted, station.backlog) =
                     (Span(station.worked(now)), ServerBacklog::default());
                 while let Some((done, send, to)) = station.messages.pop_front() {
@@ -277,13 +283,13 @@ impl Run {
                 }
             }
         }
-        if is_empty {
+        if was_idle {
             return;
         }
         let is_unsent = |envelope, to| {
             let send = self.state.envelopes.at(envelope).cause;
-            let later = &unsent[unsent.partition_point(|message| message.0 < send)..];
-            later
+            let from_this_send = &unsent[unsent.partition_point(|message| message.0 < send)..];
+            from_this_send
                 .iter()
                 .take_while(|message| message.0 == send)
                 .any(|message| message.1 == to)

@@ -1,6 +1,6 @@
 //! Sends messages, from a node's effect to an entry in the event queue.
 //!
-//! A send wraps the body in an envelope, draws a latency for each recipient, and schedules the
+//! A send wraps the body in an envelope, samples a latency for each recipient, and schedules the
 //! arrivals. If a network fault affects a copy, the network decides its [`PacketFate`] at this
 //! point, and a lost copy is scheduled as a loss.
 //!
@@ -33,6 +33,7 @@ impl Run {
         body: &Body,
         cause: EventId,
     ) {
+        // A message to the sender itself, or to a node that does not exist, is discarded.
         if sender.0 == to || to.index() >= self.state.nodes.len() {
             bodies.discard(body.number);
         } else if self.state.network.is_fault_free() && !self.sends_singly {
@@ -60,15 +61,15 @@ impl Run {
         }
         let range = self.scenario.membership.nodes_of(role.into());
         let copies = others(sender.0, &range);
-        let whom = Recipients::Role { role, copies };
-        let envelope = self.wrap(bodies, sender, body, &whom, 0, cause);
-        let sent = match fault_free {
+        let recipients = Recipients::Role { role, copies };
+        let envelope = self.wrap(bodies, sender, body, &recipients, 0, cause);
+        let in_flight = match fault_free {
             _ if self.sends_singly => self.fan_out_singly(bodies, sender.0, body, range.clone()),
             true => self.schedule_unaffected(sender.0, envelope, range.clone()),
             false => self.fan_out(bodies, sender.0, body, range.clone()),
         };
         self.state.links.count_all(sender.0, range);
-        self.add_copies(bodies, envelope, sent);
+        self.add_copies(bodies, envelope, in_flight);
     }
 
     /// Sends to the nodes that `to` selects.
@@ -89,7 +90,7 @@ impl Run {
 
     /// Returns the existing nodes that `to` selects, except the sender.
     pub(crate) fn recipients(&self, from: NodeId, to: &To) -> Vec<NodeId> {
-        let mut all = match to {
+        let mut nodes = match to {
             To::One(to) => vec![*to],
             To::Role(role) => self
                 .scenario
@@ -99,8 +100,8 @@ impl Run {
                 .collect(),
             To::These(these) => these.to_vec(),
         };
-        all.retain(|to| *to != from && to.index() < self.state.nodes.len());
-        all
+        nodes.retain(|to| *to != from && to.index() < self.state.nodes.len());
+        nodes
     }
 
     /// Sends to each recipient separately. This serves explicit lists of recipients, and silenced
@@ -114,19 +115,19 @@ impl Run {
         body: &Body,
         cause: EventId,
     ) {
-        let all = self.recipients(sender.0, to);
-        let recipients = all.iter().copied();
+        let nodes = self.recipients(sender.0, to);
+        let recipients = nodes.iter().copied();
         if self.state.network.silent(sender.0) {
             recipients.for_each(|to| self.suppress(sender, to, body, cause, DropReason::Silent));
             bodies.discard(body.number);
             return;
         }
-        let whom = Recipients::These(all[..].into());
-        let envelope = self.wrap(bodies, sender, body, &whom, 0, cause);
-        let sent = recipients
+        let addressed = Recipients::These(nodes[..].into());
+        let envelope = self.wrap(bodies, sender, body, &addressed, 0, cause);
+        let in_flight = recipients
             .map(|to| self.dispatch(bodies, envelope, to, Span::ZERO))
             .sum();
-        self.add_copies(bodies, envelope, sent);
+        self.add_copies(bodies, envelope, in_flight);
     }
 
     /// Registers a message's pending deliveries, and discards its body if there are none.
@@ -152,15 +153,15 @@ impl Run {
         let mut sent = 0;
         loop {
             let State { network, links, .. } = &self.state;
-            let end =
+            let affected =
                 network.first_affected(from, body.kind, to.clone(), |to| links.sent(from, to));
-            sent += self.schedule_unaffected(from, body.number, to.start..end);
-            if end == to.end {
+            sent += self.schedule_unaffected(from, body.number, to.start..affected);
+            if affected == to.end {
                 return sent;
             }
-            let count = self.state.links.sent(from, NodeId(end));
-            sent += self.transmit(bodies, body.number, NodeId(end), count, Span::ZERO);
-            to.start = end + 1;
+            let count = self.state.links.sent(from, NodeId(affected));
+            sent += self.transmit(bodies, body.number, NodeId(affected), count, Span::ZERO);
+            to.start = affected + 1;
         }
     }
 
@@ -193,7 +194,7 @@ impl Run {
         copies.into()
     }
 
-    /// Schedules a message's arrival at each recipient, drawing a separate latency for each.
+    /// Schedules a message's arrival at each recipient, sampling a separate latency for each.
     #[inline(always)]
     fn schedule_each(&mut self, from: NodeId, envelope: u32, to: Range<u16>) {
         let state = &mut self.state;
@@ -213,10 +214,11 @@ impl Run {
     #[inline(always)]
     fn schedule_together(&mut self, from: NodeId, envelope: u32, to: Range<u16>, latency: Span) {
         let arrives_at = self.state.now + latency;
-        let mut left = others(from, &to);
+        let mut remaining = others(from, &to);
+        // The first recipient is the start of the range, unless that node is the sender.
         let mut to = NodeId(to.start + u16::from(to.start == from.0));
-        while left > 0 {
-            let copies = left.min(Multicast::MAX_COPIES.into()) as u8;
+        while remaining > 0 {
+            let copies = remaining.min(Multicast::MAX_COPIES.into()) as u8;
             let multicast = Multicast {
                 envelope,
                 to,
@@ -225,7 +227,7 @@ impl Run {
             self.state
                 .push(arrives_at, Item::ArriveAll(multicast).packed(), copies);
             to = multicast.after(copies, from).to;
-            left -= u16::from(copies);
+            remaining -= u16::from(copies);
         }
     }
 
@@ -275,13 +277,13 @@ impl Run {
                 .values
                 .get_or_insert_with(envelope.label.digest, || ops.clone());
         }
-        let what = EventKind::Sent {
+        let kind_of_event = EventKind::Sent {
             message: envelope.id,
             kind: envelope.kind,
             label: envelope.label,
             to: to.clone(),
         };
-        self.log_event(envelope.cause, envelope.from, cause, what);
+        self.log_event(envelope.cause, envelope.from, cause, kind_of_event);
     }
 
     /// Counts a send, and wraps its body in an envelope with `copies` pending deliveries. Returns
@@ -303,15 +305,17 @@ impl Run {
         self.state.counters.stats.sent[usize::from(kind)] += to.copies();
         let (a, b) = words(label);
         // Condense the recipients into 16 bits for the trace hash.
-        let whom = match to {
+        let recipient_bits = match to {
             Recipients::One(node) => u64::from(node.0),
             Recipients::Role { role, .. } => u64::from(u16::MAX - u16::from(*role)),
             Recipients::These(nodes) => {
-                let mixed = |whom: u64, node: &NodeId| mix(whom ^ u64::from(node.0)) >> 48;
+                let mixed = |recipient_bits: u64, node: &NodeId| {
+                    mix(recipient_bits ^ u64::from(node.0)) >> 48
+                };
                 nodes.iter().fold(0, mixed)
             }
         };
-        let a = a ^ u64::from(kind) << 56 ^ whom << 24;
+        let a = a ^ u64::from(kind) << 56 ^ recipient_bits << 24;
         let event = self.state.counters.count(Tag::Sent, now, sender.0, a, b);
         let envelope = Envelope {
             from: sender.0,
@@ -373,10 +377,11 @@ impl Run {
             kind,
             count,
         };
-        let leaves = self.state.now + uplink.total();
-        let fate = self.state.network.decide_fate(leaves, &packet);
+        // The network decides the packet's fate when the packet has left the uplink.
+        let departure = self.state.now + uplink.total();
+        let fate = self.state.network.decide_fate(departure, &packet);
         if self.recording && fate.extra > Span::ZERO {
-            let queue = uplink.queue + self.state.network.router_wait(from, leaves);
+            let queue = uplink.queue + self.state.network.router_wait(from, departure);
             self.event_log
                 .note_departure(cause, to, LinkStay { queue, ..uplink });
         }
@@ -426,8 +431,8 @@ impl Run {
             return self.send_corrupted(bodies, envelope, to, arrives_at, bits);
         }
         self.arrive_in_order(envelope, to, arrives_at);
-        if let Some(later) = fate.duplicate {
-            self.arrive_in_order(envelope, to, arrives_at + later);
+        if let Some(duplicate_delay) = fate.duplicate {
+            self.arrive_in_order(envelope, to, arrives_at + duplicate_delay);
             return 2;
         }
         1
@@ -436,6 +441,7 @@ impl Run {
     /// Records that a message of a node's current step is lost.
     fn note_loss(&mut self, from: NodeId) {
         let step = self.state.hot[from.index()].steps;
+        // Only the first such step is kept.
         (self.state.nodes[from.index()].lossy_step).get_or_insert(step);
     }
 

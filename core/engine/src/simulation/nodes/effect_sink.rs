@@ -37,13 +37,13 @@ type RunningTimers<T> = Vec<(u8, T, u32)>;
 
 impl<P: Protocol> Pending<P> {
     pub(crate) fn new(nodes: usize) -> Self {
-        let none = Rc::default();
+        let no_timers = Rc::default();
         Self {
             bodies: Vec::new(),
             free: Vec::new(),
             timers: Vec::new(),
             pieces: Vec::new(),
-            running: vec![none; nodes],
+            running: vec![no_timers; nodes],
         }
     }
 
@@ -69,6 +69,7 @@ impl<P: Protocol> Pending<P> {
         let kind = msg.kind() as u8;
         let label = msg.label();
         let number = self.number();
+        // Reuse the allocation of a discarded body, unless that allocation is still shared.
         match self.bodies.get_mut(number as usize).and_then(Rc::get_mut) {
             Some(discarded) => *discarded = msg,
             None => self.put(number, Rc::new(msg)),
@@ -105,8 +106,8 @@ impl<P: Protocol> Pending<P> {
         set_or_push(&mut self.timers, number as usize, timer);
         let running = make_mut(&mut self.running[who.0.index()]);
         match find(running, who.1, timer) {
-            Ok(at) => return Some(std::mem::replace(&mut running[at].2, number)),
-            Err(at) => running.insert(at, (who.1, timer, number)),
+            Ok(index) => return Some(std::mem::replace(&mut running[index].2, number)),
+            Err(index) => running.insert(index, (who.1, timer, number)),
         }
         None
     }
@@ -114,14 +115,14 @@ impl<P: Protocol> Pending<P> {
     /// Unregisters a timer, and returns its number if it was running.
     pub(crate) fn stop(&mut self, who: TwinId, timer: P::Timer) -> Option<u32> {
         let running = &mut self.running[who.0.index()];
-        let at = find(running, who.1, timer).ok()?;
-        Some(make_mut(running).remove(at).2)
+        let index = find(running, who.1, timer).ok()?;
+        Some(make_mut(running).remove(index).2)
     }
 }
 
 /// Finds a timer among the running timers by binary search.
 fn find<T: Copy + Ord>(running: &RunningTimers<T>, twin: u8, timer: T) -> Result<usize, usize> {
-    running.binary_search_by(|&(by, name, _)| (by, name).cmp(&(twin, timer)))
+    running.binary_search_by(|&(owner, name, _)| (owner, name).cmp(&(twin, timer)))
 }
 
 impl<P: Protocol> Bodies for Pending<P> {
@@ -166,9 +167,9 @@ impl<P: Protocol> Effects<P> for EffectSink<'_, P> {
 
     fn send(&mut self, to: NodeId, msg: P::Msg) {
         let to = msg.service().map_or(to, |name| self.run.add_service(name));
-        let named = msg.kind_name().and_then(|name| self.run.add_kind(name));
+        let program_kind = msg.kind_name().and_then(|name| self.run.add_kind(name));
         let mut body = self.pending.store(msg);
-        body.kind = named.unwrap_or(body.kind);
+        body.kind = program_kind.unwrap_or(body.kind);
         self.run.send(self.pending, self.who, to, &body, self.cause);
     }
 
@@ -189,8 +190,8 @@ impl<P: Protocol> Effects<P> for EffectSink<'_, P> {
         let number = self
             .run
             .set_timer(self.who, P::timer_name(timer), span, self.cause);
-        if let Some(ran) = self.pending.start(self.who, timer, number) {
-            self.run.stop_timer(ran);
+        if let Some(previous) = self.pending.start(self.who, timer, number) {
+            self.run.stop_timer(previous);
         }
     }
 

@@ -68,8 +68,8 @@ impl Run {
         });
         self.schedule(until, Item::Expire(number));
         if self.recording {
-            let what = EventKind::TimerSet { timer: name, until };
-            self.log_event(event, node, cause, what);
+            let kind = EventKind::TimerSet { timer: name, until };
+            self.log_event(event, node, cause, kind);
         }
         number
     }
@@ -96,6 +96,7 @@ impl Run {
         let (node, twin) = who;
         let (a, b) = words(hash_label(&claim));
         let event = self.count(Tag::Claimed, node, a, b);
+        // The event log keeps one list of executions for each node, so only twin 0 is logged.
         if twin == 0 {
             self.log_claim(node, &claim);
         }
@@ -204,11 +205,11 @@ impl Run {
             }
             Claim::Answered { op, result, .. } => {
                 let answer = (self.state.now, *result);
-                self.complete_request(node, *op, |asked| asked.response = Some(answer));
+                self.complete_request(node, *op, |request| request.response = Some(answer));
             }
             Claim::Failed { op, degraded } => {
                 let failure = (self.state.now, *degraded);
-                self.complete_request(node, *op, |asked| asked.failed = Some(failure));
+                self.complete_request(node, *op, |request| request.failed = Some(failure));
             }
             Claim::Worked { .. } => {
                 let index = &mut self.state.counters.worked;
@@ -224,19 +225,19 @@ impl Run {
     fn complete_request(&mut self, client: NodeId, op: Op, note: impl FnOnce(&mut RequestRecord)) {
         let index = client.index();
         let now = self.state.now;
-        if let Some(asked) = self.event_log.requests[index].get_mut(op.number as usize - 1) {
-            note(asked);
+        if let Some(request) = self.event_log.requests[index].get_mut(op.number as usize - 1) {
+            note(request);
             if let Some(servers) = &mut self.state.servers {
                 servers.end_request(
                     now,
-                    asked.response.is_some_and(|response| response.0 == now),
+                    request.response.is_some_and(|response| response.0 == now),
                 );
             }
         }
-        let host = &mut self.state.nodes[client.index()];
-        if host.complete(op)
+        let client_state = &mut self.state.nodes[client.index()];
+        if client_state.complete(op)
             && let Arrivals::Closed(gap) = self.workload.arrivals
-            && host.requests_left > 0
+            && client_state.requests_left > 0
         {
             self.schedule_request(client, gap);
         }

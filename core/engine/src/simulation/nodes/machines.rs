@@ -134,14 +134,14 @@ impl Machines {
     /// Returns the work items on a node's cores, oldest first. Each comes with its number, and its
     /// remaining time at the standard speed.
     pub(super) fn on_cores(&self, node: NodeId, now: Time) -> impl Iterator<Item = (u32, Span)> {
-        let all = self
+        let items = self
             .resources(node)
             .map_or(&[][..], |machine| &machine.cores.running);
-        all.iter().map(move |running| {
-            let done = now.since(running.since).0.saturating_mul(running.speed);
+        items.iter().map(move |running| {
+            let work_done = now.since(running.since).0.saturating_mul(running.speed);
             (
                 running.piece.number,
-                Span(running.piece.left.saturating_sub(done) / 1000),
+                Span(running.piece.left.saturating_sub(work_done) / 1000),
             )
         })
     }
@@ -196,6 +196,7 @@ impl Run {
         if machines.of.is_empty() {
             machines.of = vec![None; self.state.nodes.len()];
         }
+        // A machine is created when its node first submits work.
         let resources = machines.of[node.index()].get_or_insert_with(|| {
             let machine = (scenario.spec.machine)(scenario, node);
             Rc::new(Resources {
@@ -236,8 +237,8 @@ impl Run {
             let event = self.count(Tag::WorkBegun, node, until.0, 0);
             if self.recording {
                 let name = piece.name;
-                let what = EventKind::WorkBegun { piece: name, until };
-                self.log_event(event, node, piece.cause, what);
+                let kind = EventKind::WorkBegun { piece: name, until };
+                self.log_event(event, node, piece.cause, kind);
             }
             piece.cause = event;
             self.run_piece(node, on, piece, speed);
@@ -272,8 +273,8 @@ impl Run {
             return 0;
         }
         let resources = self.state.machines.resources(node);
-        let own = resources.map_or(1000, |resources| resources.speed);
-        (own * self.state.network.cpu_speed(node) / 1000).max(1)
+        let machine_speed = resources.map_or(1000, |resources| resources.speed);
+        (machine_speed * self.state.network.cpu_speed(node) / 1000).max(1)
     }
 
     /// Completes a piece of work: the node takes a step, and the next piece starts.
@@ -281,14 +282,14 @@ impl Run {
         let Some(resources) = self.state.machines.resources_mut(node) else {
             return;
         };
-        let done = [Resource::Core, Resource::Disk].into_iter().find_map(|on| {
+        let finished = [Resource::Core, Resource::Disk].into_iter().find_map(|on| {
             let running = &mut resources.queue(on).running;
-            let place = running
+            let index = running
                 .iter()
                 .position(|running| running.serial == serial)?;
-            Some((on, running.remove(place).piece))
+            Some((on, running.remove(index).piece))
         });
-        let Some((on, piece)) = done else { return };
+        let Some((on, piece)) = finished else { return };
         self.state.machines.free.push(piece.number);
         let event = self.count(Tag::WorkDone, node, 0, 0);
         if self.recording {

@@ -28,10 +28,11 @@ impl<P: Protocol> Rivals<P> {
     /// Returns the same kind of vote, but for the latest other proposal with the same view and
     /// sequence number.
     pub(super) fn vote_in_place_of(&self, vote: &P::Msg) -> Option<P::Msg> {
-        let own = vote.label();
+        let vote_label = vote.label();
         let rival = self.0.iter().rfind(|proposal| {
-            let other = proposal.label();
-            (other.view, other.sequence) == (own.view, own.sequence) && other.digest != own.digest
+            let proposal_label = proposal.label();
+            (proposal_label.view, proposal_label.sequence) == (vote_label.view, vote_label.sequence)
+                && proposal_label.digest != vote_label.digest
         })?;
         P::vote_for(vote, rival)
     }

@@ -14,7 +14,7 @@ use std::rc::Rc;
 pub(crate) struct HotState {
     /// [`NodeState::fast_path_from`], as of the last change to the node.
     pub(crate) fast_path_from: EventId,
-    /// How many steps the node has taken, which keys its random draws.
+    /// How many steps the node has taken, which keys its random numbers.
     pub(crate) steps: u64,
 }
 

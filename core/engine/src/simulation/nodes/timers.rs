@@ -66,9 +66,10 @@ impl Timers {
 
     /// Stops the timers of a node's twins from `twin` on, and returns how many were running.
     pub(crate) fn stop_all(&mut self, node: NodeId, twin: u8) -> usize {
-        let theirs = self.slots.iter_mut();
-        let theirs = theirs.filter(|timer| timer.node == node && timer.twin >= twin);
-        theirs
+        let timers = self.slots.iter_mut();
+        let timers = timers.filter(|timer| timer.node == node && timer.twin >= twin);
+        // Clear each timer's flag, and count the flags that were set.
+        timers
             .filter_map(|timer| std::mem::take(&mut timer.running).then_some(()))
             .count()
     }

@@ -211,9 +211,9 @@ impl<P: Protocol> TypedNodes<P> {
         for effect in effects {
             if let Effect::Send(to, msg) = effect {
                 let to = (msg.service()).map_or(to, |name| To::One(run.add_service(name)));
-                let named = msg.kind_name().and_then(|name| run.add_kind(name));
+                let program_kind = msg.kind_name().and_then(|name| run.add_kind(name));
                 let mut body = self.pending.store(msg);
-                body.kind = named.unwrap_or(body.kind);
+                body.kind = program_kind.unwrap_or(body.kind);
                 run.send_as_byzantine(self, who, &to, &body, cause);
             } else {
                 let mut out = self.pending.sink(run, who, cause);
@@ -237,7 +237,7 @@ impl<P: Protocol> Nodes for TypedNodes<P> {
         limit: Time,
         max: u64,
     ) -> u64 {
-        let mut left = max;
+        let mut remaining = max;
         loop {
             let envelope = *run.state.envelopes.at(body);
             if run.takes_fast_path(&envelope, to) {
@@ -248,23 +248,23 @@ impl<P: Protocol> Nodes for TypedNodes<P> {
             } else {
                 run.receive(self, body, to, false);
             }
-            left -= 1;
+            remaining -= 1;
             // In a large cluster, try to deliver the following messages as one batch.
             if P::FAST_PATH.is_some() && self.states.len() >= MIN_NODES_FOR_BATCHING {
                 let count =
                     run.state
-                        .try_absorb(&mut self.states, &self.pending.bodies, limit, left);
+                        .try_absorb(&mut self.states, &self.pending.bodies, limit, remaining);
                 if count > 0 {
                     run.record_absorbed(&mut self.pending, count);
-                    left -= count as u64;
+                    remaining -= count as u64;
                 }
             }
-            if left > 0
+            if remaining > 0
                 && let Some(next) = run.next_arrival(limit)
             {
                 (body, to) = next;
             } else {
-                return max - left;
+                return max - remaining;
             }
         }
     }
@@ -272,28 +272,30 @@ impl<P: Protocol> Nodes for TypedNodes<P> {
     fn deliver_multicast(&mut self, run: &mut Run, multicast: Multicast) {
         let body = multicast.envelope;
         let mut to = multicast.to;
-        // `plain` counts the copies that take the fast path, which are released together at the
-        // end. `Run::receive` takes care of the others.
-        let mut plain = u32::from(multicast.copies);
+        // `fast_copies` counts the copies that take the fast path, which are released together at
+        // the end. `Run::receive` takes care of the others.
+        let mut fast_copies = u32::from(multicast.copies);
         let envelope = *run.state.envelopes.at(body);
         let msg = self.pending.bodies[body as usize].clone();
         for _ in 0..multicast.copies {
+            // Skip the sender.
             to.0 += u16::from(to == envelope.from);
             if run.takes_fast_path(&envelope, to) {
                 let event = run.record_delivery(body, &envelope, to);
                 self.deliver_one(run, to, envelope.from, &msg, event);
             } else {
                 run.receive(self, body, to, false);
-                plain -= 1;
+                fast_copies -= 1;
             }
             to.0 += 1;
         }
-        if plain > 0 {
-            run.release_copies(&mut self.pending, body, plain);
+        if fast_copies > 0 {
+            run.release_copies(&mut self.pending, body, fast_copies);
         }
     }
 
     fn step(&mut self, run: &mut Run, who: TwinId, input_kind: StepInput, cause: EventId) {
+        // Turn the engine's numbers back into the protocol's own messages and timers.
         let msg;
         let input = match &input_kind {
             StepInput::Start => Input::Start,
@@ -366,12 +368,14 @@ impl<P: Protocol> Nodes for TypedNodes<P> {
     fn corrupt(&mut self, node: NodeId, args: &Args, twins: u8) {
         let state = &mut self.states[node.index()];
         state.adopt_strategy(args.name("behaviour").unwrap_or_default(), args);
-        self.twins.retain(|((of, _), _)| *of != node);
+        // Replace any former twins with fresh copies of the node, and forget the timers of the
+        // former twins.
+        self.twins.retain(|((owner, _), _)| *owner != node);
         for who in (1..twins).map(|twin| (node, twin)) {
             let mut twin = state.clone();
             twin.become_twin(who.1);
-            let place = self.twins.partition_point(|(known, _)| *known < who);
-            self.twins.insert(place, (who, twin));
+            let index = self.twins.partition_point(|(other, _)| *other < who);
+            self.twins.insert(index, (who, twin));
         }
         make_mut(&mut self.pending.running[node.index()]).retain(|&(twin, _, _)| twin == 0);
     }
@@ -388,13 +392,14 @@ impl<P: Protocol> Nodes for TypedNodes<P> {
 
     fn extend_deadline(&mut self, run: &mut Run, who: TwinId, number: u32, cause: EventId) -> bool {
         let timer = self.pending.timers[number as usize];
-        let is_tied = self.twin_state(who).is_deadline(timer) && run.is_message_due(who.0);
-        if is_tied {
+        let waits_for_message =
+            self.twin_state(who).is_deadline(timer) && run.is_message_due(who.0);
+        if waits_for_message {
             self.pending.stop(who, timer);
             let out: &mut Out<P> = &mut self.pending.sink(run, who, cause);
             out.set_timer(timer, Span::ZERO);
         }
-        is_tied
+        waits_for_message
     }
 
     fn timer_copied(&mut self, who: TwinId, like: u32, number: u32) {

@@ -27,16 +27,18 @@ impl Far {
         if self.chunks.is_empty() {
             self.chunks.push(Vec::new());
         }
+        // Find the last chunk that starts at or before the page. The first chunk is skipped,
+        // because that chunk may be empty.
         let index = self.chunks[1..].partition_point(|chunk| chunk[0].0 <= page);
         let chunk = &mut self.chunks[index];
-        match chunk.binary_search_by_key(&page, |known| known.0) {
-            Ok(place) => chunk[place].1.push(entry),
-            Err(place) => {
+        match chunk.binary_search_by_key(&page, |numbered| numbered.0) {
+            Ok(position) => chunk[position].1.push(entry),
+            Err(position) => {
                 self.spare.push(entry);
-                chunk.insert(place, (page, std::mem::take(&mut self.spare)));
+                chunk.insert(position, (page, std::mem::take(&mut self.spare)));
                 if chunk.len() > MAX_PAGES {
-                    let later = chunk.split_off(MAX_PAGES / 2);
-                    self.chunks.insert(index + 1, later);
+                    let upper_half = chunk.split_off(MAX_PAGES / 2);
+                    self.chunks.insert(index + 1, upper_half);
                 }
             }
         }

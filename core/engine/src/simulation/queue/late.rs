@@ -59,6 +59,7 @@ impl Late {
 
     /// Pops the first entry, if it is `due`.
     pub(super) fn pop_if(&mut self, due: impl Fn(Time) -> bool) -> Option<Entry> {
+        // The lowest set bit marks the earliest instant that has an entry.
         let word = self.occupied.iter().position(|word| *word != 0)?;
         let instant = word * 64 + self.occupied[word].trailing_zeros() as usize;
         let queue = &mut self.instants[instant];

@@ -90,6 +90,7 @@ impl BucketRing {
     pub(super) fn push(&mut self, at: Time, word: Word) {
         let slot = slot(self.first_with(bucket_of(at)));
         let mut index = self.slots[slot].end;
+        // The slot is empty, or its last block is full.
         if index.is_multiple_of(BLOCK) {
             index = self.grow(slot);
         }
@@ -151,6 +152,8 @@ impl BucketRing {
             let slot = slot(bucket);
             let taken = self.slots[slot];
             let block = self.filled(taken, taken.head);
+            // Short slots are merged into the list by insertion. A long slot needs the list to
+            // itself.
             if block.len() <= SHORT && list.len() < MAX_SHIFT {
                 for packed in block {
                     insert(list, 0, unpacked(bucket, *packed));
@@ -160,6 +163,7 @@ impl BucketRing {
             } else {
                 return bucket;
             }
+            // Return the slot's blocks to the free list.
             self.next[taken.tail()] = std::mem::replace(&mut self.free, taken.head);
             self.slots[slot] = EMPTY;
             self.occupied[slot / 64] &= !(1 << (slot % 64));
@@ -173,16 +177,18 @@ impl BucketRing {
     /// entries, or one for each instant, so the insertion sort that follows moves few entries.
     #[inline(never)]
     fn sort_by_counting(&mut self, bucket: u64, list: &mut Vec<Entry>) {
-        let (len, first, last) = self.extent(bucket);
-        let shift = ((last - first) / (4 * len as u64) + 1)
+        let (len, earliest, latest) = self.extent(bucket);
+        // Choose a power of two as the width of an interval, so that there are at most about four
+        // intervals for each entry.
+        let shift = ((latest - earliest) / (4 * len as u64) + 1)
             .next_power_of_two()
             .trailing_zeros();
-        let part = |packed| ((time_bits(packed) - first) >> shift) as usize;
-        let parts = part(last) + 1;
-        let mut room = std::mem::take(&mut self.starts);
-        room.resize(parts, 0);
+        let part = |packed| ((time_bits(packed) - earliest) >> shift) as usize;
+        let interval_count = part(latest) + 1;
+        let mut scratch = std::mem::take(&mut self.starts);
+        scratch.resize(interval_count, 0);
         list.resize(len, (Time::ZERO, 0));
-        let starts = &mut room[..parts];
+        let starts = &mut scratch[..interval_count];
         let list = list.as_mut_slice();
         for block in self.chain(bucket) {
             for &packed in block {
@@ -201,6 +207,7 @@ impl BucketRing {
                 *start += 1;
             }
         }
+        // An interval that is wider than one instant still needs sorting.
         if shift > 0 {
             for index in 1..list.len() {
                 if list[index - 1].0 > list[index].0 {
@@ -208,23 +215,23 @@ impl BucketRing {
                 }
             }
         }
-        room.clear();
-        self.starts = room;
+        scratch.clear();
+        self.starts = scratch;
     }
 
     /// Returns a slot's number of entries, and the minimum and maximum of their stored time bits.
     fn extent(&self, bucket: u64) -> (usize, u64, u64) {
         let mut len = 0;
-        let mut first = u16::MAX;
-        let mut last = 0;
+        let mut earliest = u16::MAX;
+        let mut latest = 0;
         for block in self.chain(bucket) {
             len += block.len();
             for &packed in block {
                 let at = time_bits(packed) as u16;
-                (first, last) = (first.min(at), last.max(at));
+                (earliest, latest) = (earliest.min(at), latest.max(at));
             }
         }
-        (len, first.into(), last.into())
+        (len, earliest.into(), latest.into())
     }
 
     /// Finds the first non-empty slot in `buckets`, and returns the first bucket of that slot. The
@@ -239,6 +246,7 @@ impl BucketRing {
                 buckets.start += u64::from(bits.trailing_zeros()) + self.grain;
                 return Some(buckets.start - self.grain);
             }
+            // The rest of this word of the bit set is empty, so skip to the next word.
             buckets.start = (buckets.start | 63) + 1;
         }
         None
@@ -251,8 +259,8 @@ impl BucketRing {
 
     /// Returns the entries of the slot that begins with this bucket, oldest first.
     pub(super) fn entries(&self, bucket: u64) -> impl Iterator<Item = Entry> {
-        let all = self.chain(bucket).flatten();
-        all.map(move |packed| unpacked(bucket, *packed))
+        let packed_entries = self.chain(bucket).flatten();
+        packed_entries.map(move |packed| unpacked(bucket, *packed))
     }
 
     /// Returns the filled part of each block in the slot of a bucket.
@@ -260,6 +268,7 @@ impl BucketRing {
         let slot = self.slots[slot(bucket)];
         let mut block = slot.head;
         std::iter::from_fn(move || {
+            // The index `NIL` is out of bounds, which ends the iteration.
             let next = *self.next.get(block as usize)?;
             Some(self.filled(slot, std::mem::replace(&mut block, next)))
         })

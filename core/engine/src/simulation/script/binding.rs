@@ -81,19 +81,20 @@ impl Run {
         let mut named_by = vec![None; self.state.nodes.len()];
         for &entry in written.iter().copied().flatten() {
             for node in self.referents(nodes, entry)? {
-                let known = &mut named_by[node.index()];
-                if known.is_none_or(|other| rank(entry) < rank(other)) {
-                    *known = Some(entry);
+                let winner_so_far = &mut named_by[node.index()];
+                if winner_so_far.is_none_or(|other| rank(entry) < rank(other)) {
+                    *winner_so_far = Some(entry);
                 }
             }
         }
+        // Replace each entry with the nodes that it has won.
         let mut groups = Vec::new();
         for list in written {
             let mut group = Vec::new();
             for &entry in *list {
-                let all = (0..).map(NodeId).zip(&named_by);
-                let named = all.filter(|(_, winner)| **winner == Some(entry));
-                group.extend(named.map(|(node, _)| node));
+                let winners = (0..).map(NodeId).zip(&named_by);
+                let won = winners.filter(|(_, winner)| **winner == Some(entry));
+                group.extend(won.map(|(node, _)| node));
             }
             groups.push(group);
         }
@@ -116,11 +117,13 @@ impl Run {
                 follower.ok_or(ActionWarning::NoFollower)
             }
             Reference(NodeReference::Crashed) => {
-                let all = (0..).map(NodeId).zip(&self.state.nodes);
-                let down = all.filter(|(_, state)| !state.up);
+                let states = (0..).map(NodeId).zip(&self.state.nodes);
+                let down = states.filter(|(_, state)| !state.up);
                 // The number of the crash's event orders the crashes of one instant.
-                let last = down.max_by_key(|(_, state)| (state.down_since, state.crashed));
-                last.map(|(node, _)| node).ok_or(ActionWarning::NoneCrashed)
+                let last_crashed = down.max_by_key(|(_, state)| (state.down_since, state.crashed));
+                last_crashed
+                    .map(|(node, _)| node)
+                    .ok_or(ActionWarning::NoneCrashed)
             }
             Reference(NodeReference::Followers) => return self.followers(nodes),
         };
@@ -151,8 +154,8 @@ impl Run {
             let mut nodes = groups.into_iter().flatten();
             nodes.all(|node| membership.allows(*node, among))
         };
-        let of_behaviour = behaviour.map_or(&[][..], |behaviour| behaviour.parameters);
-        let mut parameters = action.fault.parameters.iter().chain(of_behaviour);
+        let behaviour_parameters = behaviour.map_or(&[][..], |behaviour| behaviour.parameters);
+        let mut parameters = action.fault.parameters.iter().chain(behaviour_parameters);
         let are_in_role = parameters.all(|parameter| match parameter.value_type {
             ParameterType::Node(among) => is_allowed(parameter.name, among),
             ParameterType::Members => is_allowed(parameter.name, NodeFilter::Serving),

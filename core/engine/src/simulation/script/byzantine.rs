@@ -29,6 +29,7 @@ impl Run {
         let mut recipients = self.recipients(who.0, to);
         let plan = self.state.nodes[who.0.index()].byzantine.as_ref();
         let is_two_faced = plan.is_some_and(|plan| plan.groups.is_some());
+        // A plan that broadcasts sends each unicast to all servers instead.
         if matches!(to, To::One(_))
             && !recipients.is_empty()
             && plan.is_some_and(|plan| plan.broadcasts)
@@ -38,6 +39,8 @@ impl Run {
                 self.state.deviations.record(who.0);
             }
         }
+        // Until a two-faced node has deviated, compare each of its messages with those of its other
+        // twins.
         if is_two_faced && self.state.deviations.is_watching(who.0) {
             let membership = &self.scenario.membership;
             let is_program = self.scenario.spec.is_programmable();
@@ -81,25 +84,25 @@ impl Run {
         genuine: &OnceCell<Option<Value>>,
         cause: EventId,
     ) {
-        let Some(byzantine) = self.state.nodes[who.0.index()].byzantine.clone() else {
+        let Some(plan) = self.state.nodes[who.0.index()].byzantine.clone() else {
             return;
         };
-        if byzantine.groups.is_some() && !self.twin_reaches(who.1, to) {
+        if plan.groups.is_some() && !self.twin_reaches(who.1, to) {
             return;
         }
-        let mut rules = byzantine.rules.iter();
+        let mut rules = plan.rules.iter();
         let rule = rules.find(|rule| self.applies(rule, who.0, to, body));
         let mut post = |run: &mut Self, extra| {
             let copy = nodes.copy(body);
             run.send_or_lie(nodes, who, to, copy, extra, cause);
         };
         let act = rule.map(|rule| rule.act);
-        let invents = matches!(
+        let is_lie = matches!(
             act,
             Some(ByzantineAct::Lie(_) | ByzantineAct::LieWith(..) | ByzantineAct::Await)
         );
         // The protocol itself does not send this body, so it may only serve as the basis of a lie.
-        if body.forged && !invents {
+        if body.forged && !is_lie {
             return;
         }
         let mut deviates = !matches!(act, None | Some(ByzantineAct::Delay(Span::ZERO)));
@@ -121,6 +124,8 @@ impl Run {
                 };
                 let colluders = self.byzantine_nodes();
                 let forgeries = nodes.forgeries(who, name, bits, body.number, to, &colluders);
+                // A correct node would send exactly one message here, or none if the body is only
+                // the basis of a lie.
                 deviates = forgeries.len() != usize::from(!body.forged);
                 for mut forged in forgeries {
                     forged.forged = forged.kind != body.kind
@@ -141,10 +146,10 @@ impl Run {
 
     /// Returns whether a rule of a plan applies to this message and recipient.
     fn applies(&self, rule: &ByzantineRule, from: NodeId, to: NodeId, body: &Body) -> bool {
-        let number = body.label.sequence;
+        let sequence = body.label.sequence;
         rule.kinds >> body.kind & 1 == 1
             && (rule.to.is_empty() || rule.to.contains(&to))
-            && rule.sequence.is_none_or(|wanted| wanted == number)
+            && rule.sequence.is_none_or(|wanted| wanted == sequence)
             && happens(self.byzantine_bits(from, to), rule.per_mille)
     }
 
@@ -176,7 +181,7 @@ impl Run {
             .as_deref()
             .map_or(NO_GROUP, |groups| groups[to.index()]);
         let equivocates = self.state.nodes[to.index()].twins > 1;
-        let client = to.0 >= self.scenario.servers();
-        equivocates || client || group == twin || (group == NO_GROUP && twin == 0)
+        let is_client = to.0 >= self.scenario.servers();
+        equivocates || is_client || group == twin || (group == NO_GROUP && twin == 0)
     }
 }

@@ -70,6 +70,8 @@ impl TwinMessage {
 impl Deviations {
     /// Starts to watch the node to which an action gives this plan.
     pub(crate) fn watch(&mut self, action: u32, node: NodeId, plan: &ByzantinePlan) {
+        // An earlier action on this node stays in the list, but can no longer be credited with a
+        // deviation.
         if let Some(index) = self.index_of(node) {
             self.0[index].node = None;
         }
@@ -135,8 +137,8 @@ impl Deviations {
         let is_alike = |statement: &TwinMessage| {
             is_program && statement.twin != twin && statement.label == body.label
         };
-        if let Some(alike) = sent.iter().position(is_alike) {
-            sent.remove(alike);
+        if let Some(alike_index) = sent.iter().position(is_alike) {
+            sent.remove(alike_index);
             return;
         }
         if sent
@@ -145,6 +147,7 @@ impl Deviations {
         {
             return self.record(node);
         }
+        // A message is not withheld if another twin has sent the same.
         for other in sent.iter_mut() {
             if other.is_parallel_to(&statement) {
                 (other.is_withheld, statement.is_withheld) = (false, false);

@@ -14,10 +14,10 @@ impl Run {
     /// Moves the timers of each clock that no longer has its `former` speed.
     pub(super) fn retime_timers(&mut self, former: &[(NodeId, i64)]) {
         for (node, speed) in self.state.network.clock_speeds() {
-            let known = former.iter().find(|(owner, _)| *owner == node);
-            let was = known.map_or(TRUE_SPEED, |(_, speed)| *speed);
-            if was != speed {
-                self.stretch_timers(node, was.unsigned_abs(), speed.unsigned_abs());
+            let former_entry = former.iter().find(|(owner, _)| *owner == node);
+            let former_speed = former_entry.map_or(TRUE_SPEED, |(_, speed)| *speed);
+            if former_speed != speed {
+                self.stretch_timers(node, former_speed.unsigned_abs(), speed.unsigned_abs());
             }
         }
     }
@@ -32,16 +32,18 @@ impl Run {
                 // Keep the timers sorted by time. Rounding can merge two instants, and the order of
                 // their timers must not depend on the queue's layout.
                 Item::Expire(number) if state.timers.get(number).node == node => {
-                    let place = moved.partition_point(|(earlier, _)| *earlier <= at);
-                    moved.insert(place, (at, number));
+                    let position = moved.partition_point(|(earlier, _)| *earlier <= at);
+                    moved.insert(position, (at, number));
                 }
                 _ => entries.push((at, word)),
             }
         }
+        // The wait on the node's own clock stays the same, so the true wait scales inversely with
+        // the speed.
         for (at, number) in moved {
-            let local = u128::from(at.since(state.now).0) * u128::from(former_speed);
-            let left = u64::try_from(local / u128::from(speed)).unwrap_or(u64::MAX);
-            let due = state.now + Span(left);
+            let local_wait = u128::from(at.since(state.now).0) * u128::from(former_speed);
+            let remaining = u64::try_from(local_wait / u128::from(speed)).unwrap_or(u64::MAX);
+            let due = state.now + Span(remaining);
             state.timers.set_due(number, due);
             entries.push((due, Item::Expire(number).packed()));
         }

@@ -50,14 +50,14 @@ impl Run {
             ..
         } = &mut self.state;
         let all = || (0..).map(NodeId).zip(states.iter());
-        let honest = states.iter().all(|state| state.byzantine.is_none());
-        let serving = usize::from(self.scenario.servers());
-        let down = all().take(serving).filter(|(_, state)| !state.up);
-        let works = self.scenario.spec.uses.work;
+        let are_all_honest = states.iter().all(|state| state.byzantine.is_none());
+        let servers = usize::from(self.scenario.servers());
+        let down = all().take(servers).filter(|(_, state)| !state.up);
+        let models_work = self.scenario.spec.uses.work;
         let work = all()
-            .filter(|_| works)
+            .filter(|_| models_work)
             .map(|(node, _)| nodes.summary(node).work);
-        let is_calm = (honest || self.scenario.spec.is_programmable()) && !is_overloaded;
+        let is_calm = (are_all_honest || self.scenario.spec.is_programmable()) && !is_overloaded;
         let change = EnvironmentChange {
             now: *now,
             fault_free: is_calm && network.quiet(),
@@ -75,7 +75,7 @@ impl Run {
             let mut behaviours = begun.filter_map(|action| action.corrupts(node));
             behaviours.next() == Some(SILENT.name) && behaviours.all(|name| name == SILENT.name)
         };
-        let absent = all().take(serving).filter(|(node, state)| {
+        let absent = all().take(servers).filter(|(node, state)| {
             !state.up || network.silent(*node) || (state.byzantine.is_some() && is_mute(*node))
         });
         let absent = Vec::from_iter(absent.map(|(node, _)| node));

@@ -27,7 +27,7 @@ impl Run {
         if !self.state.nodes[node.index()].up {
             return Some(NoEffectReason::Down);
         }
-        let first = self.state.counters.messages + 1;
+        let first_message = self.state.counters.messages + 1;
         self.step_all(
             nodes,
             node,
@@ -44,7 +44,7 @@ impl Run {
                 .recipients
                 .retain(|to| is_recipient(&self.scenario, node, *to));
         }
-        self.set_arrivals(node, MessageId(first), &event);
+        self.set_arrivals(node, MessageId(first_message), &event);
         None
     }
 
@@ -59,14 +59,19 @@ impl Run {
         if !self.state.nodes[node.index()].up {
             return Some(NoEffectReason::Down);
         }
-        let happened = self.count(Tag::Scripted, node, 0, 0);
+        let scripted_id = self.count(Tag::Scripted, node, 0, 0);
         if self.recording {
-            self.log_event(happened, node, cause, EventKind::Scripted);
+            self.log_event(scripted_id, node, cause, EventKind::Scripted);
         }
         let event = Rc::new(ScriptedEvent::of(args));
-        let first = self.state.counters.messages + 1;
-        self.step_all(nodes, node, &StepInput::Event(Rc::clone(&event)), happened);
-        self.set_arrivals(node, MessageId(first), &event);
+        let first_message = self.state.counters.messages + 1;
+        self.step_all(
+            nodes,
+            node,
+            &StepInput::Event(Rc::clone(&event)),
+            scripted_id,
+        );
+        self.set_arrivals(node, MessageId(first_message), &event);
         None
     }
 
@@ -76,7 +81,9 @@ impl Run {
             for &to in &event.recipients {
                 if let Some(at) = event.arrival(to) {
                     self.arrive_at(message, to, at);
-                    self.restore_order(message, &|one, other| (one, other) == (node, to));
+                    self.restore_order(message, &|sender, recipient| {
+                        (sender, recipient) == (node, to)
+                    });
                 }
             }
         }

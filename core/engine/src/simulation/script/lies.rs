@@ -53,6 +53,8 @@ impl Run {
         liar: Option<NodeId>,
         cause: EventId,
     ) -> Option<NoEffectReason> {
+        // `dictate` returns whether the choice was carried out, or `None` if no such message is
+        // held.
         match self.dictate(nodes, held, lie.pattern, lie.to, lie.choice, cause) {
             Some(true) => {}
             Some(false) => self.warn_of_no_alternative(lie),
@@ -96,8 +98,9 @@ impl Run {
         extra: Span,
         cause: EventId,
     ) {
-        let waits = |lie: &Lie| lie.to == to && lie.pattern.matches(who.0, body.kind, body.label);
-        let Some(index) = self.state.lies.iter().position(waits) else {
+        let awaits_message =
+            |lie: &Lie| lie.to == to && lie.pattern.matches(who.0, body.kind, body.label);
+        let Some(index) = self.state.lies.iter().position(awaits_message) else {
             nodes.share_proposal(body.number);
             return self.send_delayed(nodes.bodies(), who, to, body, extra, cause);
         };
@@ -107,12 +110,19 @@ impl Run {
             self.suppress(who, to, &body, cause, DropReason::Withheld);
             return nodes.bodies().discard(body.number);
         }
-        let Some(other) = self.falsified(nodes, who, lie.choice, &body) else {
+        let Some(replacement) = self.falsified(nodes, who, lie.choice, &body) else {
             self.warn_of_no_alternative(lie);
             return self.send_or_lie(nodes, who, to, body, extra, cause);
         };
         self.note_lie(who.0);
-        self.send_in_place(nodes, (who, to), lie.choice, [body, other], extra, cause);
+        self.send_in_place(
+            nodes,
+            (who, to),
+            lie.choice,
+            [body, replacement],
+            extra,
+            cause,
+        );
     }
 
     /// Sends the chosen message in place of the genuine message. An extra vote is instead sent
@@ -143,12 +153,12 @@ impl Run {
         choice: &str,
         body: &Body,
     ) -> Option<Body> {
-        let other = nodes.alternative(who, choice, body.number, &self.byzantine_nodes())?;
+        let replacement = nodes.alternative(who, choice, body.number, &self.byzantine_nodes())?;
         let says = |body: &Body| (body.kind, body.label, nodes.contents(body.number));
-        if says(&other) != says(body) {
-            return Some(other);
+        if says(&replacement) != says(body) {
+            return Some(replacement);
         }
-        nodes.bodies().discard(other.number);
+        nodes.bodies().discard(replacement.number);
         None
     }
 

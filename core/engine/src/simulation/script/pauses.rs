@@ -75,10 +75,10 @@ impl Run {
     fn requeue_in_order(&mut self, node: NodeId, timers_first: bool) {
         let state = &mut self.state;
         let mut entries = Vec::new();
-        for wanted in 0..=LAST_TURN {
-            let own = state.deferred.iter().filter(|(owner, _)| *owner == node);
-            let items = own.map(|(_, item)| *item);
-            let due = items.filter(|item| turn(*item, timers_first) == wanted);
+        for current_turn in 0..=LAST_TURN {
+            let deferred = state.deferred.iter().filter(|(owner, _)| *owner == node);
+            let items = deferred.map(|(_, item)| *item);
+            let due = items.filter(|item| turn(*item, timers_first) == current_turn);
             entries.extend(due.map(|item| (state.now, item.packed())));
         }
         if entries.is_empty() {
@@ -86,6 +86,7 @@ impl Run {
         }
         state.deferred.retain(|(owner, _)| *owner != node);
         state.live += entries.len();
+        // Within an instant, entries keep their order, so the deferred entries come first.
         entries.append(&mut state.queue.entries());
         state.queue.replace(&entries);
     }

@@ -60,33 +60,40 @@ impl Run {
         choice: &str,
         cause: EventId,
     ) -> Option<bool> {
-        let suits = |held: &Intercepted, numbered: bool| {
+        let suits = |held: &Intercepted, requires_number: bool| {
             let Body { kind, label, .. } = held.body;
             held.to == to
-                && (!numbered || held.id == id)
+                && (!requires_number || held.id == id)
                 && pattern.matches(held.who.0, kind, label)
         };
-        let mut all = self.state.awaited.iter();
-        let exact = all.position(|held| suits(held, true));
-        let place = exact.or_else(|| {
-            let mut all = self.state.awaited.iter();
-            all.position(|held| !pattern.is_blank() && suits(held, false))
+        let mut intercepted = self.state.awaited.iter();
+        let exact = intercepted.position(|held| suits(held, true));
+        let index = exact.or_else(|| {
+            let mut intercepted = self.state.awaited.iter();
+            intercepted.position(|held| !pattern.is_blank() && suits(held, false))
         });
-        let held = self.state.awaited.remove(place?);
+        let held = self.state.awaited.remove(index?);
         let body = held.body;
         let link = (held.who, to);
         // A choice may name the kind of message that the node would send anyway.
-        let obeyed =
+        let is_choice_genuine =
             choice == "genuine" || self.state.spec.kinds[usize::from(body.kind)].name == choice;
         if choice == "withhold" {
             self.suppress(held.who, to, &body, cause, DropReason::Withheld);
             nodes.bodies().discard(body.number);
             return Some(true);
         }
-        if let Some(other) =
+        if let Some(replacement) =
             nodes.alternative(held.who, choice, body.number, &self.byzantine_nodes())
         {
-            self.send_in_place(nodes, link, choice, [body, other], Span::ZERO, held.cause);
+            self.send_in_place(
+                nodes,
+                link,
+                choice,
+                [body, replacement],
+                Span::ZERO,
+                held.cause,
+            );
             return Some(true);
         }
         if body.forged {
@@ -96,7 +103,7 @@ impl Run {
             return Some(choice == "genuine");
         }
         self.send_or_lie(nodes, held.who, to, body, Span::ZERO, held.cause);
-        Some(obeyed)
+        Some(is_choice_genuine)
     }
 
     /// Replaces the first intercepted message with the alternative named `choice`.

@@ -1,6 +1,6 @@
 //! Random crashes, in which machines fail and are repaired repeatedly while a `wear` action lasts.
 //!
-//! The times to failure and to repair are exponentially distributed. Each draw is keyed by the
+//! The times to failure and to repair are exponentially distributed. Each sample is keyed by the
 //! action, the node and the number of earlier failures and repairs, so machines fail independently.
 //! A machine that is down when the action ends is still repaired.
 
@@ -40,17 +40,17 @@ impl Run {
         mttr: Span,
     ) {
         let membership = self.scenario.membership;
-        let all = membership
+        let servers = membership
             .matching(NodeFilter::Any)
             .filter(|node| !membership.is_client(*node));
-        let spares_others = self.scenario.script[action as usize].args.flag("main_role");
+        let is_main_role_only = self.scenario.script[action as usize].args.flag("main_role");
         let nodes: Vec<NodeId> = match only {
             Some(node) => vec![node],
-            None if spares_others => membership
+            None if is_main_role_only => membership
                 .nodes_of(self.scenario.spec.main_role())
                 .map(NodeId)
                 .collect(),
-            None => all.collect(),
+            None => servers.collect(),
         };
         for node in nodes {
             let index = self.state.crash_processes.len() as u32;
@@ -70,7 +70,7 @@ impl Run {
         }
     }
 
-    /// Draws the time to a machine's next failure or repair.
+    /// Samples the time to a machine's next failure or repair.
     fn until_next(&self, process: &CrashProcess) -> Span {
         let mean = if process.down {
             process.mttr
@@ -88,7 +88,7 @@ impl Run {
     pub(crate) fn crash_or_repair(&mut self, nodes: &mut dyn Nodes, index: u32) {
         let mut process = self.state.crash_processes[index as usize];
         let node = process.node;
-        let lasts = self.state.network.causes_random_crashes(process.action);
+        let is_action_ongoing = self.state.network.causes_random_crashes(process.action);
         process.count += 1;
         if process.down {
             process.down = false;
@@ -102,7 +102,7 @@ impl Run {
                     .flag("old_messages");
                 self.restart(nodes, node, DiskState::Everything, old_messages, event);
             }
-        } else if lasts && self.state.nodes[node.index()].up {
+        } else if is_action_ongoing && self.state.nodes[node.index()].up {
             process.down = true;
             self.state.network.unused.remove(process.action);
             let event = self.count(Tag::RandomCrash, node, 0, 0);
@@ -113,7 +113,7 @@ impl Run {
         }
         self.state.crash_processes[index as usize] = process;
         self.notify_checkers(nodes);
-        if lasts || process.down {
+        if is_action_ongoing || process.down {
             self.schedule(
                 self.state.now + self.until_next(&process),
                 Item::CrashOrRepair(index),

@@ -30,6 +30,8 @@ impl Run {
         to: NodeId,
         how: Tampering,
     ) -> bool {
+        // Look for the message by its number first. If there is a pattern, a second pass accepts
+        // any number.
         for any_number in [false, !pattern.is_blank()] {
             let wanted = |envelope: &Envelope| {
                 (any_number || envelope.id == message)
@@ -45,7 +47,9 @@ impl Run {
                 Tampering::Delay(_) => {}
                 Tampering::Duplicate => self.add_copies(nodes.bodies(), envelope, 1),
             }
-            self.restore_order(sent.id, &|one, other| (one, other) == (sent.from, to));
+            self.restore_order(sent.id, &|sender, recipient| {
+                (sender, recipient) == (sent.from, to)
+            });
             return true;
         }
         false
@@ -70,7 +74,7 @@ impl Run {
     /// Like `tamper_scheduled`, for a held-back message, which has no arrival time yet.
     fn tamper_waiting(&mut self, wanted: Filter<'_>, to: NodeId, how: Tampering) -> Option<u32> {
         let state = &mut self.state;
-        let matches = |envelope, whom| whom == to && wanted(state.envelopes.at(envelope));
+        let matches = |envelope, recipient| recipient == to && wanted(state.envelopes.at(envelope));
         if let Some(index) = state
             .held
             .iter()
@@ -84,6 +88,7 @@ impl Run {
             }
             return Some(copy.envelope);
         }
+        // Otherwise the message may wait behind a held message on a FIFO channel.
         let blocked = &mut state.channels.as_mut()?.blocked;
         let index = blocked
             .iter()

@@ -69,15 +69,16 @@ impl Run {
         let splits_clients = args.flag(SPLIT_CLIENTS) && self.scenario.clients() > 1;
         // If the clients are split, they get their groups below, so only the servers' groups count
         // here.
-        let counted = if splits_clients {
+        let counted_nodes = if splits_clients {
             servers
         } else {
             groups.len()
         };
-        let in_use = groups[..counted]
+        // The values from `EQUIVOCATOR` upwards are markers, and not groups.
+        let in_use = groups[..counted_nodes]
             .iter()
             .filter(|&&group| group < EQUIVOCATOR);
-        let twins = in_use.max().map_or(1, |last| last + 1);
+        let twins = in_use.max().map_or(1, |highest_group| highest_group + 1);
         if splits_clients {
             let clients = &mut groups[servers..self.scenario.total_nodes().into()];
             for (index, group) in clients.iter_mut().enumerate() {

@@ -60,6 +60,7 @@ impl Run {
             return;
         }
         self.state.waiting.remove(0);
+        // The next action follows after the interval that the script puts between the two.
         if let Some(&next) = self.state.waiting.first() {
             let written = |index: u32| self.scenario.script[index as usize].written_at();
             self.state.wait_ends = self.state.now + written(next).since(written(first));

@@ -18,8 +18,10 @@ pub fn digest(english: &str) -> u32 {
 pub fn catalogue(pairs: &[(&str, &str)]) -> Result<Vec<u8>, String> {
     let mut sorted: Vec<_> = pairs.iter().map(|pair| (digest(pair.0), pair)).collect();
     sorted.sort_unstable_by_key(|(key, _)| *key);
-    let twice = sorted.windows(2).find(|two| two[0].0 == two[1].0);
-    if let Some([(_, (one, _)), (_, (other, _))]) = twice {
+    let collision = sorted
+        .windows(2)
+        .find(|pair_of_entries| pair_of_entries[0].0 == pair_of_entries[1].0);
+    if let Some([(_, (one, _)), (_, (other, _))]) = collision {
         return Err(format!("{one:?} and {other:?} have one digest"));
     }
     let mut keys = Vec::new();
