@@ -45,23 +45,27 @@ pub struct Focus {
 pub async fn build(scenario: &Scenario, Focus { moment, added }: Focus) -> Account {
     let added_at = added.map(|index| scenario.script[index].at);
     let moment = moment.map(|at| at.min(scenario.until));
-    let whole = written(scenario).await;
-    let whole = whole.filter(|account| Some(account.point.at) >= added_at);
+    // Prefer a written account, unless it ends before the reader's action.
+    let written_account = written(scenario).await;
+    let written_account = written_account.filter(|account| Some(account.point.at) >= added_at);
     // A vote count leads up to its point with only one fault, but the reader must see all faults.
-    let is_count = matches!(&whole, Some(account) if account.source == PointSource::Count);
-    let (steps, point) = match whole {
+    let is_count =
+        matches!(&written_account, Some(account) if account.source == PointSource::Count);
+    let (steps, point) = match written_account {
         Some(account) => written::until(account, moment),
         None => (Vec::new(), None),
     };
     // A demo's passages are joined with the story of its faults.
     let is_demo = demo::find_demo(scenario).is_some() && scenario.notes().is_empty();
-    let tells_added = added_at.is_none_or(|at| steps.iter().any(|step| step.at == at));
-    let has_lead = !steps.is_empty() && tells_added && !is_demo && !is_count;
+    let covers_added_action = added_at.is_none_or(|at| steps.iter().any(|step| step.at == at));
+    let has_lead = !steps.is_empty() && covers_added_action && !is_demo && !is_count;
+    // Stories cost replays, so build them only if the lead or the point must be inferred.
     let stories = if has_lead && point.is_some() {
         Vec::new()
     } else {
         story::stories_of(scenario).await
     };
+    // Choose the point first, and then the steps that lead up to it.
     let mut account = match (point, moment) {
         (Some(account), _) => ending::of_written(account),
         (None, Some(moment)) => ending::at(scenario, &stories, moment).await,

@@ -203,12 +203,12 @@ impl<'a> Narrator<'a> {
         // The empty blocks of two branches share a label, so an apparent first repeat may be the
         // other branch's block.
         let is_empty_block = |event: &Event| matches!(event.kind, EventKind::Sent { kind, label, .. } if label.digest == 0 && self.label_meaning(kind, label) == About::Number);
-        let is_other = count == 1
+        let is_other_branch = count == 1
             && self
                 .event_log
                 .and_then(|log| log.event(event))
                 .is_some_and(is_empty_block);
-        if is_other { 0 } else { count }
+        if is_other_branch { 0 } else { count }
     }
 
     /// Describes a repeated event with its count.
@@ -372,10 +372,12 @@ impl<'a> Narrator<'a> {
         paper: bool,
     ) -> Rendered {
         let fields = self.message(self.fields().node("who", event.node), kind);
-        let (template, fields, ends) = match to {
+        let (template, fields, endpoints) = match to {
             Recipients::One(to) => (SENDS, fields.node("to", *to), vec![event.node, *to]),
             Recipients::Role { role, copies: 1 } => {
                 let all = self.scenario.membership.nodes_of((*role).into());
+                // The single recipient is the first node of the role, or the second if the first is
+                // the sender.
                 let only = NodeId(all.start + u16::from(all.start == event.node.0));
                 (SENDS, fields.node("to", only), vec![event.node])
             }
@@ -386,7 +388,7 @@ impl<'a> Narrator<'a> {
             }
             Recipients::These(nodes) => (SENDS, fields.nodes("to", nodes), vec![event.node]),
         };
-        let about = self.about(self.label_meaning(kind, label), label, &ends, paper);
+        let about = self.about(self.label_meaning(kind, label), label, &endpoints, paper);
         merge_args(
             say(template, &fields.maybe("about", non_empty(&about))),
             about,
@@ -510,10 +512,10 @@ impl<'a> Narrator<'a> {
         let title = self.scenario.spec.property_title(property.promise.name);
         // "Property violated: No stale reads" would read as its opposite.
         let names = registry::system(self.scenario.spec.name).violations();
-        let own = names
+        let declared_name = names
             .iter()
             .find(|(name, _)| *name == property.promise.name);
-        let sentence = match own {
+        let sentence = match declared_name {
             Some((_, name)) => say(VIOLATION, &self.fields().text("violation", *name)),
             None => say(VIOLATES, &self.fields().text("promise", title)),
         };
@@ -562,6 +564,7 @@ pub fn digest(digest: u64) -> String {
     if digest == 0 {
         return t!("null").into();
     }
+    // Show the top 16 of the 64 bits.
     format!("{:04x}", digest >> 48)
 }
 

@@ -44,14 +44,15 @@ pub(super) fn faults_so_far(
 ) -> Vec<AccountStep> {
     let begun = faults(world);
     let now = world.now();
-    let mut all = traitors(world, &begun);
+    let mut causes = traitors(world, &begun);
+    // Add the cause of each story. The story in which the quorum is lost is decisive.
     let mut had_quorum = true;
     for story in stories.iter().filter(|story| story.start() <= now) {
         let takes_quorum =
             std::mem::replace(&mut had_quorum, !story.lacks_quorum) && story.lacks_quorum;
-        let is_told = tells_random || !story.actions.is_empty();
-        if let Some(beat) = story.cause.as_ref().filter(|_| is_told) {
-            all.push(SimultaneousFaults {
+        let is_included = tells_random || !story.actions.is_empty();
+        if let Some(beat) = story.cause.as_ref().filter(|_| is_included) {
+            causes.push(SimultaneousFaults {
                 step: of_beat(beat, world),
                 count: story.actions.len().max(1),
                 is_decisive: takes_quorum
@@ -60,9 +61,10 @@ pub(super) fn faults_so_far(
             });
         }
     }
+    // Add the faults that no story covers, if they have had an effect or the reader has added them.
     let is_in_story = |fault: &Fault| {
-        let mut told = stories.iter().flat_map(|story| &story.actions);
-        told.any(|index| *index == fault.indices[0])
+        let mut story_actions = stories.iter().flat_map(|story| &story.actions);
+        story_actions.any(|index| *index == fault.indices[0])
     };
     for fault in &begun {
         let is_added = added == Some(fault.indices[0]);
@@ -70,7 +72,7 @@ pub(super) fn faults_so_far(
         let is_lie = fault.action.liar().is_some();
         let has_struck = fault.has_acted && (is_failure || is_lie);
         if (is_added || has_struck) && !fault.is_traitor() && !is_in_story(fault) {
-            all.push(SimultaneousFaults {
+            causes.push(SimultaneousFaults {
                 step: of_action(world, &fault.action),
                 count: 1,
                 is_decisive: is_added || is_lie,
@@ -79,16 +81,18 @@ pub(super) fn faults_so_far(
         }
     }
     // A request is no fault, but the reader who has sent one must see it.
-    let own = added.map(|index| &world.scenario().script[index]);
-    if let Some(action) = own.filter(|own| all.iter().all(|cause| cause.step.at != own.at)) {
-        all.push(SimultaneousFaults {
+    let added_action = added.map(|index| &world.scenario().script[index]);
+    if let Some(action) = added_action
+        .filter(|added_action| causes.iter().all(|cause| cause.step.at != added_action.at))
+    {
+        causes.push(SimultaneousFaults {
             step: of_action(world, action),
             count: 1,
             is_decisive: true,
             is_repair: false,
         });
     }
-    let mut steps = told_or_counted(sorted_by_key(all, |cause| cause.step.at.0));
+    let mut steps = told_or_counted(sorted_by_key(causes, |cause| cause.step.at.0));
     steps.extend(random_crashes(world).filter(|_| tells_random));
     for step in &mut steps {
         step.is_cause = true;
@@ -108,9 +112,11 @@ pub(super) fn of_action(world: &dyn World, action: &FaultInjection) -> AccountSt
 
 /// Returns one cause for each group of traitors that adopt the same behaviour at the same instant.
 fn traitors(world: &dyn World, begun: &[Fault]) -> Vec<SimultaneousFaults> {
+    // Each group holds the fault of its first traitor, and the nodes of the other traitors.
     let mut groups: Vec<(&Fault, Vec<NodeId>)> = Vec::new();
     for fault in begun.iter().filter(|fault| fault.is_traitor()) {
-        let behaviour = |own: &Fault| (own.action.at, own.action.args.name("behaviour"));
+        let behaviour =
+            |traitor: &Fault| (traitor.action.at, traitor.action.args.name("behaviour"));
         match groups
             .iter_mut()
             .find(|(first, _)| behaviour(first) == behaviour(fault))
@@ -119,7 +125,7 @@ fn traitors(world: &dyn World, begun: &[Fault]) -> Vec<SimultaneousFaults> {
             None => groups.push((fault, Vec::new())),
         }
     }
-    let cause = |(first, others): (&Fault, Vec<NodeId>)| {
+    let cause_of_group = |(first, others): (&Fault, Vec<NodeId>)| {
         let mut step = of_action(world, &first.action);
         step.sentence = fault::sentence(&first.action, world.scenario(), None, false).text;
         step.title = Some(t(BeatRole::Fault.title()).into());
@@ -136,39 +142,43 @@ fn traitors(world: &dyn World, begun: &[Fault]) -> Vec<SimultaneousFaults> {
             is_repair: false,
         }
     };
-    groups.into_iter().map(cause).collect()
+    groups.into_iter().map(cause_of_group).collect()
 }
 
 /// Turns the causes into at most `MAX_CAUSES` steps. If there are too many, the decisive causes,
 /// the first and the latest are kept, and one step counts the others at the time of the last of
 /// them.
-fn told_or_counted(all: Vec<SimultaneousFaults>) -> Vec<AccountStep> {
-    if all.len() <= MAX_CAUSES {
-        return all.into_iter().map(|cause| cause.step).collect();
+fn told_or_counted(causes: Vec<SimultaneousFaults>) -> Vec<AccountStep> {
+    if causes.len() <= MAX_CAUSES {
+        return causes.into_iter().map(|cause| cause.step).collect();
     }
-    let decisive = (0..all.len()).filter(|index| all[*index].is_decisive);
+    let decisive = (0..causes.len()).filter(|index| causes[*index].is_decisive);
     let mut kept = Vec::new();
     // Repairs are kept last, because the end of a fault makes no sense without its beginning.
-    let latest = sorted_by_key((0..all.len()).rev().collect(), |index| {
-        all[*index].is_repair.into()
+    let latest_first = sorted_by_key((0..causes.len()).rev().collect(), |index| {
+        causes[*index].is_repair.into()
     });
-    for index in decisive.rev().chain([0]).chain(latest) {
+    // Choose the causes in order of priority, and leave room for the step that counts the others.
+    for index in decisive.rev().chain([0]).chain(latest_first) {
         if kept.len() < MAX_CAUSES - 1 && !kept.contains(&index) {
             kept.push(index);
         }
     }
     let mut steps = Vec::new();
-    let mut count = 0;
-    let mut last = Time::ZERO;
-    for (index, cause) in all.into_iter().enumerate() {
+    let mut omitted_count = 0;
+    let mut last_omitted_at = Time::ZERO;
+    for (index, cause) in causes.into_iter().enumerate() {
         if kept.contains(&index) {
-            steps.push(cause.step)
+            steps.push(cause.step);
         } else {
-            (count, last) = (count + cause.count, cause.step.at);
+            (omitted_count, last_omitted_at) = (omitted_count + cause.count, cause.step.at);
         }
     }
-    let sentence = t!("By now, {count} more faults have begun or ended.", count);
-    steps.push(AccountStep::new(last, sentence));
+    let sentence = t!(
+        "By now, {count} more faults have begun or ended.",
+        count = omitted_count
+    );
+    steps.push(AccountStep::new(last_omitted_at, sentence));
     steps
 }
 
@@ -191,6 +201,8 @@ pub(super) fn successions(
     changes: &[Failover],
 ) -> Vec<AccountStep> {
     let step = |change: &Failover, count: usize| {
+        // Reuse a story's beat about this change, unless the step must count the changes or the new
+        // leader is out of service.
         let mut beats = stories.iter().flat_map(|story| &story.beats);
         let beat = beats.find(|beat| {
             beat.about == About::Leader(change.round)

@@ -56,25 +56,29 @@ const LEFT_BEHIND: &str = text!("In the end, {behind} {behind:is|are} behind the
 /// since nodes may then count differently.
 pub(super) async fn vote_count_account(scenario: &Scenario) -> Option<Account> {
     let is_fault = |action: &FaultInjection| action.is_failure() || action.liar().is_some();
-    let last = scenario.script.iter().rposition(is_fault)?;
-    let action = &scenario.script[last];
+    let last_fault = scenario.script.iter().rposition(is_fault)?;
+    let action = &scenario.script[last_fault];
     let votings = registry::system(scenario.spec.name).votings();
+    // Give up unless the action strikes a single message.
     Fate::of(action)?;
     if votings.is_empty() || removable::removed(&scenario.settings).is_some() {
         return None;
     }
     let world = &*whole_run(scenario, MAX_EVENTS).await?;
+    // Give up if a property is violated.
     (world.properties().iter().all(PropertyStatus::holds)).then_some(())?;
-    let struck = Struck::by(world, last)?;
+    let struck = Struck::by(world, last_fault)?;
     let mut point = match votings.iter().find(|voting| struck.is_of(world, voting)) {
         Some(voting) => of_vote(world, voting, struck)?.point(action.at)?,
         None => replies::point(world, &struck, action.at)?,
     };
+    // Both steps highlight the struck message, its sender and its recipient.
     let mut cause = causes::of_action(world, action);
     let transit = struck.transit;
     for step in [&mut cause, &mut point] {
         step.messages = vec![transit.message];
         step.nodes.extend([transit.from, transit.to]);
+        // Sort the nodes and remove duplicates.
         let all_nodes = (0..scenario.total_nodes()).map(NodeId);
         step.nodes = Vec::from_iter(all_nodes.filter(|node| step.nodes.contains(node)));
     }
@@ -84,7 +88,7 @@ pub(super) async fn vote_count_account(scenario: &Scenario) -> Option<Account> {
 /// Returns the count to which a struck vote belongs, or `None` if the voters change during the run.
 fn of_vote<'a>(world: &'a dyn World, voting: &'static Voting, struck: Struck) -> Option<Count<'a>> {
     let (voters, quorum) = electorate(world, voting)
-        .filter(|last| electorate(&*open(world.scenario()), voting).as_ref() == Some(last))?;
+        .filter(|at_end| electorate(&*open(world.scenario()), voting).as_ref() == Some(at_end))?;
     let poll = Poll {
         world,
         voting,
@@ -135,12 +139,14 @@ impl<'a> Count<'a> {
         let transit = struck.transit;
         let held = poll.held_by(transit.to);
         let status = world.node_status(transit.to);
+        // A forged proposal carries the wrong value, so count the votes for a genuine value.
         let value = if transit.forged && struck.is_proposal(world) {
             held.genuine()?
         } else {
             held.leading(poll.quorum)?
         };
         let votes = held.votes_for(value)?;
+        // The struck message is a repeat if the recipient already held the sender's vote.
         let is_repeat =
             (votes.iter()).any(|&(at, voter)| voter == transit.from && at < transit.sent);
         let mut voters = votes.iter().map(|(_, voter)| *voter);
@@ -153,6 +159,7 @@ impl<'a> Count<'a> {
             // that vote.
             !poll.voters.contains(&transit.to) || held.has_voted()
         };
+        // Find the other struck messages that would have added a vote to this count.
         let is_in_count = |other: &Struck| {
             let vote = other.vote(world, poll.voting);
             other.transit.to == transit.to
@@ -162,12 +169,14 @@ impl<'a> Count<'a> {
                     poll.includes(vote) && (other.transit.forged || vote.digest == value)
                 })
         };
-        let all = (0..world.scenario().script.len()).filter_map(|index| Struck::by(world, index));
-        let all = Vec::from_iter(all);
+        let all_struck =
+            (0..world.scenario().script.len()).filter_map(|index| Struck::by(world, index));
+        let all_struck = Vec::from_iter(all_struck);
         let mut behind = laggards(&poll);
-        behind.retain(|node| all.iter().any(|other| other.transit.to == *node));
+        behind.retain(|node| all_struck.iter().any(|other| other.transit.to == *node));
         let senders = Vec::from_iter(
-            all.into_iter()
+            all_struck
+                .into_iter()
                 .filter(is_in_count)
                 .map(|other| other.transit.from),
         );
@@ -197,20 +206,20 @@ impl<'a> Count<'a> {
         let votes = self.held.votes_for(self.value)?;
         let earliest = self.struck.settled(began);
         let transit = self.struck.transit;
-        let mut complete = votes.get(self.poll.quorum.checked_sub(1)?).copied();
+        let mut completing_vote = votes.get(self.poll.quorum.checked_sub(1)?).copied();
         // Votes for a proposal are of no use to a node until it has that proposal.
         if self.struck.is_proposal(self.poll.world) {
             let proposal = votes.iter().find(|(_, voter)| *voter == transit.from);
-            match (proposal, complete) {
-                (Some(&late), Some((at, _))) if late.0 > at => complete = Some(late),
-                (None, _) if transit.forged || complete.is_some() => {
+            match (proposal, completing_vote) {
+                (Some(&late), Some((at, _))) if late.0 > at => completing_vote = Some(late),
+                (None, _) if transit.forged || completing_vote.is_some() => {
                     return self.unproposed(&votes, earliest);
                 }
                 _ => {}
             }
         }
-        match complete {
-            Some((at, last)) => self.reached(&votes, at.max(earliest), last),
+        match completing_vote {
+            Some((at, last_voter)) => self.reached(&votes, at.max(earliest), last_voter),
             None => self.missed(&votes, earliest),
         }
     }
@@ -260,18 +269,20 @@ impl<'a> Count<'a> {
     fn missed(&self, votes: &[(Time, NodeId)], earliest: Time) -> Option<AccountStep> {
         let mut missing = self.hindered.clone();
         missing.retain(|node| votes.iter().all(|(_, voter)| voter != node));
+        // The faults explain the miss only if the missing votes would have completed the quorum.
         let is_cause = missing.contains(&self.struck.transit.from)
             && votes.len() + missing.len() >= self.poll.quorum;
         let fields = (self.fields(votes.len()).filter(|_| is_cause)?).nodes("missing", &missing);
-        let ahead = Vec::from_iter(self.all_nodes().filter_map(|node| {
+        // Find the nodes that did reach a quorum, and when each did.
+        let with_quorum = Vec::from_iter(self.all_nodes().filter_map(|node| {
             let votes = self.poll.held_by(node).votes_for(self.value)?;
             Some((votes.get(self.poll.quorum - 1)?.0, node))
         }));
         let settled = votes.last()?.0.max(earliest);
-        let overtaken = ahead.iter().map(|(at, _)| settled.max(*at)).max();
+        let overtaken_at = with_quorum.iter().map(|(at, _)| settled.max(*at)).max();
         // The missing vote of this node may in turn keep another from its quorum.
         let has_other_victim = (self.behind.iter()).any(|node| *node != self.struck.transit.to);
-        let (at, sequel) = match (overtaken, self.held.stop) {
+        let (at, sequel) = match (overtaken_at, self.held.stop) {
             (Some(at), _) if has_other_victim => (at, LEFT_BEHIND),
             (Some(at), stop) if stop.is_none_or(|(end, _)| at < end) => {
                 (at, text!("It falls behind {others}."))
@@ -286,7 +297,7 @@ impl<'a> Count<'a> {
         };
         let fields = fields.nodes(
             "others",
-            &Vec::from_iter(ahead.iter().map(|(_, node)| *node)),
+            &Vec::from_iter(with_quorum.iter().map(|(_, node)| *node)),
         );
         let step = AccountStep::naming(at, say(SHORT, &fields));
         (at >= settled).then(|| followed_by(step, say(sequel, &fields)))

@@ -94,6 +94,8 @@ pub(super) async fn ending_account(
     let Some((mut at, mut outcome)) = outcome::conclusion(world, stories).await else {
         return inferred(so_far(world), Callouts::Any);
     };
+    // The outcome was decided before the reader's action, so move on to the end of that action's
+    // story.
     if added_at > Some(at) {
         let story = stories
             .iter()
@@ -101,10 +103,11 @@ pub(super) async fn ending_account(
         at = story.map_or(world.now(), Story::end);
         // An earlier violation says nothing about what the reader has done.
         if outcome.kind() == OutcomeKind::Violated
-            && let Some((later, own)) = outcome::deciding_event(scenario, added, stories).await
+            && let Some((later, later_outcome)) =
+                outcome::deciding_event(scenario, added, stories).await
         {
             at = at.max(later);
-            outcome = own;
+            outcome = later_outcome;
         }
     }
     let mut account = of_outcome(&outcome, world, at.min(scenario.until));
@@ -176,9 +179,12 @@ pub(super) async fn at(scenario: &Scenario, stories: &[Story], moment: Time) -> 
         let events = world.events() as usize;
         let newest = NarratedLog::new(narrator, Level::Summary, &|_| true).newest(events, 8);
         let newest = newest.last();
-        let fresh = fallback(narrator, Level::Summary, &|_| true, events, newest);
-        fresh.or(newest.cloned()).map(|line: Line| line.text)
+        let fallback_line = fallback(narrator, Level::Summary, &|_| true, events, newest);
+        fallback_line
+            .or(newest.cloned())
+            .map(|line: Line| line.text)
     };
+    // Take the first source that has a sentence. The latest event needs a complete recording.
     let sentence = violation
         .map(|violation| violation.line.text.clone())
         .or(beat);

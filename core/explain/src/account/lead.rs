@@ -79,52 +79,56 @@ pub(super) async fn lead_steps(
         is_chosen || story.is_attack || !story.actions.iter().all(is_idle)
     };
     let stories = &Vec::from_iter(stories.iter().filter(has_effect).cloned());
+    // Begin with the steps that are always included: faults, episodes and changes of leader.
     let mut chosen = causes::faults_so_far(world, stories, added, demo.is_none());
     let first_cause = chosen.iter().map(|step| step.at).min();
     let changes = outcome::changes_of_leader(world).await;
     let episodes = episodes(run, point);
     chosen.extend_from_slice(&episodes);
     chosen.extend(causes::successions(world, stories, &changes));
-    let most = MAX_STEPS.max(chosen.len() + MIN_REACTIONS);
+    let max_steps = MAX_STEPS.max(chosen.len() + MIN_REACTIONS);
+    // A demo fills the remaining room with its own passages.
     if let Some(demo) = demo {
-        let all = passages::candidates(demo.account.steps, world, stories, added).await;
-        choose(&mut chosen, all, point, most);
+        let candidates = passages::candidates(demo.account.steps, world, stories, added).await;
+        choose(&mut chosen, candidates, point, max_steps);
         return in_order(chosen);
     }
     pause().await;
-    let mut all = protocol::candidates(run, stories, first_cause.unwrap_or_default());
+    let mut candidates = protocol::candidates(run, stories, first_cause.unwrap_or_default());
     // Without requests, an inferred point is the result of the last story.
     let tells_results = world.scenario().clients() == 0 && *source != PointSource::Inferred;
-    all.extend(beats(world, stories, !changes.is_empty(), tells_results));
-    all.extend(stresses(world, first_cause.unwrap_or_default()));
-    all.retain(|(_, step)| episodes.iter().all(|told| told.at != step.at));
-    let events = Vec::from_iter(all.extract_if(.., |(rank, _)| *rank == Rank::Event));
-    let usual = Vec::from_iter(all.extract_if(.., |(rank, _)| *rank >= Rank::Phase));
-    choose(&mut chosen, all, point, most);
+    candidates.extend(beats(world, stories, !changes.is_empty(), tells_results));
+    candidates.extend(stresses(world, first_cause.unwrap_or_default()));
+    candidates.retain(|(_, step)| episodes.iter().all(|candidate| candidate.at != step.at));
+    // Set the weaker candidates aside, so that the reactions to faults are chosen first.
+    let events = Vec::from_iter(candidates.extract_if(.., |(rank, _)| *rank == Rank::Event));
+    let usual = Vec::from_iter(candidates.extract_if(.., |(rank, _)| *rank >= Rank::Phase));
+    choose(&mut chosen, candidates, point, max_steps);
+    // Fill the remaining room with the protocol's usual steps.
     let has_phases = !registry::system(world.scenario().spec.name)
         .phases()
         .is_empty();
     match first_cause {
         Some(since) => fill(&mut chosen, usual, protocol::latest(run, since), point),
         None => {
-            let phases = usual
+            let phase_count = usual
                 .iter()
                 .filter(|(rank, _)| *rank == Rank::Phase)
                 .count();
             // A lesser step must not stand between the phases of a whole request or job.
-            let lowest = if phases >= MIN_STEPS {
+            let lowest_rank = if phase_count >= MIN_STEPS {
                 Rank::Phase
             } else {
                 Rank::Rule
             };
-            let told = usual.into_iter().filter(|(rank, _)| *rank <= lowest);
-            choose(&mut chosen, told.collect(), point, most);
+            let candidate = usual.into_iter().filter(|(rank, _)| *rank <= lowest_rank);
+            choose(&mut chosen, candidate.collect(), point, max_steps);
         }
     }
     // Single events tell a story only where nothing else goes on.
     let is_simple = first_cause.is_none() && world.scenario().clients() <= 1 && !has_phases;
-    let most = if is_simple { most } else { MIN_STEPS - 1 };
-    choose(&mut chosen, events, point, most);
+    let max_steps = if is_simple { max_steps } else { MIN_STEPS - 1 };
+    choose(&mut chosen, events, point, max_steps);
     in_order(chosen)
 }
 
@@ -161,13 +165,16 @@ fn fill(
     };
     let first = first.filter(|first| !is_stale(first));
     choose(chosen, Vec::from_iter(first), point, MIN_STEPS);
-    let told = chosen.iter().filter(|step| !step.is_cause);
-    let last = told.clone().map(|step| step.at).max();
+    let non_causes = chosen.iter().filter(|step| !step.is_cause);
+    let last_chosen_at = non_causes.clone().map(|step| step.at).max();
     // A single late step would seem to continue the first.
-    let most = (chosen.len() - told.count() + MIN_STEPS - 1).clamp(MIN_STEPS, MAX_STEPS - 1);
-    let later = latest.into_iter().filter(|step| Some(step.at) > last);
+    let max_steps =
+        (chosen.len() - non_causes.count() + MIN_STEPS - 1).clamp(MIN_STEPS, MAX_STEPS - 1);
+    let later = latest
+        .into_iter()
+        .filter(|step| Some(step.at) > last_chosen_at);
     for step in later {
-        choose(chosen, vec![(Rank::Brief, step)], point, most);
+        choose(chosen, vec![(Rank::Brief, step)], point, max_steps);
     }
     if !has_phases {
         choose(chosen, rules, point, MIN_STEPS);
@@ -176,6 +183,7 @@ fn fill(
 
 /// Sorts steps by time. Within one instant, the causes come first.
 fn in_order(steps: Vec<AccountStep>) -> Vec<AccountStep> {
+    // The key's lowest bit breaks ties in time.
     sorted_by_key(steps, |step| 2 * step.at.0 + u64::from(!step.is_cause))
 }
 
@@ -203,17 +211,18 @@ fn beats(
     has_changes: bool,
     tells_results: bool,
 ) -> Vec<Candidate> {
-    let mut all = Vec::new();
-    let mut seen = Vec::new();
-    let mut faults = 0;
+    let mut candidates = Vec::new();
+    let mut seen_roles = Vec::new();
+    let mut fault_count = 0;
     let delay = world.scenario().latency.sampled_mean();
     for story in stories {
-        faults += usize::from(story.has(BeatRole::Fault));
+        fault_count += usize::from(story.has(BeatRole::Fault));
+        // Skip the first beat, which is the cause.
         for beat in story.beats.iter().skip(1) {
-            let is_told = match beat.about {
+            let is_included = match beat.about {
                 About::WholeRun => false,
                 // After a second fault, a cost may be due to the earlier fault.
-                About::Cost => faults == 1,
+                About::Cost => fault_count == 1,
                 About::Leader(_) => !has_changes,
                 // A successful request says nothing about a traitor, who may act later.
                 About::Work => !story.is_attack && (beat.part != BeatRole::Result || tells_results),
@@ -223,24 +232,28 @@ fn beats(
                 }
                 About::Event => true,
             };
-            if is_told && beat.during.start <= world.now() {
-                let rank = match (beat.part, seen.contains(&beat.part)) {
+            if is_included && beat.during.start <= world.now() {
+                // The first beat of each role ranks above the later ones, and only the first wait
+                // is kept.
+                let rank = match (beat.part, seen_roles.contains(&beat.part)) {
                     (BeatRole::Wait, true) => continue,
                     (BeatRole::Wait, false) => Rank::Wait,
                     (BeatRole::Result, _) | (_, true) => Rank::Beat,
                     (_, false) => Rank::Reaction,
                 };
-                seen.push(beat.part);
+                seen_roles.push(beat.part);
                 let mut step = of_beat(beat, world);
-                let is_last = |last: &Story| last.start() <= story.start();
-                if beat.part == BeatRole::NoRecovery && !stories.last().is_some_and(is_last) {
+                // A later story may still bring the recovery, so only the last story keeps this
+                // title.
+                let is_not_later = |last: &Story| last.start() <= story.start();
+                if beat.part == BeatRole::NoRecovery && !stories.last().is_some_and(is_not_later) {
                     step.title = None;
                 }
-                all.push((rank, step));
+                candidates.push((rank, step));
             }
         }
     }
-    all
+    candidates
 }
 
 /// Returns the first action of each kind, from `since` on, that strains the system without being a
@@ -249,8 +262,8 @@ fn beats(
 /// Simultaneous actions of one kind, such as the drifts of all clocks, are skipped, because the
 /// chosen action would seem to stand out.
 fn stresses(world: &dyn World, since: Time) -> Vec<Candidate> {
-    let mut all = Vec::new();
-    let mut seen = Vec::new();
+    let mut candidates = Vec::new();
+    let mut seen_names = Vec::new();
     let begun = faults(world);
     for fault in begun
         .iter()
@@ -258,34 +271,37 @@ fn stresses(world: &dyn World, since: Time) -> Vec<Candidate> {
     {
         let name = fault.action.fault.name;
         let at = fault.action.at;
-        let alike = begun
+        let simultaneous = begun
             .iter()
             .filter(|other| (other.action.fault.name, other.action.at) == (name, at));
-        if fault.action.kind() == ActionKind::Stress && !seen.contains(&name) && alike.count() == 1
+        if fault.action.kind() == ActionKind::Stress
+            && !seen_names.contains(&name)
+            && simultaneous.count() == 1
         {
-            seen.push(name);
-            all.push((Rank::Stress, causes::of_action(world, &fault.action)));
+            seen_names.push(name);
+            candidates.push((Rank::Stress, causes::of_action(world, &fault.action)));
         }
     }
-    all
+    candidates
 }
 
 /// Adds the best-ranked candidates before the point to `chosen`, until `chosen` has `most` steps.
 fn choose(
     chosen: &mut Vec<AccountStep>,
-    mut all: Vec<Candidate>,
+    mut candidates: Vec<Candidate>,
     point: &AccountStep,
     most: usize,
 ) {
+    // Drop the candidates that come too late, or that the point would repeat.
     let is_in_time = |at: Time, rank: Rank| at < point.at || at == point.at && rank == Rank::Stress;
-    all.retain(|(rank, step)| {
+    candidates.retain(|(rank, step)| {
         is_in_time(step.at, *rank) && !point.sentence.starts_with(&step.sentence)
     });
-    let all = sorted_by_key(all, |(rank, _)| *rank as u64);
-    for rivals in all.chunk_by(|one, other| one.0 == other.0) {
+    let candidates = sorted_by_key(candidates, |(rank, _)| *rank as u64);
+    for rivals in candidates.chunk_by(|one, other| one.0 == other.0) {
         let rank = rivals[0].0;
         // Each instant gets one step, unless two declared captions or two beats follow each other.
-        let earlier = if rank == Rank::Brief {
+        let rival_count = if rank == Rank::Brief {
             chosen.len()
         } else {
             usize::MAX
@@ -295,23 +311,27 @@ fn choose(
             Rank::Reaction | Rank::Wait | Rank::Beat | Rank::Stress
         );
         let is_new = |step: &AccountStep, chosen: &[AccountStep]| {
-            let mut rivals = chosen.iter().take(earlier).filter(|other| !other.is_cause);
+            let mut rivals = chosen
+                .iter()
+                .take(rival_count)
+                .filter(|other| !other.is_cause);
             chosen.iter().all(|other| other.sentence != step.sentence)
                 && (is_beat || rivals.all(|other| other.at != step.at))
         };
-        let fresh = rivals.iter().map(|(_, step)| step);
-        let fresh = Vec::from_iter(fresh.filter(|step| is_new(step, chosen)));
+        let new_steps = rivals.iter().map(|(_, step)| step);
+        let new_steps = Vec::from_iter(new_steps.filter(|step| is_new(step, chosen)));
+        // Limit the number of steps of this rank, and spread them evenly over its candidates.
         let room = most.saturating_sub(chosen.len());
         let (count, room) = match rank {
-            Rank::Deviation => (fresh.len(), room.min(MAX_DEVIATIONS)),
-            Rank::Unusual => (fresh.len(), room.min(MAX_UNUSUAL)),
+            Rank::Deviation => (new_steps.len(), room.min(MAX_DEVIATIONS)),
+            Rank::Unusual => (new_steps.len(), room.min(MAX_UNUSUAL)),
             // The point shows the end of the last phase, so that phase is dropped first.
-            Rank::Phase if fresh.len() > room => (fresh.len() - 1, room),
-            _ => (fresh.len(), room),
+            Rank::Phase if new_steps.len() > room => (new_steps.len() - 1, room),
+            _ => (new_steps.len(), room),
         };
         for index in spread(count, room) {
-            if is_new(fresh[index], chosen) {
-                chosen.push(fresh[index].clone());
+            if is_new(new_steps[index], chosen) {
+                chosen.push(new_steps[index].clone());
             }
         }
     }

@@ -57,6 +57,8 @@ fn key_beats<'a>(story: &'a Story, is_new: bool, world: &dyn World) -> Vec<&'a B
     let is_repair = story.has(story::BeatRole::Return);
     let membership = &world.scenario().membership;
     let mut chosen = Vec::from_iter(story.beats.first());
+    // Add the first key beat of each role. A recovery is a key beat only if it involves a node
+    // other than a client.
     for beat in story.beats.iter().filter(|_| is_new) {
         let is_key = match beat.part {
             story::BeatRole::Wait | story::BeatRole::Detection => !is_repair,
@@ -85,13 +87,15 @@ fn resumes(story: &Story, beat: &Beat) -> bool {
 /// only a fault has brought about.
 fn beginnings(world: &dyn World, stories: &[Story]) -> Vec<Time> {
     let jobs = || world.event_log().requests.iter().flatten();
-    let later = stories.iter().filter_map(|story| {
+    // If no job was open when a story began, the next job starts the passages again.
+    let restarts = stories.iter().filter_map(|story| {
         let is_idle = !jobs().any(|job| job.is_open_at(story.start()));
-        let next = jobs().map(|job| job.at).filter(|at| *at >= story.start());
-        next.min()
+        let later_job_times = jobs().map(|job| job.at).filter(|at| *at >= story.start());
+        later_job_times
+            .min()
             .filter(|_| is_idle && world.scenario().spec.words.jobs)
     });
-    Vec::from_iter(std::iter::once(Time::ZERO).chain(later))
+    Vec::from_iter(std::iter::once(Time::ZERO).chain(restarts))
 }
 
 impl Passages {
@@ -107,7 +111,7 @@ impl Passages {
         // Only health checks may follow the last request, so that time passes quickly.
         let requests = log.requests.iter().flatten();
         let ends = requests.map(|request| request.end().unwrap_or(Time::NEVER));
-        let mut all = Self {
+        let mut passages = Self {
             parts: Vec::new(),
             speed: declared
                 .iter()
@@ -121,22 +125,28 @@ impl Passages {
             .last()
             .filter(|story| story.ending == Some(StoryEnding::Blocked));
         let until = blocked.map_or(Time::NEVER, Story::start);
+        // From each beginning, place every step at its event, provided that the step's sentence
+        // holds there.
         for start in beginnings(world, stories) {
             let events = &log.events[log.events.partition_point(|event| event.at < start)..];
             for step in declared {
-                let first = step.event(events, world).filter(|event| {
+                let step_event = step.event(events, world).filter(|event| {
                     event.at <= until && step.sentence(world, event, world.now()).is_some()
                 });
-                if let Some(event) = first.cloned() {
-                    all.insert(event.at, Told::Passage(Passage { step, event }));
+                if let Some(event) = step_event.cloned() {
+                    passages.insert(event.at, Told::Passage(Passage { step, event }));
                 }
             }
         }
-        all.join(world, stories, added);
-        if all.parts.last().is_some_and(|last| last.from >= all.done) {
-            all.done = Time::NEVER;
+        passages.join(world, stories, added);
+        if passages
+            .parts
+            .last()
+            .is_some_and(|last| last.from >= passages.done)
+        {
+            passages.done = Time::NEVER;
         }
-        all
+        passages
     }
 
     /// Adds a part, replacing any part that begins at the same instant.
@@ -152,32 +162,34 @@ impl Passages {
         let newest = stories
             .iter()
             .rposition(|story| added.is_some_and(|index| story.actions.contains(&index)));
-        let mut gaps = Vec::new();
+        let mut to_resume = Vec::new();
         let scripted = stories.iter().enumerate();
         for (index, story) in scripted.filter(|(_, story)| !story.actions.is_empty()) {
             for beat in key_beats(story, newest == Some(index), world) {
                 if resumes(story, beat) {
-                    gaps.extend(self.passage_at(beat.during.end).zip(Some(beat.during.end)));
+                    to_resume.extend(self.passage_at(beat.during.end).zip(Some(beat.during.end)));
                 }
                 // A passage that begins with the beat follows it.
-                let hidden = self
+                let same_instant = self
                     .parts
                     .iter()
                     .find(|part| part.from == beat.during.start);
-                if let Some(Told::Passage(passage)) = hidden.map(|part| &part.told) {
+                if let Some(Told::Passage(passage)) = same_instant.map(|part| &part.told) {
                     let following = Told::Passage(passage.clone());
                     self.insert(Time(beat.during.start.0 + 1), following);
                 }
                 self.insert(beat.during.start, Told::Beat(beat.clone()));
             }
         }
-        for (passage, from) in gaps {
+        // Resume each interrupted passage, if there is time to read it before the next part.
+        // Milliseconds of playback times `speed` give simulated microseconds.
+        for (passage, from) in to_resume {
             let place = self.parts.partition_point(|part| part.from < from);
-            let to = self.parts.get(place).map_or(self.done, |next| next.from);
+            let next_start = self.parts.get(place).map_or(self.done, |next| next.from);
             let is_interrupted = self.parts[..place]
                 .last()
                 .is_some_and(|part| matches!(part.told, Told::Beat(_)));
-            if is_interrupted && to.since(from).0 as f64 >= MIN_MS * f64::from(self.speed) {
+            if is_interrupted && next_start.since(from).0 as f64 >= MIN_MS * f64::from(self.speed) {
                 self.insert(from, Told::Passage(passage));
             }
         }
@@ -202,14 +214,14 @@ pub(super) async fn candidates(
     added: Option<usize>,
 ) -> Vec<Candidate> {
     let parts = Passages::of(declared, world, stories, added).parts;
-    let mut all = Vec::new();
+    let mut steps = Vec::new();
     for (index, part) in parts.iter().enumerate() {
         let Passage { step, event } = match &part.told {
             Told::Passage(passage) => passage,
             Told::Beat(beat) => {
                 let is_cause =
                     matches!(beat.part, story::BeatRole::Fault | story::BeatRole::Return);
-                all.extend((!is_cause).then(|| (Rank::Reaction, of_beat(beat, world))));
+                steps.extend((!is_cause).then(|| (Rank::Reaction, of_beat(beat, world))));
                 continue;
             }
         };
@@ -219,15 +231,16 @@ pub(super) async fn candidates(
             let past = Recording::until(world.scenario(), part.from).await.world;
             sentence = step.sentence(&*past, event, part.from);
         }
-        let Some(mut told) = sentence.map(|sentence| AccountStep::new(part.from, sentence)) else {
+        let Some(mut account_step) = sentence.map(|sentence| AccountStep::new(part.from, sentence))
+        else {
             continue;
         };
-        let next = parts.get(index + 1).map_or(world.now(), |next| next.from);
-        told.speed = step.speed();
-        told.clearest = (part.from == Time::ZERO).then(|| under_way(next, world));
-        all.push((Rank::Beat, told));
+        let next_start = parts.get(index + 1).map_or(world.now(), |next| next.from);
+        account_step.speed = step.speed();
+        account_step.clearest = (part.from == Time::ZERO).then(|| under_way(next_start, world));
+        steps.push((Rank::Beat, account_step));
     }
-    all
+    steps
 }
 
 /// Returns the instant that best shows a demo's first passage, which follows a request until the
@@ -238,8 +251,8 @@ pub(super) async fn candidates(
 fn under_way(over: Time, world: &dyn World) -> Time {
     let middle = Time(over.0 / 2);
     let mut arrows = world.event_log().events.iter().filter_map(MessageArrow::of);
-    let last = arrows.rfind(|arrow| arrow.transit.sent < middle);
-    match last {
+    let last_sent = arrows.rfind(|arrow| arrow.transit.sent < middle);
+    match last_sent {
         Some(arrow) if arrow.ended <= middle => Time(arrow.transit.sent.0.midpoint(arrow.ended.0)),
         _ => middle,
     }

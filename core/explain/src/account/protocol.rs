@@ -56,12 +56,12 @@ pub(super) fn candidates(run: &Recording, stories: &[Story], since: Time) -> Vec
     let reactions =
         beats.filter(|beat| matches!(beat.part, BeatRole::Detection | BeatRole::Recovery));
     events.retain(|(rank, step)| {
-        let is_told = reactions.clone().any(|beat| {
-            let is_its_first = step.nodes.iter().any(|node| beat.nodes.contains(node))
+        let is_covered = reactions.clone().any(|beat| {
+            let starts_beat = step.nodes.iter().any(|node| beat.nodes.contains(node))
                 && (step.at..step.at + delay).contains(&beat.during.start);
-            is_its_first || beat.during.contains(&step.at)
+            starts_beat || beat.during.contains(&step.at)
         });
-        step.at >= since && (!is_told || *rank == Rank::Deviation)
+        step.at >= since && (!is_covered || *rank == Rank::Deviation)
     });
     [phases(run, since), events].concat()
 }
@@ -86,8 +86,9 @@ pub(super) fn latest(run: &Recording, since: Time) -> Vec<AccountStep> {
         return steps;
     }
     let events = run.narrator().events().iter().rev();
-    let all = briefs(run, events.filter(|event| (since..now).contains(&event.at))).into_iter();
-    let declared = all.filter(|(rank, _)| *rank <= Rank::Brief);
+    let captioned =
+        briefs(run, events.filter(|event| (since..now).contains(&event.at))).into_iter();
+    let declared = captioned.filter(|(rank, _)| *rank <= Rank::Brief);
     declared.map(|(_, step)| step).take(MAX_LATEST).collect()
 }
 
@@ -110,8 +111,9 @@ fn of_stretch(run: &Recording, stretch: &Stretch) -> (Topic, AccountStep) {
         .and_then(|sent| log.event(sent.cause));
     let request = request
         .filter(|event| is_request(stretch) && matches!(event.kind, EventKind::Requested { .. }));
-    let named = request.and_then(|event| narrator.narrate(event, Level::Summary));
-    let sentence = named.map_or(sentence, |line| line.text);
+    let request_line = request.and_then(|event| narrator.narrate(event, Level::Summary));
+    let sentence = request_line.map_or(sentence, |line| line.text);
+    // Attach the messages that are sent during the stretch.
     let kinds = stretch.brief.kinds(scenario.spec);
     let during = events[event_index(events, stretch.event)..].iter();
     let during = during.take_while(|event| event.at < stretch.to);
@@ -138,10 +140,10 @@ struct Pass {
 impl Pass {
     fn of(stretch: &Stretch, topic: Topic) -> Option<Self> {
         let (_, template, _) = topic;
-        let names = ["{round", "{value", "{first"]
+        let names_round_or_value = ["{round", "{value", "{first"]
             .iter()
             .any(|field| template.contains(field));
-        names.then_some(Self {
+        names_round_or_value.then_some(Self {
             phase: stretch.phase,
             round: stretch.label.view,
             slot: stretch.label.sequence,
@@ -160,10 +162,10 @@ impl Pass {
 /// usual.
 fn phases(run: &Recording, since: Time) -> Vec<Candidate> {
     let briefs = registry::system(run.world.scenario().spec.name).briefs();
-    let mut told: Vec<(Topic, Option<Pass>, Candidate)> = Vec::new();
+    let mut accepted: Vec<(Topic, Option<Pass>, Candidate)> = Vec::new();
     let phases = run.phases();
     let mut has_rival = false;
-    let mut attacked = None;
+    let mut attacked_slot = None;
     let has_faults = story::is_possible(run.world.scenario());
     let stretches = phases
         .stretches
@@ -172,25 +174,31 @@ fn phases(run: &Recording, since: Time) -> Vec<Candidate> {
     for stretch in stretches.take(MAX_STRETCHES) {
         let (topic, step) = of_stretch(run, stretch);
         let pass = Pass::of(stretch, topic);
-        let mut passes = told
+        let mut passes = accepted
             .iter()
             .filter_map(|(topic, pass, (_, step))| Some((*topic, (*pass)?, step)));
         // Later steps may speak of a second proposal for the first slot, so that is told too.
         let proposal = passes.clone().find(|(_, first, _)| first.slot > 0);
         let is_rival = proposal
             .zip(pass)
-            .is_some_and(|((kind, first, said), own)| {
-                (kind, first.slot) == (topic, own.slot)
-                    && own.round > first.round
-                    && said.sentence != step.sentence
+            .is_some_and(|((kind, first, proposal_step), current)| {
+                (kind, first.slot) == (topic, current.slot)
+                    && current.round > first.round
+                    && proposal_step.sentence != step.sentence
             });
-        let is_jump = pass.is_some_and(|own| passes.any(|(_, other, _)| other.jumps_to(own)));
+        let is_jump =
+            pass.is_some_and(|current| passes.any(|(_, other, _)| other.jumps_to(current)));
+        // The match is on whether the caption is one that the system declares. Any other caption
+        // describes a deviation.
         let rank = match briefs.iter().any(|brief| brief.caption == topic.1) {
             _ if is_rival && !std::mem::replace(&mut has_rival, true) => Rank::Deviation,
-            _ if told.iter().any(|(other, ..)| *other == topic) => continue,
+            _ if accepted.iter().any(|(other, ..)| *other == topic) => continue,
             true if is_jump => continue,
             // Other slots only repeat an attack, or show its traitors alone.
-            false if *attacked.get_or_insert(stretch.label.sequence) != stretch.label.sequence => {
+            false
+                if *attacked_slot.get_or_insert(stretch.label.sequence)
+                    != stretch.label.sequence =>
+            {
                 continue;
             }
             false => Rank::Deviation,
@@ -198,17 +206,20 @@ fn phases(run: &Recording, since: Time) -> Vec<Candidate> {
             true if is_request(stretch) && has_faults => Rank::Event,
             true => Rank::Phase,
         };
-        told.push((topic, pass, (rank, step)));
+        accepted.push((topic, pass, (rank, step)));
     }
-    told.into_iter().map(|(.., candidate)| candidate).collect()
+    accepted
+        .into_iter()
+        .map(|(.., candidate)| candidate)
+        .collect()
 }
 
 /// Returns the caption of the first of `events` for each topic that no phase and no cause covers.
 fn briefs<'a>(run: &Recording, events: impl Iterator<Item = &'a Event>) -> Vec<Candidate> {
     let narrator = run.narrator();
     let scenario = run.world.scenario();
-    let mut all = Vec::new();
-    let mut seen = Vec::new();
+    let mut candidates = Vec::new();
+    let mut seen_topics = Vec::new();
     let mut begins_phase = false;
     let traitors = Traitors::of(narrator.scenario);
     for event in events {
@@ -216,11 +227,11 @@ fn briefs<'a>(run: &Recording, events: impl Iterator<Item = &'a Event>) -> Vec<C
             .topic_with(event, &Observer, &|| {
                 traitors.includes(event.node, event.at)
             })
-            .filter(|topic| !seen.contains(topic))
+            .filter(|topic| !seen_topics.contains(topic))
         else {
             continue;
         };
-        seen.push(topic);
+        seen_topics.push(topic);
         let is_message = matches!(event.kind, EventKind::Sent { .. });
         // A phase of work is represented by the first caption at or after the rule that begins the
         // phase.
@@ -245,18 +256,18 @@ fn briefs<'a>(run: &Recording, events: impl Iterator<Item = &'a Event>) -> Vec<C
             None if matches!(topic.0, Brief::RULE | Brief::STAGE) => Rank::Rule,
             None => Rank::Event,
         };
-        all.extend(brief(narrator, event).map(|step| (rank, step)));
+        candidates.extend(brief(narrator, event).map(|step| (rank, step)));
     }
-    all
+    candidates
 }
 
 /// Returns a step for an event and for the events with the same topic at the same instant.
 fn brief(narrator: Narrator<'_>, event: &Event) -> Option<AccountStep> {
     let events = narrator.events();
     let topic = narrator.topic(event, &Observer);
-    let moment = events[events.partition_point(|other| other.at < event.at)..].iter();
-    let moment = moment.take_while(|other| other.at == event.at);
-    let mut similar = moment.filter(|other| narrator.topic(other, &Observer) == topic);
+    let same_instant = events[events.partition_point(|other| other.at < event.at)..].iter();
+    let same_instant = same_instant.take_while(|other| other.at == event.at);
+    let mut similar = same_instant.filter(|other| narrator.topic(other, &Observer) == topic);
     // A lie is what one traitor sends at once.
     let first = if topic == Some(LIE) {
         event
@@ -264,12 +275,12 @@ fn brief(narrator: Narrator<'_>, event: &Event) -> Option<AccountStep> {
         similar.clone().next()?
     };
     let (_, line) = narrator.brief(first.id, &Observer)?;
-    let told = similar
+    let covered = similar
         .by_ref()
         .filter(|other| topic != Some(LIE) || other.node == event.node);
     Some(about_events(
         AccountStep::new(event.at, line.text),
-        told,
+        covered,
         narrator.scenario,
     ))
 }
@@ -279,6 +290,7 @@ type Feature = (u8, &'static str);
 
 /// Returns an event's feature, unless the feature is already in `seen`.
 fn new_feature(event: &Event, world: &dyn World, seen: &[Feature]) -> Option<Feature> {
+    // The class number keeps a rule, a loss and a message of the same name apart.
     let feature = match event.kind {
         EventKind::RuleApplied(rule, _) => (0, rule.name),
         EventKind::Dropped(_, reason) => (1, reason.name()),
@@ -317,15 +329,15 @@ fn unusual_events(run: &Recording, stories: &[Story]) -> Vec<Candidate> {
         let mut all = registry::system(scenario.spec.name).briefs().iter();
         all.any(|brief| (brief.class, brief.name) == (Brief::RULE, rule))
     };
-    let mut seen = usual_features(scenario);
+    let mut known_features = usual_features(scenario);
     let mut all = Vec::new();
     let traitors = Traitors::of(scenario);
     for event in narrator.events() {
-        let own = new_feature(event, world, &seen);
-        let Some(own) = own.filter(|_| !is_pretence(event, &traitors)) else {
+        let feature = new_feature(event, world, &known_features);
+        let Some(feature) = feature.filter(|_| !is_pretence(event, &traitors)) else {
             continue;
         };
-        seen.push(own);
+        known_features.push(feature);
         let step = match event.kind {
             EventKind::Sent { .. } if narrator.topic(event, &Observer) == Some(LIE) => {
                 let step = brief(narrator, event).filter(|_| narrator.template(LIE).is_none());

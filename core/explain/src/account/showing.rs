@@ -15,6 +15,7 @@ const MAX_MESSAGES: usize = 200;
 
 /// Completes the steps before the point. A passage lasts until the next step.
 pub(super) fn complete_lead(account: &mut Account, world: &dyn World) {
+    // Go backwards, so that the start of the following step is known.
     let mut next = account.point.at;
     for step in account.lead.iter_mut().rev() {
         if step.speed.is_some() {
@@ -64,10 +65,11 @@ pub(super) fn about_events<'a>(
     scenario: &Scenario,
 ) -> AccountStep {
     for event in events {
-        let own = AccountStep::about(event, scenario, String::new());
-        add(&mut step, own.nodes);
+        let event_step = AccountStep::about(event, scenario, String::new());
+        add(&mut step, event_step.nodes);
         add(&mut step, recipients(event, scenario));
-        step.messages.extend(own.messages);
+        step.messages.extend(event_step.messages);
+        // A step without nodes and messages is about the whole system.
         if step.messages.len() > MAX_MESSAGES {
             (step.nodes, step.messages) = Default::default();
             break;
@@ -104,6 +106,7 @@ fn add_recipients(step: &mut AccountStep, events: &[Event], scenario: &Scenario)
         }
         _ => None,
     }));
+    // A step with one node and one message is extended to all copies of that message.
     if let ([_], [(first, _)]) = (&step.nodes[..], &sent[..]) {
         let sending = |event: &Event| match event.kind {
             EventKind::Sent { kind, label, .. } => Some((event.at, event.node, kind, label)),
@@ -116,11 +119,14 @@ fn add_recipients(step: &mut AccountStep, events: &[Event], scenario: &Scenario)
         (step.nodes, step.messages) = (all.nodes, all.messages);
         return;
     }
-    let named = step.nodes.clone();
+    // Otherwise, add all recipients of each message, unless the step already names a node that only
+    // receives it.
+    let original_nodes = step.nodes.clone();
     for (event, kind) in &sent {
         let only_receives = |node: &NodeId| {
             let mut all = sent.iter();
-            named.contains(node) && all.all(|(other, own)| (other.node, own) != (*node, kind))
+            original_nodes.contains(node)
+                && all.all(|(other, other_kind)| (other.node, other_kind) != (*node, kind))
         };
         let all = recipients(event, scenario);
         if !all.iter().any(only_receives) {
@@ -133,19 +139,20 @@ fn add_recipients(step: &mut AccountStep, events: &[Event], scenario: &Scenario)
 /// sent, so a step that sends messages is shown when the first to arrive is halfway.
 fn clearest(step: &AccountStep, world: &dyn World) -> Time {
     let events = &world.event_log().events;
-    let since = &events[events.partition_point(|event| event.at < step.at)..];
+    let later_events = &events[events.partition_point(|event| event.at < step.at)..];
     let mut sent = Vec::new();
+    // Assume the mean delay, in case the log ends before any of the messages arrives.
     let mut arrival = step.at + world.scenario().latency.sampled_mean();
-    for event in since {
+    for event in later_events {
         match event.kind {
             _ if event.at > step.at && sent.is_empty() => break,
             EventKind::Sent { message, .. } if event.at == step.at => {
-                let is_told = if step.messages.is_empty() {
+                let belongs_to_step = if step.messages.is_empty() {
                     step.nodes.is_empty() || step.nodes.contains(&event.node)
                 } else {
                     step.messages.contains(&message)
                 };
-                sent.extend(is_told.then_some(message));
+                sent.extend(belongs_to_step.then_some(message));
             }
             EventKind::Delivered(transit) | EventKind::Dropped(transit, _)
                 if event.at > step.at && sent.contains(&transit.message) =>

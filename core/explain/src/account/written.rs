@@ -41,6 +41,7 @@ pub async fn written(scenario: &Scenario) -> Option<Account> {
         None => of_system(scenario).await,
         counted => counted,
     };
+    // A preset's point replaces the point of the proved account, whose earlier steps are kept.
     let Some((point, callouts)) = of_preset(scenario).await else {
         return proved;
     };
@@ -74,29 +75,38 @@ async fn of_preset(scenario: &Scenario) -> Option<(AccountStep, Callouts)> {
 /// Returns the first declared account of the demo or system whose claims hold for this run.
 async fn of_system(scenario: &Scenario) -> Option<Account> {
     let demo = demo::find_demo(scenario);
-    let (all, max_events) = match demo {
+    let (declared, max_events) = match demo {
         Some(demo) => (std::slice::from_ref(&demo.account), LONGEST_RUN),
         None => (registry::system(scenario.spec.name).accounts(), MAX_EVENTS),
     };
-    let alone = all.iter().filter(|written| !written.endings.is_empty());
-    alone.clone().next()?;
+    let single_run_accounts = declared
+        .iter()
+        .filter(|written| !written.endings.is_empty());
+    // Give up if no account is about a single run.
+    single_run_accounts.clone().next()?;
     // A premise reads only the scenario, so checking it first may avoid simulating the run.
     let start = open(scenario);
     let may_fit = |written: &&WrittenAccount| (written.premise)(&*start);
-    alone.clone().find(may_fit)?;
+    single_run_accounts.clone().find(may_fit)?;
     let mut world = whole_run(scenario, max_events).await?;
-    let prove = |world: &dyn World| alone.clone().find_map(|written| written.prove(world));
+    let prove = |world: &dyn World| {
+        single_run_accounts
+            .clone()
+            .find_map(|written| written.prove(world))
+    };
     let mut account = prove(&*world);
+    // A demo ends at its first violation, so prove the account again for the run up to that
+    // instant.
     if let Some(at) = demo.and_then(|_| first_violation(&*world)) {
         world = Recording::until(scenario, at).await.world;
-        let mut earlier = prove(&*world)?;
+        let mut at_violation = prove(&*world)?;
         // If the rest of the run makes the sentence outdated, it is given with the time of the
         // violation, as the verdict is.
-        if account.is_none_or(|whole| whole.point.sentence != earlier.point.sentence) {
-            earlier.concludes = false;
-            return Some(earlier);
+        if account.is_none_or(|at_end| at_end.point.sentence != at_violation.point.sentence) {
+            at_violation.concludes = false;
+            return Some(at_violation);
         }
-        account = Some(earlier);
+        account = Some(at_violation);
     }
     let mut account = account?;
     if demo.is_some() {
@@ -111,10 +121,10 @@ async fn of_system(scenario: &Scenario) -> Option<Account> {
 /// counts the cost up to the end of the run.
 fn first_violation(world: &dyn World) -> Option<Time> {
     let script = &world.scenario().script;
-    let last = script.iter().max_by_key(|action| action.at);
-    let first = FirstViolation::leading(world)?.witness.at;
-    let is_pending = |action: &FaultInjection| action.at > first || action.is_failure();
-    (!last.is_some_and(is_pending)).then_some(first)
+    let last_action = script.iter().max_by_key(|action| action.at);
+    let violated_at = FirstViolation::leading(world)?.witness.at;
+    let is_pending = |action: &FaultInjection| action.at > violated_at || action.is_failure();
+    (!last_action.is_some_and(is_pending)).then_some(violated_at)
 }
 
 /// Returns the time from which a run has no events, or only repeats earlier ones. That time may be
@@ -128,8 +138,9 @@ fn last_news(world: &dyn World) -> Time {
 /// Returns the first declared account that fits two runs in either order, together with the
 /// recorded runs.
 pub(super) async fn of_twins(runs: [&Scenario; 2]) -> Option<(Twins, [Box<dyn World>; 2])> {
-    let all = registry::system(runs[0].spec.name).accounts().iter();
-    let mut proofs = all.filter_map(|written| Some(written.twins?.1));
+    let declared = registry::system(runs[0].spec.name).accounts().iter();
+    let mut proofs = declared.filter_map(|written| Some(written.twins?.1));
+    // Simulate the runs only if there is an account of twins, and both runs are of the same system.
     (proofs.clone().next()).filter(|_| runs[0].spec == runs[1].spec)?;
     let first = whole_run(runs[0], MAX_EVENTS).await?;
     let second = whole_run(runs[1], MAX_EVENTS).await?;
@@ -154,9 +165,11 @@ pub(super) fn until(
         return (steps, Some(account));
     };
     let is_of_notes = account.source == PointSource::Notes;
+    // A point about one instant says nothing about a later moment.
     if moment > account.point.at && !account.concludes && !is_of_notes {
         return (Vec::new(), None);
     }
+    // An account that is cut short no longer concludes the run.
     if moment < account.point.at {
         (account.concludes, account.callouts) = (false, Callouts::Any);
     }

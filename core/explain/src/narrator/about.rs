@@ -65,10 +65,10 @@ impl Narrator<'_> {
         ends: &[NodeId],
     ) -> Fields<'b> {
         let membership = &self.scenario.membership;
-        let requester = ends
+        let requesting_client = ends
             .iter()
             .find(|node| membership.role(**node).issues_requests);
-        let op = requester
+        let op = requesting_client
             .filter(|_| about == About::Request)
             .map(|client| Op::plain(*client, label.sequence as u32, false));
         let value = (about == About::Number).then(|| self.value(label.digest));
@@ -112,7 +112,7 @@ impl Narrator<'_> {
     pub(super) fn ops_name(&self, ops: &[Op]) -> String {
         match ops {
             [] => self.scenario.spec.sentences.null.into(),
-            some => self.operations().resolve(&value_name(some)),
+            operations => self.operations().resolve(&value_name(operations)),
         }
     }
 

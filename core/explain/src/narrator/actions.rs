@@ -20,6 +20,7 @@ impl Narrator<'_> {
             let warning = self.event_log?.warnings.get(&index)?;
             (*warning != ActionWarning::NoMessage).then(|| warning.why())
         };
+        // Prefer the recorded reason, and fall back on the action's warning.
         let idle = self.no_effect_actions.get(&index).map(|idle| idle.why());
         idle.or_else(unresolved).map(String::from)
     }
@@ -43,7 +44,8 @@ fn find_send(events: &[Event], number: u64) -> Option<Sending> {
     let mut high = events.len();
     while low < high {
         let middle = low + (high - low) / 2;
-        let mut nearest = (low..=middle).rev().filter_map(|index| {
+        // Not every event is a send, so compare with the nearest send at or before the middle.
+        let mut earlier_sends = (low..=middle).rev().filter_map(|index| {
             let event = &events[index];
             match event.kind {
                 EventKind::Sent {
@@ -58,9 +60,9 @@ fn find_send(events: &[Event], number: u64) -> Option<Sending> {
                 _ => None,
             }
         });
-        match nearest.next() {
-            Some((_, found, sending)) if found == number => return Some(sending),
-            Some((index, found, _)) if found > number => high = index,
+        match earlier_sends.next() {
+            Some((_, send_number, sending)) if send_number == number => return Some(sending),
+            Some((index, send_number, _)) if send_number > number => high = index,
             _ => low = middle + 1,
         }
     }

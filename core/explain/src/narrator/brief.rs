@@ -138,6 +138,7 @@ impl Narrator<'_> {
     /// same instant.
     pub fn brief(&self, id: EventId, viewer: &dyn Viewer) -> Option<(Topic, Line)> {
         let log = self.event_log?;
+        // A caption ignores repeat counts, so narrate with a copy that has none.
         let mut narrator = *self;
         narrator.repeats = &[];
         let first = log.event(id)?;
@@ -145,18 +146,21 @@ impl Narrator<'_> {
         let is_similar = |event: &Event| {
             event.at == first.at && self.topic(event, viewer) == Some(topic) && viewer.sees(event)
         };
+        // Collect the similar events of this instant.
         let later = self.events()[event_index(self.events(), id)..].iter();
-        let moment = later.take_while(|event| event.at == first.at);
-        let mut events = Vec::from_iter(moment.filter(|event| is_similar(event)));
+        let same_instant = later.take_while(|event| event.at == first.at);
+        let mut events = Vec::from_iter(same_instant.filter(|event| is_similar(event)));
         let mut line = Line::summary((first.id, first.at), Tone::Step, String::new());
         let kind_of = |event: &Event| match event.kind {
             EventKind::Sent { kind, .. } => Some(kind),
             _ => None,
         };
-        let mut others = Vec::new();
+        // A lie covers one traitor's messages of one kind, and sets its other kinds aside. Other
+        // topics cover the events of their narrated line.
+        let mut other_kinds = Vec::new();
         if topic == LIE {
             events.retain(|event| event.node == first.node);
-            (events, others) = events
+            (events, other_kinds) = events
                 .iter()
                 .partition(|event| kind_of(event) == kind_of(first));
         } else if self.is_narrated(first, Level::Summary) {
@@ -169,28 +173,31 @@ impl Narrator<'_> {
                     .filter_map(|member| log.event(member.id)),
             );
         }
+        // Build the template's fields. The values from the narrated line take precedence.
         let mut fields = self.fields_of(&events);
         for (name, value) in line.args.clone() {
             fields = fields.without(name).with(name, value);
         }
-        if let Some(second) = others.first().and_then(|event| kind_of(event)) {
-            others.retain(|event| kind_of(event) == Some(second));
+        if let Some(second) = other_kinds.first().and_then(|event| kind_of(event)) {
+            other_kinds.retain(|event| kind_of(event) == Some(second));
             fields = fields
-                .nodes("others", &Participants::of(&others).to)
+                .nodes("others", &Participants::of(&other_kinds).to)
                 .text("second", self.kind(second)?.title);
         }
-        let special = self.special(topic, &events);
+        // Choose the template: a conditional caption, the declared caption, or a shared one.
+        let conditional = self.special(topic, &events);
         let template = match topic {
             (Brief::ACTION, names::CORRUPT, _) if viewer.knows_traitors() => {
                 let traitors = Vec::from_iter(self.scenario.byzantine_by(first.at));
                 fields = self.fields().nodes("who", &traitors);
                 (!traitors.is_empty()).then_some(text!("{Who} {who:is a traitor|are traitors}."))
             }
-            _ => special
+            _ => conditional
                 .or_else(|| self.template(topic))
                 .filter(|caption| !caption.is_empty())
                 .or(shared(topic)),
         };
+        // Without a template, shorten the narration, except for a violation.
         let values = std::mem::take(&mut line.args);
         line.text = self.with_counts(match template {
             Some(template) => say(template, &fields),
@@ -207,7 +214,7 @@ impl Narrator<'_> {
         });
         // A conditional caption counts as a separate topic, because different words need their own
         // time to be read.
-        let topic = special.map_or(topic, |says| (topic.0, says, 0));
+        let topic = conditional.map_or(topic, |says| (topic.0, says, 0));
         Some((topic, Line { why: None, ..line }))
     }
 
@@ -227,6 +234,7 @@ impl Narrator<'_> {
     /// Returns the text of a sentence, with each long list of nodes replaced by a count.
     fn with_counts(&self, sentence: Rendered) -> String {
         let is_long = sentence.text.split(' ').count() > MAX_WORDS;
+        // The number is the most nodes that a list may name.
         let text = sentence.counting(&self.scenario.membership, if is_long { 1 } else { 2 });
         self.operations().with_keys(text)
     }
@@ -263,7 +271,8 @@ impl Narrator<'_> {
         viewer: &dyn Viewer,
     ) -> (Topic, String) {
         let spec = self.scenario.spec;
-        let own = stretch.brief.kinds(spec);
+        let phase_kinds = stretch.brief.kinds(spec);
+        // Collect the messages of this phase and slot, as far as the viewer may know them.
         let is_known = |event: &&Event| viewer.knows_future() || event.id < world.events();
         let (earlier, later) = self
             .events()
@@ -271,20 +280,24 @@ impl Narrator<'_> {
         let earlier = earlier.iter().rev().take(SCAN_LIMIT);
         let later = later.iter().take(SCAN_LIMIT).take_while(is_known);
         let during = later.clone().take_while(|event| event.at < stretch.to);
-        let sent = Vec::from_iter(during.filter(|event| stretch.shares_slot(event, own)));
+        let sent = Vec::from_iter(during.filter(|event| stretch.shares_slot(event, phase_kinds)));
+        // The caption describes the messages of correct nodes, or those of traitors if there are no
+        // others.
         let (lies, correct): (Vec<&Event>, Vec<_>) =
             sent.iter().partition(|event| self.is_byzantine_at(event));
         let speakers = if correct.is_empty() { &sent } else { &correct };
         let mut ballots = stated(world, speakers.iter().copied());
         let mut traitors = Participants::of(&lies).nodes;
-        let all = earlier.chain(later);
-        let kinds = self.kinds_of(Speech::Proposal);
-        let proposals = all
+        let nearby_events = earlier.chain(later);
+        let proposal_kinds = self.kinds_of(Speech::Proposal);
+        let proposals = nearby_events
             .clone()
-            .filter(|event| stretch.shares_slot(event, kinds));
+            .filter(|event| stretch.shares_slot(event, proposal_kinds));
         let is_attack =
             viewer.knows_traitors() && self.scenario.byzantine_by(stretch.from).next().is_some();
         let has_false_votes = || stated(world, sent.iter().copied()).len() > 1;
+        // Choose the template by the phase's role and the number of distinct values in its
+        // messages.
         let template = match (stretch.brief.speech, ballots.len()) {
             (Speech::Other, _) => self.rule_behind(&sent).unwrap_or(stretch.brief.caption),
             (Speech::Vote | Speech::Confirmation, 0) => text!("the votes are for nil."),
@@ -308,8 +321,9 @@ impl Narrator<'_> {
             }
             (Speech::Vote, 2..) => {
                 if let Some((_, voting)) = stretch.voting(spec) {
-                    ballots = cast(world, voting, voting.slot(stretch.label), all);
+                    ballots = cast(world, voting, voting.slot(stretch.label), nearby_events);
                 }
+                // With exactly two values, the traitors to name are the nodes that voted for both.
                 if let [first, second] = &ballots[..] {
                     traitors.clone_from(&first.voters);
                     traitors.retain(|voter| second.voters.contains(voter));
@@ -372,10 +386,11 @@ impl Narrator<'_> {
         let earlier = self.events()[..event_index(self.events(), first.id)]
             .iter()
             .rev();
-        let mut step = earlier.take_while(|event| (event.at, event.node) == (first.at, first.node));
-        step.find_map(|event| match (&event.kind, &first.kind) {
-            (EventKind::RuleApplied(rule, about), EventKind::Sent { label, .. })
-                if about.sequence == label.sequence =>
+        let mut same_step =
+            earlier.take_while(|event| (event.at, event.node) == (first.at, first.node));
+        same_step.find_map(|event| match (&event.kind, &first.kind) {
+            (EventKind::RuleApplied(rule, rule_label), EventKind::Sent { label, .. })
+                if rule_label.sequence == label.sequence =>
             {
                 self.declared((Brief::RULE, rule.name, 0))
             }
@@ -410,10 +425,12 @@ impl Narrator<'_> {
     ) -> Option<&Event> {
         let log = self.event_log.filter(|_| viewer.knows_future());
         let event = |id| log?.event(id);
+        // Follow the causes back from `next`, as far as the start of the pause.
         let chain = std::iter::successors(next.and_then(event), |effect| event(effect.cause));
         let links = chain
             .take(SCAN_LIMIT)
             .take_while(|link| link.at > during.start);
+        // A link's length is the time since its cause, counting only the part inside the pause.
         let awaited = links.max_by_key(|link| {
             link.at.since(
                 event(link.cause)

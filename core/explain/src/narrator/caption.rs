@@ -41,19 +41,21 @@ pub fn fallback(
 ) -> Option<Line> {
     let story = |level| NarratedLog::new(narrator, level, wanted);
     let events = narrator.events();
+    // Find the time of the newest event that passes the filter.
     let past = events[..event_index(events, event_count as EventId)]
         .iter()
         .rev();
     let mut past = past.take(story(Level::Paper).scan_limit());
-    let last = past.find(|event| wanted(event))?.at;
-    let fresh = |at: Time| last.since(at) <= stale_after(&narrator);
+    let newest_event_at = past.find(|event| wanted(event))?.at;
+    let fresh = |at: Time| newest_event_at.since(at) <= stale_after(&narrator);
     if fresh(newest.map_or(Time::ZERO, |line| line.last.1)) {
         return None;
     }
+    // The line is stale, so try the more detailed levels in turn.
     let finer = [Level::Steps, Level::Paper].into_iter();
-    let lines = finer.filter(|finer| *finer > level);
-    let mut lines = lines.filter_map(|finer| story(finer).newest(event_count, 1).pop());
-    lines.find(|line| fresh(line.last.1))
+    let finer_lines = finer.filter(|finer| *finer > level);
+    let mut finer_lines = finer_lines.filter_map(|finer| story(finer).newest(event_count, 1).pop());
+    finer_lines.find(|line| fresh(line.last.1))
 }
 
 /// The first violation of a property.
@@ -76,8 +78,8 @@ impl Violation {
 /// Returns each property's first violation so far, in time order.
 #[must_use]
 pub fn violations(narrator: &Narrator<'_>) -> Vec<Violation> {
-    let all = narrator.properties.iter().enumerate();
-    let mut found: Vec<Violation> = all
+    let properties = narrator.properties.iter().enumerate();
+    let mut found: Vec<Violation> = properties
         .filter_map(|(index, property)| {
             let line = first_violation(narrator, index as u8, property)?;
             Some(Violation {
@@ -95,8 +97,10 @@ pub fn violations(narrator: &Narrator<'_>) -> Vec<Violation> {
 fn first_violation(narrator: &Narrator<'_>, index: u8, property: &PropertyStatus) -> Option<Line> {
     let at = property.witnesses.first()?.at;
     let events = narrator.events();
-    let from = events.partition_point(|event| event.at < at);
-    let mut simultaneous = events[from..].iter().take_while(|event| event.at == at);
+    let start_index = events.partition_point(|event| event.at < at);
+    let mut simultaneous = events[start_index..]
+        .iter()
+        .take_while(|event| event.at == at);
     let is_violation = |kind: &EventKind| matches!(kind, EventKind::Violated { property, .. } if *property == index);
     narrator.narrate(
         simultaneous.find(|event| is_violation(&event.kind))?,
@@ -107,6 +111,7 @@ fn first_violation(narrator: &Narrator<'_>, index: u8, property: &PropertyStatus
 /// Returns the earliest of the most severe violations.
 #[must_use]
 pub fn most_severe(violated: &[Violation]) -> Option<&Violation> {
+    // Among equals, `max_by_key` returns the last, so the search runs backwards.
     violated
         .iter()
         .rev()

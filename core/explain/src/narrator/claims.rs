@@ -75,6 +75,7 @@ pub(super) fn describe(
         Claim::Entered { round, leader } => {
             let fields = who.number("round", *round);
             let fields = fields.nodes("leader", leader.as_slice());
+            // A leader that enters its own round may have a sentence of its own.
             let elected = spec
                 .sentences
                 .elected
@@ -103,13 +104,14 @@ pub(super) fn describe(
 /// Narrates an operation's outcome, including a read's result.
 fn operation(narrator: &Narrator<'_>, who: Fields<'_>, op: Op, claim: &Claim) -> LineParts {
     let (tone, template) = operation_template(&narrator.scenario.spec.sentences, claim);
-    let names = narrator.operations();
-    let fields = who.text("op", names.name(op));
+    let operations = narrator.operations();
+    let fields = who.text("op", operations.name(op));
     let Claim::Answered { by, result, .. } = *claim else {
         return (tone, say(template, &fields), None);
     };
-    let read = names.result(op, result);
-    let why = read.map(|read| say(RETURNS, &narrator.fields().text("result", read)));
+    let read_result = operations.result(op, result);
+    let why =
+        read_result.map(|read_result| say(RETURNS, &narrator.fields().text("result", read_result)));
     (tone, say(template, &fields.number("by", by)), why)
 }
 

@@ -24,9 +24,9 @@ impl Participants {
                     ..
                 } => participants.to.push(*to),
                 EventKind::Sent {
-                    to: Recipients::These(some),
+                    to: Recipients::These(recipients),
                     ..
-                } => participants.to.extend(some.iter()),
+                } => participants.to.extend(recipients.iter()),
                 EventKind::Dropped(transit, _) => participants.to.push(transit.to),
                 _ => {}
             }
@@ -40,7 +40,7 @@ impl Participants {
 
 /// Returns the nodes sorted by ID, without duplicates.
 fn distinct_in_order(nodes: &[NodeId]) -> Vec<NodeId> {
-    let mut is_listed = vec![false; nodes.iter().max().map_or(0, |last| last.index() + 1)];
+    let mut is_listed = vec![false; nodes.iter().max().map_or(0, |highest| highest.index() + 1)];
     for node in nodes {
         is_listed[node.index()] = true;
     }

@@ -116,12 +116,13 @@ impl<'a> NarratedLog<'a> {
     fn group_lines(&self, events: impl Iterator<Item = &'a Event>, max_lines: usize) -> Vec<Line> {
         let mut groups: Vec<EventGroup<'a>> = Vec::new();
         // The key of each group that further events may join.
-        let mut open: Vec<Option<GroupKey>> = Vec::new();
+        let mut open_keys: Vec<Option<GroupKey>> = Vec::new();
         for event in events.take(self.scan_limit) {
             // Fast path: in a large cluster nearly all events are deliveries.
             if matches!(event.kind, EventKind::Delivered(_)) && self.level != Level::Paper {
                 continue;
             }
+            // Once there are enough lines, read on only while events may still join the last group.
             let continues =
                 |group: &EventGroup<'_>| self.near(group, event) || self.same_bucket(group, event);
             if groups.len() >= max_lines && !groups.last().is_some_and(continues) {
@@ -135,18 +136,21 @@ impl<'a> NarratedLog<'a> {
             } else {
                 None
             };
-            let known = key.and_then(|_| open.iter().rposition(|open_key| *open_key == key));
-            if let Some(group) = known.and_then(|index| groups.get_mut(index))
+            // Join the open group with the same key, if the event is close enough in time.
+            let open_index =
+                key.and_then(|_| open_keys.iter().rposition(|open_key| *open_key == key));
+            if let Some(group) = open_index.and_then(|index| groups.get_mut(index))
                 && (key.is_some_and(|key| key.unbounded_gap) || self.near(group, event))
             {
                 group.join(event);
                 continue;
             }
-            if let Some(index) = known {
-                open[index] = None;
+            // Otherwise close that group, and start a new one if there is room.
+            if let Some(index) = open_index {
+                open_keys[index] = None;
             }
             if groups.len() < max_lines {
-                open.push(key);
+                open_keys.push(key);
                 groups.push(EventGroup::of(event));
             }
         }
@@ -159,10 +163,10 @@ impl<'a> NarratedLog<'a> {
             let gap = other.at.since(event.at).0.max(event.at.since(other.at).0);
             gap <= self.max_gap.0
         };
-        let ends = [group.events.first(), group.events.last()];
+        let first_and_last = [group.events.first(), group.events.last()];
         // In a busy run, time buckets bound the size of a group.
         (self.bucket_micros.is_none() || self.same_bucket(group, event))
-            && ends.iter().flatten().any(near)
+            && first_and_last.iter().flatten().any(near)
     }
 
     /// Returns whether an event is in a group's time bucket.
@@ -180,9 +184,10 @@ impl<'a> NarratedLog<'a> {
     pub fn step(&self, event_count: usize) -> Vec<Line> {
         let past = self.past(event_count);
         let mut lines = Vec::new();
+        // Go backwards as far as the event that began the step.
         for event in past.iter().rev() {
-            let first = past.last().is_none_or(|last| last.at == event.at);
-            if !first {
+            let is_same_instant = past.last().is_none_or(|last| last.at == event.at);
+            if !is_same_instant {
                 break;
             }
             if (self.filter)(event) {
@@ -235,12 +240,14 @@ impl NarratedLog<'_> {
             votes: 0,
             unbounded_gap: false,
         };
+        // Under heavy load, the events of one category and one time bucket share a key.
         if let Some((width, tag)) = self.bucket_micros.zip(buckets::category(&event.kind)) {
             return Some(GroupKey {
                 unbounded_gap: true,
                 ..key(tag, event.at.0 / width, 0, 0)
             });
         }
+        // Repeats are grouped by node, however far apart they are.
         if self.narrator.repeat_count(event.id) > 0 {
             return Some(GroupKey {
                 from: Some(event.node),
@@ -257,7 +264,7 @@ impl NarratedLog<'_> {
                 let is_targeted =
                     !matches!(to, Recipients::Role { .. }) && template.contains("{to");
                 let is_byzantine = self.narrator.is_byzantine_at(event);
-                let about = if is_byzantine || has_subject_field(template) {
+                let subject_key = if is_byzantine || has_subject_field(template) {
                     key("sent", label.sequence, label.view, label.digest)
                 } else {
                     key("sent", 0, 0, 0)
@@ -265,7 +272,7 @@ impl NarratedLog<'_> {
                 GroupKey {
                     kind: *kind,
                     from: (is_targeted || is_byzantine).then_some(event.node),
-                    ..about
+                    ..subject_key
                 }
             }
             EventKind::Dropped(transit, reason) => {
@@ -351,8 +358,15 @@ fn claim_key(claim: &Claim) -> Option<GroupKey> {
         },
         // Keep duplicates apart from first executions.
         Claim::Applied { label, ref ops, .. } => {
-            let done = u32::from(ops.is_empty());
-            key("applied", 0, label.sequence, done, label.digest, None)
+            let is_duplicate = u32::from(ops.is_empty());
+            key(
+                "applied",
+                0,
+                label.sequence,
+                is_duplicate,
+                label.digest,
+                None,
+            )
         }
         Claim::StateTransferred { label } => {
             key("took-over", 0, label.sequence, 0, label.digest, None)

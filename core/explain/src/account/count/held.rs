@@ -45,9 +45,11 @@ pub(super) struct Held {
 impl Poll<'_> {
     /// Returns whether a vote with this label counts in this slot.
     pub(super) fn includes(&self, label: Label) -> bool {
-        let own = self.voting.slot(self.label);
-        let other = self.voting.slot(label);
-        own == other || self.voting.is_cumulative && own.0 == other.0 && own.1 < other.1
+        let poll_slot = self.voting.slot(self.label);
+        let vote_slot = self.voting.slot(label);
+        // In cumulative voting, a vote for a later slot also counts for the earlier slots.
+        poll_slot == vote_slot
+            || self.voting.is_cumulative && poll_slot.0 == vote_slot.0 && poll_slot.1 < vote_slot.1
     }
 
     /// Collects the votes that `node` holds in this poll, until the node stops counting.
@@ -70,6 +72,8 @@ impl Poll<'_> {
             if let Some(ballot) = self.ballot(event) {
                 held.add(ballot, limit);
             }
+            // A voter begins to count with its own vote, and any other node with the first vote
+            // that it receives.
             let is_counting = if self.voters.contains(&node) {
                 held.has_voted()
             } else {
@@ -123,9 +127,9 @@ impl Held {
     /// Records a vote, unless it is a duplicate or would exceed the `limit` on votes from other
     /// nodes.
     fn add(&mut self, new: Ballot, limit: usize) {
-        let is_known =
+        let is_duplicate =
             (self.ballots.iter()).any(|old| (old.voter, old.value) == (new.voter, new.value));
-        if !is_known && (new.voter == self.node || self.of_others() < limit) {
+        if !is_duplicate && (new.voter == self.node || self.of_others() < limit) {
             self.ballots.push(new);
         }
     }
@@ -151,14 +155,15 @@ impl Held {
                 .count()
         };
         let all = &self.ballots;
-        let decisive = (0..all.len()).find(|&last| count(&all[..=last], all[last].value) >= quorum);
-        let own = || all.iter().find(|ballot| ballot.voter == self.node);
-        let most = || all.iter().max_by_key(|ballot| count(all, ballot.value));
+        let quorum_index =
+            (0..all.len()).find(|&index| count(&all[..=index], all[index].value) >= quorum);
+        let own_ballot = || all.iter().find(|ballot| ballot.voter == self.node);
+        let most_voted = || all.iter().max_by_key(|ballot| count(all, ballot.value));
         Some(
-            decisive
-                .map(|last| &all[last])
-                .or_else(own)
-                .or_else(most)?
+            quorum_index
+                .map(|index| &all[index])
+                .or_else(own_ballot)
+                .or_else(most_voted)?
                 .value,
         )
     }
@@ -175,8 +180,9 @@ impl Held {
     /// Returns `None` if any of the votes is forged, because the trace does not show whether the
     /// node accepted that vote.
     pub(super) fn votes_for(&self, value: u64) -> Option<Vec<(Time, NodeId)>> {
-        let all = self.ballots.iter().filter(|ballot| ballot.value == value);
-        all.map(|ballot| (!ballot.is_forged).then_some((ballot.at, ballot.voter)))
+        let matching = self.ballots.iter().filter(|ballot| ballot.value == value);
+        matching
+            .map(|ballot| (!ballot.is_forged).then_some((ballot.at, ballot.voter)))
             .collect()
     }
 }

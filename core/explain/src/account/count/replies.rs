@@ -47,10 +47,12 @@ pub(super) fn point(world: &dyn World, struck: &Struck, began: Time) -> Option<A
             }
             EventKind::Sent { label, .. } if label.sequence == reply.label.sequence => {
                 // A lie may be planned before the request is sent for the first time.
-                let first = *first_asked_at.get_or_insert(event.at);
-                has_asked_again |= event.at > began.max(first);
+                let first_request_at = *first_asked_at.get_or_insert(event.at);
+                has_asked_again |= event.at > began.max(first_request_at);
             }
             EventKind::Claimed(Claim::Answered { op, result, by, .. }) if op.number == number => {
+                // The client has accepted a result. Find the servers whose replies match that
+                // result.
                 let mut senders = Vec::from_iter((0..scenario.servers()).map(NodeId));
                 senders.retain(|sender| arrived.contains(&(*sender, result)));
                 let fields = Fields::new(&scenario.membership)

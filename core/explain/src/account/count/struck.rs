@@ -57,23 +57,27 @@ impl Struck {
                 (arrow.transit.sent..=arrow.ended).contains(&action.at)
             }
         };
-        let mut all = Vec::from_iter(log.events.iter().enumerate().filter_map(|(place, event)| {
-            let arrow = MessageArrow::of(event).filter(shows_fate)?;
-            is_meant(action, &arrow.transit, world).then_some(Self {
-                fate,
-                transit: arrow.transit,
-                ended: arrow.ended,
-                place,
-            })
-        }));
+        let mut matches =
+            Vec::from_iter(log.events.iter().enumerate().filter_map(|(place, event)| {
+                let arrow = MessageArrow::of(event).filter(shows_fate)?;
+                is_meant(action, &arrow.transit, world).then_some(Self {
+                    fate,
+                    transit: arrow.transit,
+                    ended: arrow.ended,
+                    place,
+                })
+            }));
+        // Prefer the message number that the action gives, but ignore the number if no candidate
+        // has it.
         let number = action.args.number("message").map(i64::unsigned_abs);
-        let has_number = |one: &Self| Some(one.transit.message.0) == number;
-        if all.iter().any(has_number) {
-            all.retain(has_number);
+        let has_number = |candidate: &Self| Some(candidate.transit.message.0) == number;
+        if matches.iter().any(has_number) {
+            matches.retain(has_number);
         }
-        let first = *all.first()?;
-        let is_alone = all.iter().all(|other| other.transit == first.transit);
-        (is_alone || fate == Fate::Lie).then_some(first)
+        let first = *matches.first()?;
+        let is_unambiguous = matches.iter().all(|other| other.transit == first.transit);
+        // A lie may apply to many messages, of which the first serves as the example.
+        (is_unambiguous || fate == Fate::Lie).then_some(first)
     }
 
     /// Returns the first instant at which a picture shows the message's fate. `began` is the time
@@ -92,6 +96,7 @@ impl Struck {
 
     /// Returns the vote that the recipient gets from this message, or would have got.
     pub(super) fn vote(&self, world: &dyn World, voting: &Voting) -> Option<Label> {
+        // Turn the event into a delivery, since the message may have been lost.
         let mut arrival = world.event_log().events[self.place].clone();
         (arrival.node, arrival.kind) = (self.transit.to, EventKind::Delivered(self.transit));
         Some(voting.held(world, &arrival)?.label)
@@ -100,11 +105,14 @@ impl Struck {
     /// Returns whether the message is a proposal: in its round, only one node sends messages of its
     /// kind, and to several recipients.
     pub(super) fn is_proposal(&self, world: &dyn World) -> bool {
-        let own = self.transit;
-        let all = world.event_log().events.iter().filter_map(MessageArrow::of);
-        let mut alike = (all.map(|arrow| arrow.transit))
-            .filter(|other| (other.kind, other.label.view) == (own.kind, own.label.view));
-        alike.clone().all(|other| other.from == own.from) && alike.any(|other| other.to != own.to)
+        let struck = self.transit;
+        let arrows = world.event_log().events.iter().filter_map(MessageArrow::of);
+        let mut same_kind_and_round = (arrows.map(|arrow| arrow.transit))
+            .filter(|other| (other.kind, other.label.view) == (struck.kind, struck.label.view));
+        same_kind_and_round
+            .clone()
+            .all(|other| other.from == struck.from)
+            && same_kind_and_round.any(|other| other.to != struck.to)
     }
 }
 
@@ -126,9 +134,9 @@ fn is_meant(
     transit: &Transit,
     world: &dyn World,
 ) -> bool {
-    let is = |name, own: u64| {
+    let is = |name, actual: u64| {
         args.number(name)
-            .is_none_or(|wanted| wanted.unsigned_abs() == own)
+            .is_none_or(|wanted| wanted.unsigned_abs() == actual)
     };
     let kinds = args.names("kinds");
     args.node("to") == Some(transit.to)

@@ -31,6 +31,7 @@ pub(super) fn bucket_micros(scenario: &Scenario, hop: Span) -> Option<u64> {
     if number("requests") * clients < MIN_OPERATIONS {
         return None;
     }
+    // Estimate the time between two requests, in microseconds.
     let interarrival = match workload.name("arrivals") {
         Some("even" | "poisson") => 1_000_000 / number("rate_per_s").max(1),
         // In a closed loop, a client waits a few message delays for each response.
@@ -61,8 +62,9 @@ fn count_operations(events: &[&Event]) -> u64 {
         ) => Some((op.client, op.number)),
         _ => None,
     };
-    let names = events.iter().filter_map(name);
-    distinct(names.map(|(node, number)| u64::from(node.0) << 32 | u64::from(number))) as u64
+    let operations = events.iter().filter_map(name);
+    // Pack the client and the request's number into one integer.
+    distinct(operations.map(|(node, number)| u64::from(node.0) << 32 | u64::from(number))) as u64
 }
 
 const REQUESTED: &str = text!("{Who} {who:makes|make} {count:one request|# requests}.");
