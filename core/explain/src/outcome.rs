@@ -225,9 +225,9 @@ impl Outcome {
     /// terms, such as "Stale read".
     #[must_use]
     pub fn heading(&self, spec: &Spec) -> String {
-        let is_named = self.kind == OutcomeKind::Violated
+        let has_own_name = self.kind == OutcomeKind::Violated
             && registry::system(spec.name).topic() != Topic::Consensus;
-        let violated = self.property.filter(|_| is_named);
+        let violated = self.property.filter(|_| has_own_name);
         match violated.and_then(|index| spec.properties.get(index)) {
             Some(property) => spec.violation(property.name),
             None if self.grade == Grade::Unchecked => t(story::BeatRole::Result.title()).into(),
@@ -289,14 +289,14 @@ impl Outcome {
         }
     }
 
-    /// Joins `first` and `last`, with the first cause between them if that cause is known by `now`
-    /// and fits.
-    fn with_first_cause(&self, first: &str, last: &str, now: Time) -> String {
+    /// Joins `opening` and `closing`, with the first cause between them if that cause is known by
+    /// `now` and fits.
+    fn with_first_cause(&self, opening: &str, closing: &str, now: Time) -> String {
         let cause = (self.cause_sentences.first()).filter(|cause| cause.known_from <= now);
-        let whole = cause.map(|cause| word::joined(&[first, &cause.text, last]));
-        whole
-            .filter(|whole| whole.chars().count() <= MAX_SHORT_LENGTH)
-            .unwrap_or_else(|| word::joined(&[first, last]))
+        let with_cause = cause.map(|cause| word::joined(&[opening, &cause.text, closing]));
+        with_cause
+            .filter(|with_cause| with_cause.chars().count() <= MAX_SHORT_LENGTH)
+            .unwrap_or_else(|| word::joined(&[opening, closing]))
     }
 
     /// Returns the voters for each of the two conflicting values, if agreement was violated.
@@ -333,8 +333,8 @@ fn story_explainer(scenario: &Scenario) -> Explainer {
 }
 
 fn explainer(scenario: &Scenario) -> &'static Explainer {
-    let own = registry::system(scenario.spec.name).explainer();
-    own.unwrap_or(&Explainer::GENERAL)
+    let declared = registry::system(scenario.spec.name).explainer();
+    declared.unwrap_or(&Explainer::GENERAL)
 }
 
 /// Returns whether the scenario's system declares that `name` has this meaning.

@@ -104,12 +104,12 @@ impl Stretch {
     /// later proposals of a pipeline are presented as certificates, and so ask for no votes.
     pub fn voting(&self, spec: &Spec) -> Option<(usize, &'static Voting)> {
         let name = &spec.kinds.get(usize::from(self.kind))?.name;
-        let is_first = !registry::system(spec.name).phases()[..self.phase]
+        let is_first_use = !registry::system(spec.name).phases()[..self.phase]
             .iter()
             .any(|phase| phase.kinds.contains(name));
-        let mut all = registry::system(spec.name).votings().iter().enumerate();
-        all.find(|(_, voting)| {
-            voting.votes.contains(name) || is_first && voting.calls.contains(name)
+        let mut votings = registry::system(spec.name).votings().iter().enumerate();
+        votings.find(|(_, voting)| {
+            voting.votes.contains(name) || is_first_use && voting.calls.contains(name)
         })
     }
 
@@ -157,6 +157,7 @@ impl Phases {
             start: None,
             unused: self.traffic.unused(present.spec.mask_of(phase.kinds)),
         }));
+        // Phases that consist of work are tracked separately.
         if phases.first().is_some_and(|phase| phase.rule.is_some()) {
             self.work.mark(&mut states, present);
             return states;
@@ -164,35 +165,43 @@ impl Phases {
         // A request or round goes through the phases in order, but a leader change may interrupt
         // it.
         let interrupts = |stretch: &Stretch| phases[stretch.phase].occurs == Occurs::LeaderChange;
-        let continues = |a: &Stretch, b: &Stretch| {
-            if interrupts(a) {
-                b.phase > 0
+        let continues = |earlier: &Stretch, later: &Stretch| {
+            if interrupts(earlier) {
+                later.phase > 0
             } else {
-                !a.is_final && a.phase <= b.phase
+                !earlier.is_final && earlier.phase <= later.phase
             }
         };
-        let all = &self.stretches;
+        // Find the run of consecutive stretches around the present that forms one request or round.
+        let stretches = &self.stretches;
         let begun = self.begun(present);
-        let first = (1..begun)
-            .rfind(|index| !continues(&all[index - 1], &all[*index]))
+        let pass_start = (1..begun)
+            .rfind(|index| !continues(&stretches[index - 1], &stretches[*index]))
             .unwrap_or(0);
-        let pass = all[first..].chunk_by(continues).next().unwrap_or_default();
-        for (index, stretch) in (first..).zip(pass) {
+        let pass = stretches[pass_start..]
+            .chunk_by(continues)
+            .next()
+            .unwrap_or_default();
+        // A stretch that is still to come only gives its phase a start time. Any other marks its
+        // phase as done.
+        for (index, stretch) in (pass_start..).zip(pass) {
             let state = &mut states[stretch.phase];
             if index >= begun {
                 state.start.get_or_insert(stretch.from);
-            } else if index == first || all[index - 1].phase != stretch.phase {
+            } else if index == pass_start || stretches[index - 1].phase != stretch.phase {
                 (state.start, state.progress) = (Some(stretch.from), PhaseProgress::Done);
             }
         }
+        // In the normal case, the phases up to the latest are done, even if they had no stretch,
+        // and the later ones are ahead.
         let is_normal = |index: &usize| phases[*index].occurs == Occurs::Always;
-        if let Some(latest) = all[first..begun]
+        if let Some(latest_normal) = stretches[pass_start..begun]
             .iter()
             .map(|stretch| stretch.phase)
             .rfind(is_normal)
         {
             for index in (0..phases.len()).filter(is_normal) {
-                states[index].progress = if index <= latest {
+                states[index].progress = if index <= latest_normal {
                     PhaseProgress::Done
                 } else {
                     PhaseProgress::Ahead

@@ -33,8 +33,8 @@ impl SendCounts {
         if self.0.len() >= MAX_ENTRIES {
             self.0.clear();
         }
-        let about = (label.sequence, label.view, label.digest);
-        let count = self.0.entry((event.node, *kind, about, to));
+        let label_key = (label.sequence, label.view, label.digest);
+        let count = self.0.entry((event.node, *kind, label_key, to));
         *count.and_modify(|times| *times += 1).or_insert(0)
     }
 }
@@ -75,10 +75,12 @@ impl Repeats {
             EventKind::ActionStarted(_) => self.awaits_clock = self.awaits_clock.map(|_| true),
             _ => {}
         }
-        let times = match &event.kind {
+        let repeat_count = match &event.kind {
             EventKind::Sent { label, .. } => self.sends.count(event, *label),
             EventKind::TimerFired { timer } => self.fire(event, timer),
             EventKind::Delivered(transit) | EventKind::Dropped(transit, _) => {
+                // The arrival of a message that was sent by the time of the last progress extends
+                // that progress.
                 if transit.sent <= self.last_progress.1 {
                     self.last_progress.1 = event.at;
                 }
@@ -91,7 +93,8 @@ impl Repeats {
             | EventKind::RuleApplied(..) => return,
             _ => 0,
         };
-        match times {
+        // A first timeout is neither a repeat nor progress. Any other first occurrence is progress.
+        match repeat_count {
             0 if matches!(event.kind, EventKind::TimerFired { .. }) => {}
             0 => {
                 self.last_progress = (event.id, event.at);
@@ -99,7 +102,7 @@ impl Repeats {
                     expired.clear();
                 }
             }
-            times => self.repeated.push((event.id, times)),
+            repeat_count => self.repeated.push((event.id, repeat_count)),
         }
         if self.repeated.len() > MAX_ENTRIES {
             self.repeated.drain(..MAX_ENTRIES / 2);
@@ -132,8 +135,9 @@ impl Repeats {
     /// Returns `None` for a run that has nothing but repeats.
     #[must_use]
     pub fn steady_from(&self) -> Option<Time> {
-        let (last, _) = self.repeated.last()?;
-        let (progress, since) = self.last_progress;
-        (*last > progress && since > Time::ZERO && self.awaits_clock != Some(true)).then_some(since)
+        let (last_repeat, _) = self.repeated.last()?;
+        let (last_progress_id, since) = self.last_progress;
+        (*last_repeat > last_progress_id && since > Time::ZERO && self.awaits_clock != Some(true))
+            .then_some(since)
     }
 }

@@ -122,15 +122,16 @@ pub fn trace_hash(world: &dyn World) -> String {
 
 /// Returns the system's metrics by name. A metric is `null` if there is nothing to measure.
 fn metrics(world: &dyn World) -> Value {
-    let all = registry::system(world.scenario().spec.name)
+    let declared = registry::system(world.scenario().spec.name)
         .metrics()
         .iter();
-    let named = all.map(|metric| (metric.name.to_owned(), number((metric.measure)(world))));
-    Value::Object(named.collect())
+    let measured = declared.map(|metric| (metric.name.to_owned(), number((metric.measure)(world))));
+    Value::Object(measured.collect())
 }
 
 /// Converts a value to a JSON number, which is written as an integer if it is whole.
 pub fn number(value: Option<f64>) -> Value {
+    // A float represents every integer below 10^15 exactly.
     match value {
         Some(value) if value == libm::trunc(value) && value.abs() < 1e15 => json!(value as i64),
         value => json!(value),

@@ -20,7 +20,7 @@ pub struct Ballots {
 /// Names the values of a count, and sorts them by their ranks.
 pub fn named(world: &dyn World, count: VoteCount) -> Vec<Ballots> {
     let values = world.scenario().spec.values;
-    let mut all = Vec::from_iter(count.0.into_iter().filter_map(|(value, voters)| {
+    let mut groups = Vec::from_iter(count.0.into_iter().filter_map(|(value, voters)| {
         let (rank, name) = (values?.name)(world, value);
         Some(Ballots {
             rank,
@@ -28,8 +28,8 @@ pub fn named(world: &dyn World, count: VoteCount) -> Vec<Ballots> {
             voters,
         })
     }));
-    insertion_sort_by_key(&mut all, |ballots| ballots.rank);
-    all
+    insertion_sort_by_key(&mut groups, |ballots| ballots.rank);
+    groups
 }
 
 /// Returns the name of what a vote with this label is for.
@@ -50,6 +50,7 @@ pub(crate) fn name(world: &dyn World, voting: &Voting, label: Label) -> Option<S
 /// All invented digests count as one value.
 fn value_of(world: &dyn World, voting: &Voting, vote: Vote) -> Option<u64> {
     let spec = world.scenario().spec;
+    // The position of the mask's only bit is the index of the first kind of vote.
     let kind = spec.mask_of(&voting.votes[..1]).trailing_zeros() as u8;
     (spec.values?.stated)(world.event_log(), kind, vote.label)
 }

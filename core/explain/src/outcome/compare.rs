@@ -106,14 +106,14 @@ impl Evidence {
         world: &dyn World,
         run: Record,
         finding: Finding,
-        mut seen: EventFindings,
+        mut event_findings: EventFindings,
         trials: &Trials,
     ) -> Self {
         let scenario = world.scenario();
         let explainer = explainer(world.scenario());
         // Without a failure, replays only measure a cost. They get a spare budget, so that
         // exceeding it does not leave the outcome unconfirmed.
-        let spare = Trials::of(world);
+        let spare_trials = Trials::of(world);
         let inquiry = Inquiry {
             scenario,
             run: &run,
@@ -125,13 +125,15 @@ impl Evidence {
             trials: if finding.kind().is_failure() {
                 trials
             } else {
-                &spare
+                &spare_trials
             },
         };
         let mut contrasts = inquiry.contrasts().await;
-        if let Some((calm, found)) = first_cause::find_first_cause(&inquiry, &contrasts).await {
-            seen.failing_baseline = Some(calm);
-            contrasts.extend(found);
+        if let Some((baseline, baseline_contrasts)) =
+            first_cause::find_first_cause(&inquiry, &contrasts).await
+        {
+            event_findings.failing_baseline = Some(baseline);
+            contrasts.extend(baseline_contrasts);
         }
         Self {
             explainer,
@@ -139,7 +141,7 @@ impl Evidence {
             finding,
             contrasts,
             is_confirmed: !trials.is_exceeded(),
-            seen,
+            seen: event_findings,
         }
     }
 
@@ -153,30 +155,39 @@ impl Evidence {
     ) -> Self {
         let scenario = world.scenario();
         let explainer = explainer(world.scenario());
-        let past = Trials::of_one_run()
+        let at_violation = Trials::of_one_run()
             .run_until(scenario, witness.at, &|_| false)
             .await;
         // Some properties are evaluated only at the end.
-        let past =
-            past.filter(|replay| violated_at(replay.properties(), property) == Some(witness.at));
-        let world = past.as_deref().unwrap_or(world);
+        let at_violation = at_violation
+            .filter(|replay| violated_at(replay.properties(), property) == Some(witness.at));
+        let world = at_violation.as_deref().unwrap_or(world);
         let run = Record::of(world, explainer);
         let trials = Trials::of(world);
-        let mut seen = EventFindings {
+        let mut event_findings = EventFindings {
             witness: Some(told(world, witness)),
             violation: Some(Breach::new(scenario, property, witness.at)),
             ..EventFindings::default()
         };
         if trials.afford(world) {
-            seen.own = (explainer.violated)(world, property, witness).await;
+            event_findings.own = (explainer.violated)(world, property, witness).await;
         }
+        // The record stops at the violation. If faults may end later, their ends are read from the
+        // whole run.
         let may_heal = scenario
             .script
             .iter()
             .any(|action| action.until.is_some() || action.kind() == ActionKind::Repair);
-        let mut evidence = Self::new(world, run, Finding::Violated(property), seen, &trials).await;
-        if may_heal && let Some(whole) = Trials::of_one_run().run(scenario).await {
-            evidence.run.add_later_ends(&*whole);
+        let mut evidence = Self::new(
+            world,
+            run,
+            Finding::Violated(property),
+            event_findings,
+            &trials,
+        )
+        .await;
+        if may_heal && let Some(whole_run) = Trials::of_one_run().run(scenario).await {
+            evidence.run.add_later_ends(&*whole_run);
         }
         evidence
     }
@@ -187,67 +198,76 @@ impl Evidence {
         let explainer = explainer(world.scenario());
         // The second budget is for replays that only add detail.
         let trials = Trials::of(world);
-        let spare = Trials::of(world);
+        let spare_trials = Trials::of(world);
         let (mut run, finding) = diagnosis::diagnose(world, explainer, &trials).await;
         // Any other finding has more to tell than a wait that is over.
         if !matches!(finding, Finding::Tolerated | Finding::Unguaranteed(_)) {
             run.voters.holdup = None;
         }
         let kind = finding.kind();
-        let mut seen = EventFindings::default();
+        let mut event_findings = EventFindings::default();
+        // Note any violation that accompanies the ending.
         let incidental =
             FirstViolation::gravest(world.properties(), &|property| !property.is_of_progress());
-        seen.given_up = incidental.map(|violation| violation.property);
-        seen.violation =
+        event_findings.given_up = incidental.map(|violation| violation.property);
+        event_findings.violation =
             incidental.map(|gravest| Breach::new(scenario, gravest.property, gravest.witness.at));
-        seen.is_staged = kind == OutcomeKind::OutOfTime
+        // A run is staged if its timers are off and the script forces the timeouts.
+        event_findings.is_staged = kind == OutcomeKind::OutOfTime
             && timeouts::are_off(scenario, explainer.timeouts)
             && run
                 .acted()
                 .any(|acted| acted.action.fault.name == names::TIME_OUT);
-        if seen.is_staged {
-            seen.kept = kept(world);
+        if event_findings.is_staged {
+            event_findings.kept = kept(world);
         }
-        seen.bottleneck = bottleneck::find_bottleneck(world, &run).await;
-        if let (Finding::RequestsFailed, Some(first)) = (&finding, run.requests.first_failure) {
+        event_findings.bottleneck = bottleneck::find_bottleneck(world, &run).await;
+        // Ask the system to explain the result: why requests failed, what the remaining work waits
+        // for, or why consensus held.
+        if let (Finding::RequestsFailed, Some(first_failure)) =
+            (&finding, run.requests.first_failure)
+        {
             // Of several faults, the one that shows at that instant may not be the cause. An alert is
             // in the present tense, so it must still stand at the end.
             if let Some(alert) = work::alert(world).filter(|_| run.acted().count() <= 1) {
-                let before = Time(first.0.saturating_sub(1));
+                let before = Time(first_failure.0.saturating_sub(1));
                 let past = trials.run_until(scenario, before, &|_| false).await;
-                let earlier = past.and_then(|past| work::alert(&*past));
-                seen.awaited = earlier.filter(|earlier| *earlier == alert);
+                let earlier_alert = past.and_then(|past| work::alert(&*past));
+                event_findings.awaited =
+                    earlier_alert.filter(|earlier_alert| *earlier_alert == alert);
             }
         } else if run.is_unfinished {
-            seen.awaited = (explainer.awaited)(world);
-            seen.obstacle = (explainer.obstacle)(world);
-            seen.witness = work::late_response(world).map(|witness| told(world, witness));
+            event_findings.awaited = (explainer.awaited)(world);
+            event_findings.obstacle = (explainer.obstacle)(world);
+            event_findings.witness = work::late_response(world).map(|witness| told(world, witness));
         } else if !kind.is_failure() && explainer.is_consensus {
             let budget = if kind == OutcomeKind::Normal {
-                &spare
+                &spare_trials
             } else {
                 &trials
             };
             if budget.afford(world) {
-                seen.own = (explainer.held)(world).await;
+                event_findings.own = (explainer.held)(world).await;
             }
         }
-        let mut all = Self::new(world, run, finding, seen, &trials).await;
+        let mut evidence = Self::new(world, run, finding, event_findings, &trials).await;
+        // Look for a timeout that is shorter than a round trip, in the simplest variant of the run
+        // that still fails.
         if explainer.timeouts.is_empty()
             && matches!(kind, OutcomeKind::RequestsFailed | OutcomeKind::Stuck)
         {
-            let calm = scenario.baseline();
-            let light = first_cause::despite_light_load(world, &all.run).await;
-            all.seen.fails_under_light_load = light.is_some();
-            let (failing, record) = match (&light, &all.seen.failing_baseline) {
-                (Some((light, record)), _) => (light, record),
-                (None, Some(record)) => (&calm, record),
-                (None, None) => (scenario, &all.run),
+            let baseline = scenario.baseline();
+            let light_load = first_cause::despite_light_load(world, &evidence.run).await;
+            evidence.seen.fails_under_light_load = light_load.is_some();
+            let (failing, record) = match (&light_load, &evidence.seen.failing_baseline) {
+                (Some((light_load, record)), _) => (light_load, record),
+                (None, Some(record)) => (&baseline, record),
+                (None, None) => (scenario, &evidence.run),
             };
-            all.seen.short_timeout =
+            evidence.seen.short_timeout =
                 patience::short_timeout(failing, record, explainer, &Trials::of(world)).await;
         }
-        all
+        evidence
     }
 }
 

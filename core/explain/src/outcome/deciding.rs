@@ -50,7 +50,7 @@ pub async fn deciding_event(
         .and_then(|cause| cause.action(scenario))
         .map_or(Time::ZERO, |action| action.at);
     // The action is not to blame for what the run violates without it.
-    let before =
+    let without_action =
         match without(scenario, &added).filter(|_| action.is_some() && !explainer.is_consensus) {
             Some(earlier) => Some(trials.run(&earlier).await?),
             None => None,
@@ -59,13 +59,13 @@ pub async fn deciding_event(
                       property, witness, ..
                   }: &FirstViolation<'_>| {
         witness.at < since
-            || before
+            || without_action
                 .as_ref()
                 .is_some_and(|replay| violated_at(replay.properties(), property).is_some())
     };
     let subject = subject::main_violation(world).await;
-    let old = subject.filter(is_old);
-    if old.is_some() && explainer.is_consensus {
+    let old_violation = subject.filter(is_old);
+    if old_violation.is_some() && explainer.is_consensus {
         return None;
     }
     let new = || {
@@ -75,11 +75,11 @@ pub async fn deciding_event(
     };
     // Beside a fault, a stale read is incidental, unless the visitor's own write has just caused it.
     let is_input = |action: &FaultInjection| action.kind() == ActionKind::Input;
-    let adds_work = before.is_some()
+    let adds_work = without_action.is_some()
         && action
             .and_then(|index| scenario.script.get(index))
             .is_some_and(is_input);
-    let is_subject = old.is_none() && (subject.is_some() || !adds_work);
+    let is_subject = old_violation.is_none() && (subject.is_some() || !adds_work);
     if let Some(gravest) = if is_subject { subject } else { new() } {
         let outcome = word::outcome(&Evidence::of_violation(world, gravest).await);
         // Work that stands still for good is found out only when the run ends.
@@ -94,20 +94,22 @@ pub async fn deciding_event(
             outcome,
         ));
     }
+    // There is no new violation, so the end of the run decides the outcome.
     let mut evidence = Evidence::of_end(world).await;
     let mut at = rest(world, &evidence, action, stories).await;
     // A fault or a repair that is still to come must not decide the verdict at this instant.
-    let so_far = scenario.without_faults_after(at);
-    let has_future = action.is_some() && so_far != *scenario;
+    let without_later_faults = scenario.without_faults_after(at);
+    let has_future = action.is_some() && without_later_faults != *scenario;
     if has_future {
-        evidence = Evidence::of_end(&*trials.run(&so_far).await?).await;
+        evidence = Evidence::of_end(&*trials.run(&without_later_faults).await?).await;
     }
     // A story may end well before the first request fails, which the verdict tells.
     let failure = evidence.run.requests.first_failure.filter(|failure| {
         evidence.finding.kind() == OutcomeKind::RequestsFailed
-            && (!has_future || scenario.without_faults_after(*failure) == so_far)
+            && (!has_future || scenario.without_faults_after(*failure) == without_later_faults)
     });
     at = at.max(failure.unwrap_or_default());
+    // Drop the events that came before the action, and a holdup that is not over by this instant.
     evidence
         .run
         .leaders
@@ -115,7 +117,7 @@ pub async fn deciding_event(
         .take_if(|failover| failover.at < since);
     (evidence.run.leaders.disturbance).take_if(|disturbance| disturbance.at < since);
     (evidence.run.voters.holdup).take_if(|holdup| holdup.to < since || holdup.to > at);
-    Some((at, outcome_at(evidence, at, has_future, old)))
+    Some((at, outcome_at(evidence, at, has_future, old_violation)))
 }
 
 /// Like [`deciding_event`], but for a run that is told as a whole, so the time is that of the last
@@ -137,13 +139,13 @@ pub async fn concluding_event(
         return Some((at, outcome));
     }
     // Playback ends with the last event, which may be long before the time limit.
-    let mut last = Time::ZERO;
+    let mut last_event_at = Time::ZERO;
     replay(world, &mut |_, events| {
-        last = events.last().map_or(last, |event| event.at);
+        last_event_at = events.last().map_or(last_event_at, |event| event.at);
         until(false)
     })
     .await;
-    Some((last, explain_at(scenario, Time::NEVER).await?))
+    Some((last_event_at, explain_at(scenario, Time::NEVER).await?))
 }
 
 /// Returns the outcome of a whole run, and the instant by which its first sentence is true. Unless
@@ -157,14 +159,15 @@ pub(crate) async fn conclusion(world: &dyn World, stories: &[Story]) -> Option<(
     let evidence = Evidence::of_end(world).await;
     let outcome = word::outcome(&evidence);
     let run = &evidence.run;
-    let own = match outcome.dated {
+    let outcome_time = match outcome.dated {
         Dated::Turn if Trials::of(world).afford(world) => {
             Some(rest(world, &evidence, None, stories).await)
         }
         Dated::Turn | Dated::Work => issued_requests(world).filter_map(RequestRecord::end).max(),
         Dated::End => None,
     };
-    let later = [
+    // The instant must not come before anything that the ending may mention.
+    let milestones = [
         run.acted().map(|fault| fault.action.at).max(),
         stories.last().map(Story::end),
         run.leaders.changes.last().map(|change| change.at),
@@ -172,10 +175,10 @@ pub(crate) async fn conclusion(world: &dyn World, stories: &[Story]) -> Option<(
         run.voters.holdup.as_ref().map(|holdup| holdup.to),
         evidence.seen.violation.map(|violation| violation.at),
     ];
-    let at = later
+    let at = milestones
         .into_iter()
         .flatten()
-        .fold(own.unwrap_or(world.now()), Time::max);
+        .fold(outcome_time.unwrap_or(world.now()), Time::max);
     Some((at, outcome))
 }
 
@@ -197,11 +200,11 @@ async fn rest(
         .unwrap_or(world.now());
     let mut at = story_of(stories, action, at).map_or(at, Story::end);
     // Faults that hold from the start only set the scene, and any later request may show their effect.
-    let is_scene = evidence
+    let only_sets_scene = evidence
         .run
         .acted()
         .all(|fault| fault.action.at == Time::ZERO && fault.action.fault.has_duration);
-    if is_scene
+    if only_sets_scene
         && action.is_none()
         && !evidence.explainer.is_consensus
         && !evidence.finding.kind().is_failure()
@@ -241,7 +244,7 @@ fn outcome_at(
 /// Returns the story that begins with `action`, or else the story that is under way at `at`. If a
 /// later fault cuts that story short, returns the story that brings the ending.
 fn story_of(stories: &[Story], action: Option<usize>, at: Time) -> Option<&Story> {
-    let first = match action {
+    let first_index = match action {
         Some(index) => {
             // A fault that was just ended has two stories, and that of its repair is the news.
             stories
@@ -250,14 +253,14 @@ fn story_of(stories: &[Story], action: Option<usize>, at: Time) -> Option<&Story
         }
         None => stories.iter().rposition(|story| story.start() <= at),
     }?;
-    let story = stories[first..]
+    let story = stories[first_index..]
         .iter()
         .find(|story| story.ending.is_some())?;
     // A traitor's attack is told by the phases, unless it has led to a timeout by then, or leaves
     // deceived nodes behind.
     let has_timeout = |beat: &Beat| beat.part == BeatRole::Detection && beat.during.start <= at;
-    let is_told = !story.is_attack || story.has_dissent || story.beats.iter().any(has_timeout);
-    (is_told && (action.is_some() || at <= story.end())).then_some(story)
+    let needs_story = !story.is_attack || story.has_dissent || story.beats.iter().any(has_timeout);
+    (needs_story && (action.is_some() || at <= story.end())).then_some(story)
 }
 
 /// Returns when an outcome other than a violation becomes visible after the actions `changes`, or
@@ -278,7 +281,7 @@ async fn instant(
     let starts = changes
         .iter()
         .filter_map(|change| Some(change.action(scenario)?.at));
-    let from = starts.max().unwrap_or(since);
+    let last_change_at = starts.max().unwrap_or(since);
     // A traitor's first move is no reaction of the system.
     changes.retain(|change| {
         change
@@ -294,7 +297,7 @@ async fn instant(
     };
     let holdup_end = run.voters.holdup.as_ref().map(|holdup| holdup.to);
     // The time of the turning point that the reason describes.
-    let turn = match finding {
+    let turning_point = match finding {
         Finding::TimeoutTooShort => run
             .leaders
             .first_needless
@@ -307,29 +310,32 @@ async fn instant(
             .or(run.leaders.disturbance.map(|disturbance| disturbance.at)),
     };
     let failures = issued_requests(world).filter_map(|request| Some(request.failed?.0));
-    match (finding.kind(), turn.filter(|at| *at >= since)) {
+    match (finding.kind(), turning_point.filter(|at| *at >= since)) {
         (OutcomeKind::TimeoutTooShort, Some(timeout)) => Some(timeout),
         (OutcomeKind::RequestsFailed, _) => failures.filter(|at| *at >= since).min(),
         (kind, _) if kind < OutcomeKind::RequestsFailed => {
             first_timeout(
                 world,
-                run.requests.last_response.map_or(from, |at| at.max(from)),
+                run.requests
+                    .last_response
+                    .map_or(last_change_at, |at| at.max(last_change_at)),
             )
             .await
         }
-        (_, Some(turn)) => served(Time::ZERO, turn),
+        (_, Some(turning_point)) => served(Time::ZERO, turning_point),
         _ if explainer.is_consensus => {
             // The reason tells of the defence against an attack, which a later fault is no part of.
-            let first = served(since, since).filter(|at| *at < from && seen.own.is_some());
-            match first {
-                Some(at) if is_attacked_by(world, at).await => first,
-                _ => served(from, from),
+            let first_response =
+                served(since, since).filter(|at| *at < last_change_at && seen.own.is_some());
+            match first_response {
+                Some(at) if is_attacked_by(world, at).await => first_response,
+                _ => served(last_change_at, last_change_at),
             }
         }
         _ if changes.is_empty() || scenario.spec.is_programmable() => None,
         _ => reaction::end(world, &changes, since)
             .await
-            .or_else(|| served(from, from)),
+            .or_else(|| served(last_change_at, last_change_at)),
     }
 }
 
@@ -351,16 +357,16 @@ async fn is_attacked_by(world: &dyn World, at: Time) -> bool {
 /// correct node.
 async fn first_timeout(world: &dyn World, from: Time) -> Option<Time> {
     let alarms = world.scenario().spec.timeouts;
-    let mut found = None;
+    let mut expired_at = None;
     replay(world, &mut |past, events| {
         let expires = |event: &&Event| {
             matches!(event.kind, EventKind::TimerFired { timer } if alarms.contains(&timer))
                 && event.at >= from
                 && past.node_status(event.node).honest
         };
-        found = events.iter().find(expires).map(|event| event.at);
-        until(found.is_some())
+        expired_at = events.iter().find(expires).map(|event| event.at);
+        until(expired_at.is_some())
     })
     .await;
-    found
+    expired_at
 }

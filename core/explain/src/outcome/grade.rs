@@ -207,21 +207,25 @@ impl Baseline {
     pub async fn judge(&self, world: &dyn World, has_acted: bool) -> Judgement {
         let subject = subject::added(world, self.world());
         let mut judgement = judge_given(world, subject, &Trials::of(world)).await;
-        let usual = work::requests(self.world()).failed;
-        if judgement.kind == OutcomeKind::RequestsFailed && usual > 0 {
-            judgement.added_failures = Some(work::requests(world).failed.saturating_sub(usual));
+        let baseline_failures = work::requests(self.world()).failed;
+        if judgement.kind == OutcomeKind::RequestsFailed && baseline_failures > 0 {
+            judgement.added_failures = Some(
+                work::requests(world)
+                    .failed
+                    .saturating_sub(baseline_failures),
+            );
         }
-        let own = match judgement.added_failures {
+        let own_grade = match judgement.added_failures {
             Some(0) => Grade::Doubtful,
             _ => judgement.grade,
         };
-        judgement.grade = match own {
-            Grade::Violated | Grade::Failed => own,
+        judgement.grade = match own_grade {
+            Grade::Violated | Grade::Failed => own_grade,
             // If the run fails without faults, a fault that spares it the failure does so by luck.
-            _ if own == Grade::Untested || !has_acted || self.grade <= Grade::Failed => {
+            _ if own_grade == Grade::Untested || !has_acted || self.grade <= Grade::Failed => {
                 Grade::Untested
             }
-            _ => own.min(self.grade),
+            _ => own_grade.min(self.grade),
         };
         judgement
     }

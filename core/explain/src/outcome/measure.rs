@@ -73,9 +73,9 @@ impl Fault {
     /// Returns whether two faults differ only in their node.
     pub(super) fn is_like(&self, other: &Self) -> bool {
         let shared = |fault: &Self| {
-            let mut action = fault.action.clone();
-            action.args.0.remove("node");
-            (action, fault.has_lost_state)
+            let mut without_node = fault.action.clone();
+            without_node.args.0.remove("node");
+            (without_node, fault.has_lost_state)
         };
         self.action.at == other.action.at && shared(self) == shared(other)
     }
@@ -133,8 +133,8 @@ impl Record {
         explainer: &Explainer,
         trials: &Trials,
     ) {
-        let all = Vec::from_iter(&self.faults);
-        self.voters = voters::history(world, explainer, self, &all, trials).await;
+        let all_faults = Vec::from_iter(&self.faults);
+        self.voters = voters::history(world, explainer, self, &all_faults, trials).await;
     }
 
     /// Copies the end times of lasting faults from the `whole` run, of which this record covers
@@ -168,9 +168,10 @@ impl Record {
     /// Returns the traitors and silences that have affected no message, at nodes that have no other
     /// fault.
     pub(super) fn idle_node_faults(&self) -> impl Iterator<Item = (NodeId, &Fault)> {
-        let own = (self.faults.iter())
+        let node_faults = (self.faults.iter())
             .filter(|fault| fault.is_traitor() || fault.action.fault.name == names::SILENCE);
-        own.filter_map(|fault| Some((fault.action.args.node("node")?, fault)))
+        node_faults
+            .filter_map(|fault| Some((fault.action.args.node("node")?, fault)))
             .filter(|(node, _)| {
                 self.acted()
                     .all(|fault| fault.action.args.node("node") != Some(*node))
@@ -230,14 +231,14 @@ impl Record {
 }
 
 /// Returns when a property was first violated.
-pub(super) fn violated_at(all: &[PropertyStatus], property: &Property) -> Option<Time> {
-    Some(witnesses(all, property).first()?.at)
+pub(super) fn violated_at(statuses: &[PropertyStatus], property: &Property) -> Option<Time> {
+    Some(witnesses(statuses, property).first()?.at)
 }
 
 /// Returns the violations of a property, earliest first.
-pub(super) fn witnesses<'a>(all: &'a [PropertyStatus], property: &Property) -> &'a [Witness] {
-    let mut all = all.iter();
-    let status = all.find(|status| status.promise.name == property.name);
+pub(super) fn witnesses<'a>(statuses: &'a [PropertyStatus], property: &Property) -> &'a [Witness] {
+    let mut statuses = statuses.iter();
+    let status = statuses.find(|status| status.promise.name == property.name);
     status.map_or(&[], |status| &status.witnesses)
 }
 
@@ -252,10 +253,11 @@ pub(crate) fn faults(world: &dyn World) -> Vec<Fault> {
             .args
             .name("keeps")
             .is_some_and(|name| name != "everything");
+        // Tests whether this action continues an earlier fault.
         let is_continued = |fault: &&mut Fault| match (fault.action.fault.name, name) {
             (names::CRASH, names::RESTART) => {
-                let is_same = fault.action.args.node("node") == action.args.node("node");
-                is_same && fault.has_acted && fault.action.until.is_none()
+                let is_same_node = fault.action.args.node("node") == action.args.node("node");
+                is_same_node && fault.has_acted && fault.action.until.is_none()
             }
             (names::CORRUPT, names::DICTATE) => {
                 (action.liar()).is_none_or(|liar| fault.action.corrupts(liar).is_some())

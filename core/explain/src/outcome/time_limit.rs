@@ -36,29 +36,34 @@ impl LimitSearch<'_> {
     /// replay showed.
     pub(super) async fn run(&self, scenario: &Scenario, trials: &Trials) -> Sequel {
         let mut sequel = Sequel::Unknown;
-        let mut before = scenario.until;
+        let mut previous_limit = scenario.until;
         for &factor in self.factors {
-            let Some(trial) = trials.run(&longer(scenario, factor)).await else {
+            let Some(replay) = trials.run(&longer(scenario, factor)).await else {
                 break;
             };
-            let limit = trial.scenario().until;
-            if (self.is_finished)(&*trial) {
-                let all = requests(&*trial);
-                return if all.failed > 0 && all.last_response <= Some(scenario.until) {
+            let limit = replay.scenario().until;
+            if (self.is_finished)(&*replay) {
+                let replay_requests = requests(&*replay);
+                // If requests fail and the extra time brings no response, the run ends only because
+                // its clients give up.
+                return if replay_requests.failed > 0
+                    && replay_requests.last_response <= Some(scenario.until)
+                {
                     Sequel::GivesUp(limit)
                 } else {
                     Sequel::Finishes(limit)
                 };
             }
-            sequel = if requests(&*trial).last_response > Some(before) && is_cut(&*trial) {
+            sequel = if requests(&*replay).last_response > Some(previous_limit) && is_cut(&*replay)
+            {
                 Sequel::Advances(limit)
             } else {
                 Sequel::Stalls(limit)
             };
-            if trial.events() > self.max_events || !is_cut(&*trial) {
+            if replay.events() > self.max_events || !is_cut(&*replay) {
                 break;
             }
-            before = limit;
+            previous_limit = limit;
         }
         sequel
     }
@@ -114,10 +119,10 @@ pub async fn doubled(run: &Scenario, opening: &Scenario) -> Option<Time> {
     // A system with heartbeats never ends by itself, so it counts as finished when its work is
     // done.
     let opening = Trials::with_budget(MAX_DOUBLED_EVENTS).run(opening).await;
-    let rests = opening.as_deref().is_some_and(|opening| !is_cut(opening));
+    let ends_by_itself = opening.as_deref().is_some_and(|opening| !is_cut(opening));
     let is_endless = opening.as_deref().is_some_and(is_unfinished);
     let had_work = is_unfinished(&*world);
-    if !rests && !had_work {
+    if !ends_by_itself && !had_work {
         return None;
     }
     let search = LimitSearch {

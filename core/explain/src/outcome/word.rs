@@ -92,11 +92,12 @@ pub(super) fn outcome(evidence: &Evidence) -> Outcome {
     draft.add(old_violation(evidence));
     draft.add(later_faults(evidence));
     draft.add(unconfirmed(evidence));
+    // Gather the details that reports and the page need beside the sentences.
     let remedy = contrasts::chosen(evidence).filter(|_| kind.is_failure());
-    let bottleneck = evidence.seen.bottleneck.as_ref().map(|found| {
-        let (name, says) = bottleneck::told(&run.setup, found);
-        let says = joined(&[&says, found.overload.as_deref().unwrap_or_default()]);
-        json!({ "kind": name, "node": found.node, "says": says })
+    let bottleneck = evidence.seen.bottleneck.as_ref().map(|measured| {
+        let (name, sentence) = bottleneck::told(&run.setup, measured);
+        let sentence = joined(&[&sentence, measured.overload.as_deref().unwrap_or_default()]);
+        json!({ "kind": name, "node": measured.node, "says": sentence })
     });
     Outcome {
         kind,
@@ -106,7 +107,7 @@ pub(super) fn outcome(evidence: &Evidence) -> Outcome {
         cause_sentences: draft.causes,
         notes: draft.notes,
         figure: draft.figure,
-        quorums: (evidence.seen.own.as_ref()).and_then(|own| own.quorums.clone()),
+        quorums: (evidence.seen.own.as_ref()).and_then(|reason| reason.quorums.clone()),
         dated: draft.dated,
         causes: causes(evidence),
         remedy: remedy.map_or(Vec::new(), |contrast| contrast.removed.clone()),
@@ -124,6 +125,7 @@ fn causes(evidence: &Evidence) -> Vec<Cause> {
     let kind = evidence.finding.kind();
     let contrasts = evidence.contrasts.iter().filter(|_| kind.is_failure());
     let mut causes = Vec::from_iter(contrasts.flat_map(|contrast| contrast.blamed.clone()));
+    // Keep every setting, but only the actions of faults that have acted.
     causes.retain(|cause| {
         let Cause::Action(index) = cause else {
             return true;
@@ -197,8 +199,10 @@ fn is_due_to_loss(Evidence { run, contrasts, .. }: &Evidence) -> bool {
 /// that decisions agree, and the title calls it safety.
 pub(super) fn violation(evidence: &Evidence, property: &Property) -> String {
     let spec = evidence.run.setup.spec;
-    let mut all = spec.properties.iter();
-    if evidence.explainer.is_consensus && all.all(|other| other.severity <= property.severity) {
+    let mut properties = spec.properties.iter();
+    if evidence.explainer.is_consensus
+        && properties.all(|other| other.severity <= property.severity)
+    {
         return t!("Safety violated").into();
     }
     t!(
@@ -252,11 +256,11 @@ fn given_up(Evidence { run, seen, .. }: &Evidence) -> Option<String> {
 
 /// Says in one sentence what limits the throughput.
 fn limit(Evidence { run, seen, .. }: &Evidence) -> Option<String> {
-    let found = seen.bottleneck.as_ref()?;
-    let (_, says) = bottleneck::told(&run.setup, found);
-    Some(says)
-        .filter(|says| !says.is_empty())
-        .or_else(|| found.overload.clone())
+    let measured = seen.bottleneck.as_ref()?;
+    let (_, sentence) = bottleneck::told(&run.setup, measured);
+    Some(sentence)
+        .filter(|sentence| !sentence.is_empty())
+        .or_else(|| measured.overload.clone())
 }
 
 /// Joins the non-empty sentences into one text.

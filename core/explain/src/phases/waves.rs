@@ -66,6 +66,7 @@ impl Wave {
         let senders = other.correct_senders.len() as u64;
         let is_among_all = other.round.is_some() && senders > 1 && other.copies >= 2 * senders;
         let needs_most = (self.is_leader_change || is_among_all) && !other.is_leader_change;
+        // The third case needs at least half of the other wave's copies to have arrived.
         other.in_flight == 0
             || 2 * self.correct_senders.len() > correct
             || !needs_most
@@ -133,6 +134,7 @@ impl Traffic {
                 .get(slot)
                 .map_or(Time::NEVER, |decision| decision.at)
         };
+        // Track the slots that hold requests, and drop those that were decided before this instant.
         if log.value(label.digest).is_some_and(|ops| !ops.is_empty())
             && !self.pipeline.contains(&label.sequence)
         {
@@ -142,8 +144,13 @@ impl Traffic {
             .retain(|slot| *slot <= label.sequence && now <= decided(slot));
         let slot = self.pipeline.first()?;
         // The log holds no decision of a Byzantine leader.
-        let later = ((label.sequence - slot) as usize).min(last - usize::from(is_correct));
-        Some(if decided(slot) == now { last } else { later })
+        let later_proposals =
+            ((label.sequence - slot) as usize).min(last - usize::from(is_correct));
+        Some(if decided(slot) == now {
+            last
+        } else {
+            later_proposals
+        })
     }
 
     /// Returns a message's rank (its phase, and its place within that phase) and its caption.
@@ -157,12 +164,12 @@ impl Traffic {
     ) -> Option<((usize, usize), &'static Brief)> {
         let name = world.kinds()[usize::from(kind)].name;
         let briefs = registry::system(world.scenario().spec.name).briefs();
-        let own = briefs.iter().position(|brief| brief.is_for(name))?;
+        let brief_index = briefs.iter().position(|brief| brief.is_for(name))?;
         // Kinds with one caption share a place. Those that no phase lists come last.
         let ranked = |phase: usize, brief: &'static Brief| {
             let is_alike = |other: &Brief| brief.is_like(other);
-            let mut listed = phases[phase].kinds.iter();
-            let place = listed
+            let mut listed_kinds = phases[phase].kinds.iter();
+            let place = listed_kinds
                 .position(|kind| {
                     briefs
                         .iter()
@@ -172,20 +179,22 @@ impl Traffic {
             Some(((phase, place?), brief))
         };
         let lists = |phase: &Phase| phase.kinds.contains(&name);
-        let Some(first) = phases.iter().position(lists) else {
+        let Some(first_phase) = phases.iter().position(lists) else {
             // A vote that no phase lists belongs to the proposal that it answers.
             let proposal = self
                 .all()
                 .filter(|wave| wave.round == Some(label.view) && !wave.is_leader_change)
                 .max_by_key(|wave| wave.rank)?;
             let phase = proposal.rank.0;
-            return ranked(phase, &briefs[own]).filter(|_| phase + 1 < last_phase(phases));
+            return ranked(phase, &briefs[brief_index]).filter(|_| phase + 1 < last_phase(phases));
         };
-        let depth = match phases.iter().rposition(lists)? - first {
+        // A kind that several phases list belongs to a pipeline, where the oldest request decides
+        // the phase.
+        let depth = match phases.iter().rposition(lists)? - first_phase {
             0 => 0,
             last => self.depth(world.event_log(), label, last, is_correct)?,
         };
-        ranked(first + depth, &briefs[own + depth])
+        ranked(first_phase + depth, &briefs[brief_index + depth])
     }
 
     /// Adds a sent message to its wave, and creates the wave if necessary. Returns `None` if the
@@ -210,12 +219,16 @@ impl Traffic {
         }
         self.sent |= 1 << kind;
         let (rank, brief) = self.rank(world, phases, kind, label, is_sender_correct)?;
+        // In a system with a workload, a message without a slot joins no wave, unless it belongs to
+        // a leader change.
         let is_leader_change = phases[rank.0].occurs == Occurs::LeaderChange;
         if is_leader_change {
             self.last_leader_change = event.at;
         } else if label.sequence == 0 && !scenario.spec.workload.is_empty() {
             return None;
         }
+        // A wave is identified by its rank, its round and its slot. Messages about a request have
+        // no round, so the request's number tells them apart.
         let round = (about != About::Request).then_some(label.view);
         let slot = Some(label.sequence)
             .filter(|slot| about == About::Number && *slot > 0 && !is_leader_change);
@@ -267,7 +280,9 @@ impl Traffic {
     fn is_settled(&self, log: &EventLog, label: Label) -> bool {
         let is_answered = |op: &Op| {
             let requests = log.requests.get(op.client.index());
-            let request = requests.and_then(|all| all.get((op.number as usize).checked_sub(1)?));
+            let request = requests.and_then(|client_requests| {
+                client_requests.get((op.number as usize).checked_sub(1)?)
+            });
             request
                 .and_then(|request| request.response)
                 .is_some_and(|(at, _)| at < self.last_leader_change)
@@ -285,6 +300,7 @@ impl Traffic {
             .iter()
             .enumerate()
             .filter(|(_, wave)| !wave.is_past);
+        // The fallback is the oldest wave with more than half of its copies in flight.
         let fresh = || {
             waves
                 .clone()
@@ -294,6 +310,8 @@ impl Traffic {
         let Some(leading) = &self.leading else {
             return fresh();
         };
+        // Among the waves that may overtake, prefer one of the same phase, and then the earliest in
+        // the protocol.
         let next = waves
             .clone()
             .filter(|(_, wave)| wave.follows(leading) && wave.overtakes(leading, self.correct));
@@ -325,10 +343,12 @@ impl Phases {
         if events.is_empty() {
             return;
         }
+        // Begin to count open requests, if the system has a workload.
         self.traffic.open = self
             .traffic
             .open
             .or((!scenario.spec.workload.is_empty()).then_some(0));
+        // Find the kinds of message that more than one phase lists.
         let mut listed = 0;
         for kinds in phases
             .iter()
@@ -342,6 +362,8 @@ impl Phases {
                 self.end_instant();
             }
             let traffic = &mut self.traffic;
+            // Read the traitors at the first event, and again whenever another node becomes
+            // Byzantine.
             let corrupts =
                 |index: u32| scenario.script[index as usize].fault.name == names::CORRUPT;
             if traffic.after == 0
@@ -390,33 +412,44 @@ impl Phases {
     fn end_instant(&mut self) {
         let now = self.traffic.now;
         let traffic = &mut self.traffic;
+        // Retire the leading wave if all of its messages have arrived, or if another wave takes
+        // over.
         traffic.waves.retain(|wave| wave.in_flight > 0);
-        let next = traffic.next().map(|index| traffic.waves.remove(index));
-        let over = traffic
+        let successor = traffic.next().map(|index| traffic.waves.remove(index));
+        let former_leader = traffic
             .leading
-            .take_if(|wave| wave.in_flight == 0 || next.is_some());
-        traffic.waves.extend(over.filter(|wave| wave.in_flight > 0));
+            .take_if(|wave| wave.in_flight == 0 || successor.is_some());
+        traffic
+            .waves
+            .extend(former_leader.filter(|wave| wave.in_flight > 0));
+        // End the retired wave's stretch. If no request is open and no wave follows, its phase ends
+        // too.
         if let Some(last) = self
             .stretches
             .last_mut()
             .filter(|_| traffic.leading.is_none())
         {
-            last.is_final |= now <= last.to && next.is_none() && traffic.open == Some(0);
+            last.is_final |= now <= last.to && successor.is_none() && traffic.open == Some(0);
             last.to = last.to.min(now);
         }
-        let Some(mut next) = next else { return };
+        let Some(mut successor) = successor else {
+            return;
+        };
+        // The waves that the successor has overtaken can no longer lead.
         for wave in &mut traffic.waves {
-            wave.is_past |= next.follows(wave) && !wave.is_leader_change && wave.rank < next.rank;
+            wave.is_past |=
+                successor.follows(wave) && !wave.is_leader_change && wave.rank < successor.rank;
         }
-        (next.is_past, traffic.awaits_leader) = (true, next.is_leader_change);
+        (successor.is_past, traffic.awaits_leader) = (true, successor.is_leader_change);
+        // Start the successor's stretch, which replaces any stretch of this same instant.
         self.stretches.pop_if(|stretch| stretch.from == now);
         if self.stretches.len() == MAX_STRETCHES {
             self.stretches.drain(..MAX_STRETCHES / 2);
         }
         self.stretches.push(Stretch {
             from: now,
-            ..next.stretch
+            ..successor.stretch
         });
-        traffic.leading = Some(next);
+        traffic.leading = Some(successor);
     }
 }

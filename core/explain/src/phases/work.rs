@@ -49,11 +49,12 @@ impl Starts {
         let begun = &self.all[..self
             .all
             .partition_point(|start| start.event < present.events)];
-        let first = begun
+        // The present job extends from the latest start of phase 0 to the next one.
+        let job_start = begun
             .iter()
             .rposition(|start| start.phase == 0)
             .unwrap_or(0);
-        for start in self.all[first..]
+        for start in self.all[job_start..]
             .chunk_by(|_, next| next.phase > 0)
             .next()
             .unwrap_or_default()

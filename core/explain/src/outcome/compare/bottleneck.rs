@@ -50,10 +50,12 @@ pub(crate) struct Bottleneck {
 /// Finds the bottleneck of an ended run whose messages have a cost, or whose clients are under
 /// load.
 pub(super) async fn find_bottleneck(world: &dyn World, run: &Record) -> Option<Bottleneck> {
+    // First look for a device that is saturated or overloaded.
     let devices = Device::ALL
         .into_iter()
         .filter_map(|device| Some((device, busiest(world, device)?)));
-    let top = devices.max_by(|one, other| one.1.1.utilization.total_cmp(&other.1.1.utilization));
+    let busiest_device =
+        devices.max_by(|one, other| one.1.1.utilization.total_cmp(&other.1.1.utilization));
     let found = |limit, node, share| {
         Some(Bottleneck {
             limit,
@@ -63,22 +65,23 @@ pub(super) async fn find_bottleneck(world: &dyn World, run: &Record) -> Option<B
         })
     };
     if let Some((device, (node, usage))) =
-        top.filter(|candidate| candidate.1.1.utilization >= SATURATED)
+        busiest_device.filter(|candidate| candidate.1.1.utilization >= SATURATED)
     {
         return found(Limit::Saturated(device), Some(node), usage.utilization);
     }
     if let Some((device, (node, _))) = overloaded(world) {
         return found(Limit::Overloaded(device), Some(node), 0.0);
     }
+    // Otherwise, take whichever of the two devices has more queueing.
     let contended = Device::ALL.map(|device| (device, world.contention(device)));
     let (device, share) = contended[usize::from(contended[1].1 > contended[0].1)];
     // Other systems have limits that are not measured here, such as their own work.
-    let top = top.filter(|_| has_sizes(run.setup.spec.workload));
+    let busiest_device = busiest_device.filter(|_| has_sizes(run.setup.spec.workload));
     match is_client_bound(world, run).await {
         Some(true) => found(Limit::Client, None, 0.0),
         _ if share >= CONTENDED => found(Limit::Contended(device), None, share),
         Some(false) => found(Limit::Rounds, None, 0.0),
-        None => found(Limit::Unknown, None, top?.1.1.utilization),
+        None => found(Limit::Unknown, None, busiest_device?.1.1.utilization),
     }
 }
 
@@ -102,10 +105,11 @@ async fn is_client_bound(world: &dyn World, run: &Record) -> Option<bool> {
     if !is_loaded || has_faults && (is_closed || !run.is_unfinished) {
         return None;
     }
-    let before = throughput(world)?;
-    let mut wider = scenario.clone();
+    // Replay with twice as many requests, and twice as many in flight.
+    let original_throughput = throughput(world)?;
+    let mut doubled = scenario.clone();
     let mut set = |name, value| {
-        wider
+        doubled
             .workload
             .0
             .insert(name, parameter::Value::Number(value))
@@ -114,20 +118,27 @@ async fn is_client_bound(world: &dyn World, run: &Record) -> Option<bool> {
     set(REQUESTS.name, 2 * requests);
     // An open loop cannot gain more than the load that it offers, so it is enough that its queues
     // are gone.
-    let trial = Trials::of(world).run(&wider).await?;
-    Some(throughput(&*trial)? >= CLIENT_GAIN * before || !is_closed && !waits_at_clients(&*trial))
+    let replay = Trials::of(world).run(&doubled).await?;
+    Some(
+        throughput(&*replay)? >= CLIENT_GAIN * original_throughput
+            || !is_closed && !waits_at_clients(&*replay),
+    )
 }
 
 /// Returns whether the answered requests spent most of their time waiting at their clients, before
 /// they were sent.
 fn waits_at_clients(world: &dyn World) -> bool {
     let mut waiting = Span::ZERO;
-    let mut sent = Span::ZERO;
+    let mut in_flight = Span::ZERO;
     for request in issued_requests(world) {
         if let Some((end, _)) = request.response {
-            let start = request.sent_after(&world.event_log().requests[request.op.client.index()]);
-            (waiting, sent) = (waiting + start.since(request.at), sent + end.since(start));
+            let sent_at =
+                request.sent_after(&world.event_log().requests[request.op.client.index()]);
+            (waiting, in_flight) = (
+                waiting + sent_at.since(request.at),
+                in_flight + end.since(sent_at),
+            );
         }
     }
-    waiting > sent
+    waiting > in_flight
 }

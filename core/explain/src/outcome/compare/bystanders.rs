@@ -56,11 +56,11 @@ impl<'a> BystanderSearch<'a> {
             action.written = WrittenParts::default();
         }
         let is_suspect = |fault: &&Fault| factors::is_among(fault, suspects);
-        let all = inquiry.run.faults.iter().filter(is_suspect);
-        let acted = all.clone().filter(|fault| fault.has_acted);
+        let suspect_faults = inquiry.run.faults.iter().filter(is_suspect);
+        let acted = suspect_faults.clone().filter(|fault| fault.has_acted);
         let mut faults = Vec::from_iter(acted.map(|fault| factors::actions([fault])));
         // A fault without any effect may gain one in a replay, and so hide the need for another.
-        let idle = factors::actions(all.filter(|fault| !fault.has_acted));
+        let idle = factors::actions(suspect_faults.filter(|fault| !fault.has_acted));
         if !idle.is_empty() {
             faults.push(idle);
         }
@@ -76,29 +76,33 @@ impl<'a> BystanderSearch<'a> {
 
     /// Returns the faults that no sufficient set needs, or `None` if the replays cannot tell.
     async fn bystanders(&mut self) -> Option<Vec<usize>> {
-        let mut spare = Vec::from_iter(0..self.faults.len());
-        let first = self.needed(&[], &spare).await?;
+        let mut unneeded = Vec::from_iter(0..self.faults.len());
+        let first_set = self.needed(&[], &unneeded).await?;
         // A failure that needs no fault at all says nothing about which of them make it worse.
-        if first.is_empty() {
+        if first_set.is_empty() {
             return Some(Vec::new());
         }
-        spare.retain(|fault| !first.contains(fault));
-        let mut sufficient = vec![first];
+        unneeded.retain(|fault| !first_set.contains(fault));
+        let mut sufficient = vec![first_set];
+        // Take each member out of each sufficient set in turn. Any remaining faults that can
+        // replace the member are causes too, and form a new sufficient set.
         while let Some(set) = sufficient.pop() {
             for replaced in &set {
-                let mut rest = set.clone();
-                rest.retain(|fault| fault != replaced);
-                while !spare.is_empty() && self.suffices(&[&rest[..], &spare].concat()).await? {
-                    let stand_ins = self.needed(&rest, &spare).await?;
+                let mut kept = set.clone();
+                kept.retain(|fault| fault != replaced);
+                while !unneeded.is_empty()
+                    && self.suffices(&[&kept[..], &unneeded].concat()).await?
+                {
+                    let stand_ins = self.needed(&kept, &unneeded).await?;
                     if stand_ins.is_empty() {
                         break;
                     }
-                    spare.retain(|fault| !stand_ins.contains(fault));
-                    sufficient.push([&rest[..], &stand_ins].concat());
+                    unneeded.retain(|fault| !stand_ins.contains(fault));
+                    sufficient.push([&kept[..], &stand_ins].concat());
                 }
             }
         }
-        Some(spare)
+        Some(unneeded)
     }
 
     /// Returns the `candidates` that the failure needs in addition to the `given` faults. All of
@@ -109,10 +113,10 @@ impl<'a> BystanderSearch<'a> {
         let mut needed = candidates.to_vec();
         let mut parts = Vec::from_iter(halves(candidates));
         while let Some(part) = parts.pop() {
-            let mut rest = needed.clone();
-            rest.retain(|fault| !part.contains(fault));
-            if self.suffices(&[given, &rest].concat()).await? {
-                needed = rest;
+            let mut without_part = needed.clone();
+            without_part.retain(|fault| !part.contains(fault));
+            if self.suffices(&[given, &without_part].concat()).await? {
+                needed = without_part;
             } else if part.len() > 1 {
                 parts.extend(halves(part));
             }
@@ -129,7 +133,11 @@ impl<'a> BystanderSearch<'a> {
                 absent.extend_from_slice(fault);
             }
         }
-        if let Some((_, occurs)) = self.tried.iter().find(|(known, _)| *known == absent) {
+        if let Some((_, occurs)) = self
+            .tried
+            .iter()
+            .find(|(tried_absent, _)| *tried_absent == absent)
+        {
             return Some(*occurs);
         }
         let occurs = match factors::lacking(&self.scenario, &absent) {
@@ -155,6 +163,7 @@ impl<'a> BystanderSearch<'a> {
         if let Some(replay) = self.inquiry.known(scenario).filter(|_| !needs_shortages) {
             return Some(has_same_failure(finding, run, &replay));
         }
+        // Give up if no replay is left.
         self.replays_left = self.replays_left.checked_sub(1)?;
         let is_over = |world: &dyn World| match finding {
             Finding::Violated(property) => violated_at(world.properties(), property).is_some(),
@@ -206,12 +215,14 @@ fn has_same_failure(finding: &Finding, run: &Record, replay: &Record) -> bool {
 /// no later. The time alone is not enough, since other nodes may violate the property at that very
 /// instant.
 fn has_same_violation(property: &Property, run: &Record, replay: &Record) -> bool {
-    let [told, ..] = witnesses(&run.properties, property) else {
+    let [original, ..] = witnesses(&run.properties, property) else {
         return false;
     };
-    witnesses(&replay.properties, property).iter().any(|own| {
-        own.at <= told.at
-            && own.nodes == told.nodes
-            && (own.sequence, &own.values) == (told.sequence, &told.values)
-    })
+    witnesses(&replay.properties, property)
+        .iter()
+        .any(|replayed| {
+            replayed.at <= original.at
+                && replayed.nodes == original.nodes
+                && (replayed.sequence, &replayed.values) == (original.sequence, &original.values)
+        })
 }

@@ -130,8 +130,8 @@ impl Inquiry<'_> {
             };
             of_faults.take_if(|contrast| contrast.removed.iter().all(is_crash));
         }
-        let all = of_faults.into_iter().chain(settings);
-        all.filter(|_| !self.trials.is_exceeded()).collect()
+        let contrasts = of_faults.into_iter().chain(settings);
+        contrasts.filter(|_| !self.trials.is_exceeded()).collect()
     }
 
     /// Returns the replay without the one fault that is to blame, or else the replay without any
@@ -141,44 +141,51 @@ impl Inquiry<'_> {
         if !self.finding.kind().is_failure() && self.run.requests.asked == 0 {
             return None;
         }
-        let mut calm = self.without_all(|action| !action.is_in_baseline()).await;
+        let mut without_faults = self.without_all(|action| !action.is_in_baseline()).await;
         // Stress is a cause only where the failures are not.
-        if calm.is_none() && self.run.acted().any(|begun| begun.action.is_in_baseline()) {
-            calm = self
+        if without_faults.is_none() && self.run.acted().any(|begun| begun.action.is_in_baseline()) {
+            without_faults = self
                 .without_all(|action| action.kind() != ActionKind::Input)
                 .await;
         }
-        let calm = calm?;
+        let without_faults = without_faults?;
+        // Try each fault as the single cause.
         let mut partial = Vec::new();
         for factor in factors::faults(self.run) {
-            if !calm.removed.contains(&factor[0]) {
+            if !without_faults.removed.contains(&factor[0]) {
                 continue;
             }
-            let mut others = calm.removed.clone();
+            let mut others = without_faults.removed.clone();
             others.retain(|cause| {
                 let is_repair = cause
                     .action(self.scenario)
                     .is_some_and(|action| action.kind() == ActionKind::Repair);
                 !factor.contains(cause) && !is_repair
             });
+            // With no other fault, the replay without faults already proves the case.
             if others.is_empty() {
                 return Some(Contrast {
                     blamed: factor.clone(),
                     removed: factor,
-                    ..calm
+                    ..without_faults
                 });
             }
-            let Some(found) = self.replay(&factor).await else {
+            // The fault is necessary if its removal helps, and sufficient if the failure recurs
+            // without the others.
+            let Some(without_factor) = self.replay(&factor).await else {
                 continue;
             };
-            if (found.is_cure || !calm.is_cure)
-                && let alone @ Some(_) = self.recurrence(&others, calm.is_cure).await
+            if (without_factor.is_cure || !without_faults.is_cure)
+                && let alone @ Some(_) = self.recurrence(&others, without_faults.is_cure).await
             {
-                return Some(Contrast { alone, ..found });
+                return Some(Contrast {
+                    alone,
+                    ..without_factor
+                });
             }
-            partial.push(found);
+            partial.push(without_factor);
         }
-        Some(self.of_several(calm, partial).await)
+        Some(self.of_several(without_faults, partial).await)
     }
 
     /// Returns the contrast for a failure that no single fault explains.
@@ -186,6 +193,7 @@ impl Inquiry<'_> {
     /// `calm` is the replay without any faults. Each of the `partial` replays lacks one fault, and
     /// went somewhat better than the run.
     async fn of_several(&self, calm: Contrast, mut partial: Vec<Contrast>) -> Contrast {
+        // Blame all faults, apart from the bystanders.
         let mut blamed = calm.removed.clone();
         let has_failure = self.finding.kind().is_failure() || self.run.voters.holdup.is_some();
         let mut may_have_bystanders = false;
@@ -195,17 +203,19 @@ impl Inquiry<'_> {
                 None => may_have_bystanders = true,
             }
         }
-        let is_within = |found: &Contrast| found.removed.iter().all(|cause| blamed.contains(cause));
+        let is_within =
+            |contrast: &Contrast| contrast.removed.iter().all(|cause| blamed.contains(cause));
         // An outage has its own sentence, so only a cost beside it is news.
         let is_outage =
-            |found: &Contrast| found.is_cure && matches!(self.finding, Finding::Recovered);
-        partial.retain(|found| {
-            if is_within(found) {
-                !is_outage(found)
+            |contrast: &Contrast| contrast.is_cure && matches!(self.finding, Finding::Recovered);
+        partial.retain(|contrast| {
+            if is_within(contrast) {
+                !is_outage(contrast)
             } else {
-                self.saves_more_than_outages(found)
+                self.saves_more_than_outages(contrast)
             }
         });
+        // If only a few faults are to blame, prefer a replay that lacks just those faults.
         let acted = Vec::from_iter(self.run.acted());
         let is_blamed = |fault: &Fault| factors::is_among(fault, &blamed);
         let culprits = Vec::from_iter(acted.iter().copied().filter(|fault| is_blamed(fault)));
@@ -213,10 +223,14 @@ impl Inquiry<'_> {
             .any(|fault| factors::is_among(fault, &calm.removed) && !is_blamed(fault));
         if has_bystanders && partial.iter().all(is_within) && culprits.len() <= MAX_NAMED {
             let actions = factors::actions(culprits);
-            let mut named = blamed.clone();
-            named.retain(|cause| actions.contains(cause));
-            if let Some(found) = self.replay(&named).await.filter(|found| found.is_cure) {
-                return found;
+            let mut blamed_faults = blamed.clone();
+            blamed_faults.retain(|cause| actions.contains(cause));
+            if let Some(contrast) = self
+                .replay(&blamed_faults)
+                .await
+                .filter(|contrast| contrast.is_cure)
+            {
+                return contrast;
             }
         }
         Contrast {
@@ -230,14 +244,16 @@ impl Inquiry<'_> {
 
     /// Returns whether a replay is faster by much more than the run's outages have lasted. The
     /// removed fault then has a cost worth reporting, although it has caused no outage.
-    fn saves_more_than_outages(&self, found: &Contrast) -> bool {
-        let (Finding::Recovered, Gain::Slowest(usual), Some((own, ..))) =
-            (self.finding, &found.gain, self.run.requests.slowest)
+    fn saves_more_than_outages(&self, contrast: &Contrast) -> bool {
+        let (Finding::Recovered, Gain::Slowest(slowest_in_replay), Some((slowest_in_run, ..))) =
+            (self.finding, &contrast.gain, self.run.requests.slowest)
         else {
             return false;
         };
         let outages = self.run.voters.outages.iter();
-        outages.fold(*usual, |sum, outage| sum + outage.length().times(2)) < own
+        outages.fold(*slowest_in_replay, |sum, outage| {
+            sum + outage.length().times(2)
+        }) < slowest_in_run
     }
 
     /// Replays the run without the actions that pass `test`, if any of them has acted.
@@ -259,6 +275,7 @@ impl Inquiry<'_> {
         let scenario = factors::lacking(self.scenario, others)?;
         let mut replay = self.measure(&scenario).await?;
         let gain = gain(self.finding, self.run, &replay);
+        // Give up unless the failure recurs.
         gain.is_none_or(|(_, is_cure)| is_curable && !is_cure)
             .then_some(())?;
         // The replay may have gone on beyond the end of the fault, but the ending quotes the
@@ -279,43 +296,43 @@ impl Inquiry<'_> {
         let needed = of_faults
             .filter(|contrast| contrast.is_cure)
             .map_or(&[][..], |contrast| &contrast.removed);
-        let mut found = Vec::new();
+        let mut contrasts = Vec::new();
         let changed = factors::settings(self.run, self.finding, !needed.is_empty());
         for setting in &changed {
-            found.extend(self.replay(setting).await);
+            contrasts.extend(self.replay(setting).await);
         }
         // Two settings may meet a condition only together, as R and W do.
         for (index, first) in changed.iter().enumerate() {
             for second in &changed[index + 1..] {
-                if found.is_empty() && changed.len() <= MAX_PAIRED {
-                    found.extend(self.replay(&[&first[..], second].concat()).await);
+                if contrasts.is_empty() && changed.len() <= MAX_PAIRED {
+                    contrasts.extend(self.replay(&[&first[..], second].concat()).await);
                 }
             }
         }
         // A rule prevents the very messages that the later faults of its counterexample strike.
         let rule = [Cause::Setting(format!("settings.{}", removable::SETTING))];
         let is_needed = |fault: &Fault| factors::is_among(fault, needed);
-        found.retain(|contrast| {
+        contrasts.retain(|contrast| {
             contrast.removed == rule || !self.run.loses_in(&contrast.replay, is_needed)
         });
-        found
+        contrasts
     }
 
     /// Replays the run without the `removed` inputs, and returns the contrast if the replay goes
-    /// better. If the removal changes the draws of a random fault, a control replay with the
-    /// original draws must agree.
+    /// better. If the removal changes the random choices of another fault, a control replay with
+    /// the original choices must agree.
     async fn replay(&self, removed: &[Cause]) -> Option<Contrast> {
         if removed.is_empty() || self.trials.is_exceeded() {
             return None;
         }
-        let found = self
+        let contrast = self
             .judge(&without(self.scenario, removed)?, removed)
             .await?;
-        let Some(same_draws) = factors::postponed(self.scenario, removed) else {
-            return Some(found);
+        let Some(control_scenario) = factors::postponed(self.scenario, removed) else {
+            return Some(contrast);
         };
-        let control = self.judge(&same_draws, removed).await?;
-        (control.is_cure || !found.is_cure).then_some(found)
+        let control = self.judge(&control_scenario, removed).await?;
+        (control.is_cure || !contrast.is_cure).then_some(contrast)
     }
 
     const fn violated(&self) -> Option<&'static Property> {
@@ -361,10 +378,13 @@ impl Inquiry<'_> {
         let is_setting = matches!(removed.first()?, Cause::Setting(_));
         let property = self.violated();
         let replay = self.measure(scenario).await?;
+        // Remember the replay if it is the run without faults.
         if !self.run.is_calm() && removed == self.actions(|action| !action.is_in_baseline()) {
             self.baseline.get_or_init(|| replay.clone());
         }
         let (gain, is_cure) = gain(self.finding, self.run, &replay)?;
+        // Reject a replay in which more actions miss their targets, or which violates a further
+        // property.
         if replay.untargeted() > self.run.untargeted() && property.is_none()
             || self.breaks_more(&replay).await
         {
@@ -396,10 +416,11 @@ impl Inquiry<'_> {
     /// Returns whether a replay violates a property that the run keeps.
     async fn breaks_more(&self, replay: &Record) -> bool {
         let broken = replay.broken();
-        let is_within = |known: &Vec<&str>| broken.iter().all(|name| known.contains(name));
-        let violated = |all: &[PropertyStatus]| {
+        let is_within = |names: &Vec<&str>| broken.iter().all(|name| names.contains(name));
+        let violated = |statuses: &[PropertyStatus]| {
             Vec::from_iter(
-                all.iter()
+                statuses
+                    .iter()
                     .filter(|status| !status.holds())
                     .map(|status| status.promise.name),
             )
@@ -407,10 +428,12 @@ impl Inquiry<'_> {
         if is_within(&violated(&self.run.properties)) {
             return false;
         }
+        // The run's record ends at its violation, so simulate the whole run once to see what it
+        // violates later.
         if self.broken.get().is_none() && matches!(self.finding, Finding::Violated(..)) {
-            let whole = Trials::of_one_run().run(self.scenario).await;
+            let whole_run = Trials::of_one_run().run(self.scenario).await;
             self.broken
-                .get_or_init(|| whole.map_or(Vec::new(), |world| violated(world.properties())));
+                .get_or_init(|| whole_run.map_or(Vec::new(), |world| violated(world.properties())));
         }
         !self.broken.get().is_some_and(is_within)
     }
@@ -424,8 +447,8 @@ fn costliest(mut replays: Vec<Contrast>) -> Option<Contrast> {
         Gain::Slowest(span) => Some(span.0),
         _ => None,
     };
-    let least = replays.iter().filter_map(cost).min()?;
-    replays.retain(|contrast| cost(contrast) == Some(least));
+    let lowest_cost = replays.iter().filter_map(cost).min()?;
+    replays.retain(|contrast| cost(contrast) == Some(lowest_cost));
     // The members of a group come before the group.
     let mut best = replays.into_iter();
     let first = best.next()?;
@@ -449,6 +472,7 @@ fn is_lucky(run: &Record, replay: &Record) -> bool {
 pub(super) fn gain(finding: &Finding, run: &Record, replay: &Record) -> Option<(Gain, bool)> {
     let before = run.requests;
     let after = replay.requests;
+    // Work out the possible gains first. The finding then decides which of them counts.
     let achieved = (replay.achieved != run.achieved).then_some(Gain::MoreWork);
     let slowest = before
         .slowest
@@ -456,7 +480,7 @@ pub(super) fn gain(finding: &Finding, run: &Record, replay: &Record) -> Option<(
         .filter(|_| !replay.is_unfinished);
     let faster = slowest.filter(|(old, new)| exceeds(old.0.0, new.0.0));
     let faster = faster.map(|(_, new)| Gain::Slowest(new.0));
-    let has_more = exceeds(after.answered as u64, before.answered as u64);
+    let has_more_answers = exceeds(after.answered as u64, before.answered as u64);
     Some(match *finding {
         Finding::Violated(property) => violated_at(&replay.properties, property)
             .is_none()
@@ -483,7 +507,7 @@ pub(super) fn gain(finding: &Finding, run: &Record, replay: &Record) -> Option<(
         _ if run.is_unfinished && before.asked == 0 && !explainer(&run.setup).is_consensus => {
             (!replay.is_unfinished).then_some((Gain::NoStall, true))?
         }
-        _ if run.is_unfinished && (has_more || !replay.is_unfinished) => {
+        _ if run.is_unfinished && (has_more_answers || !replay.is_unfinished) => {
             (achieved.or(faster)?, !replay.is_unfinished)
         }
         Finding::NoQuorum if !replay.lacks_quorum() => (Gain::Quorum, true),

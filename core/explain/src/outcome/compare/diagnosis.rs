@@ -113,6 +113,7 @@ pub(crate) async fn diagnose(
     if !has_recovered && are_timeouts_to_blame(world, explainer, &run, sequel, trials).await {
         return (run, Finding::TimeoutTooShort);
     }
+    // The remaining explanations are tested from the worst to the best.
     let finding = match sequel {
         Some(sequel) if sequel.is_stuck() || run.setup.spec.is_programmable() => {
             Finding::Stuck(sequel)
@@ -147,18 +148,19 @@ async fn excused(
         return None;
     }
     let scenario = factors::lacking(world.scenario(), &idle)?;
-    let trial = Trials::of(world).run(&scenario).await?;
+    let replayed_world = Trials::of(world).run(&scenario).await?;
     // An idle two-faced node still decides how the others split their audience.
-    let [own, other] = [world.stats(), trial.stats()];
-    if own.sent != other.sent || own.delivered != other.delivered {
+    let [run_stats, replay_stats] = [world.stats(), replayed_world.stats()];
+    if run_stats.sent != replay_stats.sent || run_stats.delivered != replay_stats.delivered {
         return None;
     }
-    let replay = Record::of(&*trial, explainer);
-    let mut hidden = replay.broken();
-    hidden.retain(|name| !run.broken().contains(name));
+    // Keep the properties that only the replay violates.
+    let replay = Record::of(&*replayed_world, explainer);
+    let mut hidden_violations = replay.broken();
+    hidden_violations.retain(|name| !run.broken().contains(name));
     let properties = replay.properties.iter().map(|status| status.promise);
     properties
-        .filter(|property| hidden.contains(&property.name))
+        .filter(|property| hidden_violations.contains(&property.name))
         .max_by_key(|property| property.severity)
 }
 
@@ -172,13 +174,13 @@ async fn forget_unfelt(world: &dyn World, voters: &mut Voters) {
     if voters.outages.is_empty() && voters.holdup.is_none() {
         return;
     }
-    let Some(calm) = baseline(world).await else {
+    let Some(without_faults) = baseline(world).await else {
         return;
     };
-    let is_felt = |outage: &Outage| !is_unfelt(world, &*calm, outage.to);
+    let is_felt = |outage: &Outage| !is_unfelt(world, &*without_faults, outage.to);
     let longest = (voters.outages.iter().rev()).max_by_key(|outage| outage.length());
-    let has_outage = longest.is_some_and(is_felt);
-    (voters.outages).retain(|outage| has_outage && is_felt(outage));
+    let is_longest_felt = longest.is_some_and(is_felt);
+    (voters.outages).retain(|outage| is_longest_felt && is_felt(outage));
     voters.holdup.take_if(|holdup| !is_felt(holdup));
 }
 
@@ -186,14 +188,14 @@ async fn forget_unfelt(world: &dyn World, voters: &mut Voters) {
 /// without faults.
 fn is_unfelt(world: &dyn World, calm: &dyn World, at: Time) -> bool {
     let latency = |request: &RequestRecord| Some(request.response?.0.since(request.at).0);
-    let mut open = issued_requests(world)
+    let mut open_requests = issued_requests(world)
         .filter(|request| request.at <= at && request.response.is_none_or(|end| end.0 >= at));
-    open.all(|request| {
+    open_requests.all(|request| {
         let mut usual = calm.event_log().requests[request.op.client.index()].iter();
         let usual = usual.find(|other| other.op.number == request.op.number);
         latency(request)
             .zip(usual.and_then(latency))
-            .is_some_and(|(own, usual)| !exceeds(own, usual))
+            .is_some_and(|(actual, usual)| !exceeds(actual, usual))
     })
 }
 
@@ -207,31 +209,36 @@ async fn unchecked(world: &dyn World, run: &Record) -> Option<Finding> {
     let mut ongoing = world.ongoing_faults().into_iter();
     let is_held =
         ongoing.any(|(_, action)| action.fault.name == names::PAUSE || action.args.flag("hold"));
-    let own = run.properties.iter().take(run.setup.spec.properties.len());
-    let mut open = own.enumerate().filter(|(_, status)| {
+    let system_properties = run.properties.iter().take(run.setup.spec.properties.len());
+    let mut unchecked_properties = system_properties.enumerate().filter(|(_, status)| {
         run.requests.asked == 0
             && !status.checked
             && (is_held || status.promise.name != PROGRESS.name)
     });
     let (index, status) = if run.setup.spec.is_programmable() {
         // A high latency prevents a check, but the workload still asks for it.
-        let prompt = Scenario {
+        let without_latency = Scenario {
             latency: Latency::Constant(Span::ZERO),
             ..run.setup.clone()
         };
-        open.find(|candidate| programmable::applies(&prompt, candidate.1.promise))?
+        unchecked_properties
+            .find(|candidate| programmable::applies(&without_latency, candidate.1.promise))?
     } else {
         let is_due = |status: &PropertyStatus| is_held || status.promise.is_state_based();
-        let mut open = open.filter(|(_, status)| is_due(status)).peekable();
-        open.peek().and(run.acted().next())?;
+        let mut unchecked_properties = unchecked_properties
+            .filter(|(_, status)| is_due(status))
+            .peekable();
+        // Give up unless such a property exists and a fault has acted.
+        unchecked_properties.peek().and(run.acted().next())?;
         // Settings may switch the check off, as they do with a protocol's periodic repair.
-        let calm = baseline(world).await?;
-        let default = Trials::of_one_run()
+        let baseline_run = baseline(world).await?;
+        let default_run = Trials::of_one_run()
             .run(&Scenario::of(run.setup.spec))
             .await?;
         let has_failure = run.acted().any(|fault| fault.action.is_failure());
-        open.find(|(index, _)| {
-            calm.properties()[*index].checked || has_failure && default.properties()[*index].checked
+        unchecked_properties.find(|(index, _)| {
+            baseline_run.properties()[*index].checked
+                || has_failure && default_run.properties()[*index].checked
         })?
     };
     let why = verdicts(world)[index].status.reason()?.into();
@@ -245,25 +252,27 @@ async fn finished(
     run: &Record,
     trials: &Trials,
 ) -> Finding {
-    let Some(first) = run
+    // If no fault has acted, the run either has a fault without effect, or has no faults.
+    let Some(first_fault) = run
         .acted()
         .find(|begun| begun.action.fault.family != Family::Control)
     else {
         let mut script = world.scenario().script.iter();
-        let idle = script.position(|action| action.fault.family != Family::Control);
-        let idle = idle.and_then(|index| {
+        let idle_fault = script.position(|action| action.fault.family != Family::Control);
+        let idle_fault = idle_fault.and_then(|index| {
             Some(Finding::NotAttacked(
                 index,
                 no_effect::warning(world, index as u32)?,
             ))
         });
-        return idle
+        return idle_fault
             .or_else(|| unguaranteed(run, explainer, false))
             .unwrap_or(Finding::Normal);
     };
+    // A fault that comes after all the work has tested nothing.
     if run.leaders.failover.is_none()
         && (explainer.is_consensus || work::termination(world).is_some())
-        && is_done_before(world, explainer, first.action.at, trials).await
+        && is_done_before(world, explainer, first_fault.action.at, trials).await
     {
         return Finding::TooLate;
     }
@@ -286,8 +295,8 @@ fn missed(world: &dyn World) -> Option<Finding> {
         let has_missed = !action.is_resolved()
             || action.at > scenario.until
             || world.event_log().no_effect.contains_key(&index);
-        let counts = action.must_act && is_fault && has_missed && !action.is_postponed();
-        let warning = counts.then(|| no_effect::warning(world, index))??;
+        let is_miss = action.must_act && is_fault && has_missed && !action.is_postponed();
+        let warning = is_miss.then(|| no_effect::warning(world, index))??;
         Some(Finding::NotAttacked(index as usize, warning))
     })
 }
@@ -299,6 +308,7 @@ async fn is_done_before(
     at: Time,
     trials: &Trials,
 ) -> bool {
+    // Rule out the cases that need no replay, such as work that arrives or is answered later.
     let mut later = world
         .scenario()
         .script
@@ -314,6 +324,7 @@ async fn is_done_before(
     if work::termination(world).is_some() {
         scenario.until = end;
     }
+    // Replay up to just before `at`, and check that the result is already the final one.
     let past = trials.run_until(&scenario, end, &|_| false).await;
     past.is_some_and(|replay| {
         !work::is_unfinished(&*replay, explainer)
@@ -329,19 +340,24 @@ async fn is_done_before(
 /// fault.
 fn unguaranteed(run: &Record, explainer: &Explainer, has_faults: bool) -> Option<Finding> {
     let spec = run.setup.spec;
-    let default = FaultAssumptions::with_byzantine(&Scenario::of(spec), 0);
-    let own = run.properties.iter().take(spec.properties.len()).rev();
-    let checked =
-        own.filter(|property| property.holds() && (property.checked || explainer.is_consensus));
+    let default_assumptions = FaultAssumptions::with_byzantine(&Scenario::of(spec), 0);
+    let system_properties = run.properties.iter().take(spec.properties.len()).rev();
+    let checked = system_properties
+        .filter(|property| property.holds() && (property.checked || explainer.is_consensus));
     let ranked = checked.map(|status| {
         (
-            default.guarantee(status.promise).is_guaranteed(),
+            default_assumptions
+                .guarantee(status.promise)
+                .is_guaranteed(),
             status.promise,
         )
     });
-    let (is_usual, gravest) =
-        ranked.max_by_key(|(is_usual, property)| (*is_usual, property.severity))?;
-    let is_void = (is_usual || has_faults) && !run.assumptions.guarantee(gravest).is_guaranteed();
-    (is_void || run.exceeded_bound().is_some())
-        .then_some(Finding::Unguaranteed(is_void.then_some(gravest)))
+    let (is_guaranteed_by_default, gravest) =
+        ranked.max_by_key(|(is_guaranteed_by_default, property)| {
+            (*is_guaranteed_by_default, property.severity)
+        })?;
+    let lacks_guarantee = (is_guaranteed_by_default || has_faults)
+        && !run.assumptions.guarantee(gravest).is_guaranteed();
+    (lacks_guarantee || run.exceeded_bound().is_some())
+        .then_some(Finding::Unguaranteed(lacks_guarantee.then_some(gravest)))
 }

@@ -68,6 +68,8 @@ pub(crate) fn is_among(fault: &Fault, causes: &[Cause]) -> bool {
 /// Returns the faults that acted, as factors. Faults that differ only in their node form one
 /// factor.
 pub(crate) fn faults(run: &Record) -> Vec<Factor> {
+    // Group the faults that are alike, and all faults of a type that is too numerous to try one by
+    // one.
     let mut groups: Vec<Vec<&Fault>> = Vec::new();
     for fault in run.acted() {
         let is_of_type = |other: &Fault| other.action.fault.name == fault.action.fault.name;
@@ -102,6 +104,7 @@ pub(crate) fn faults(run: &Record) -> Vec<Factor> {
 pub(crate) fn settings(run: &Record, finding: &Finding, needs_faults: bool) -> Vec<Factor> {
     let setup = &run.setup;
     let document = run.setup.canonical();
+    // The canonical document omits defaults, so each field in it is a changed setting.
     let fields = top_level::ALL.iter().filter(|field| {
         field.purpose == Purpose::SetUp
             && field.value_type != FieldType::Section
@@ -112,7 +115,9 @@ pub(crate) fn settings(run: &Record, finding: &Finding, needs_faults: bool) -> V
         let fields = document[section].as_object().into_iter().flatten();
         paths.extend(fields.map(|(name, _)| format!("{section}.{name}")));
     }
-    let of_bound = run.bound.as_ref().map_or("", |bound| bound.setting);
+    // Keep the settings that could be causes. `role_at` recognises a setting that sets the size of
+    // a role.
+    let bound_setting = run.bound.as_ref().map_or("", |bound| bound.setting);
     paths.retain(|path| match (role_at(setup, path), path.split_once('.')) {
         // Any cheaper run finishes sooner, which explains nothing.
         _ if matches!(finding, Finding::OutOfTime(_)) => path == "until_ms",
@@ -124,7 +129,9 @@ pub(crate) fn settings(run: &Record, finding: &Finding, needs_faults: bool) -> V
         }
         // In a cluster of another size, the faults would strike elsewhere.
         (Some(_), _) if run.acted().count() > 0 => false,
-        (_, Some(("settings", name))) if [of_bound, removable::SETTING].contains(&name) => true,
+        (_, Some(("settings", name))) if [bound_setting, removable::SETTING].contains(&name) => {
+            true
+        }
         (_, Some(("workload", name)))
             if ![RATE.name, REQUEST_BYTES.name, CONCURRENCY.name].contains(&name) =>
         {
@@ -140,27 +147,27 @@ pub(crate) fn settings(run: &Record, finding: &Finding, needs_faults: bool) -> V
 /// Returns the scenario with these actions postponed beyond its end, if removing them would
 /// renumber a random fault.
 ///
-/// The draws of a random fault depend on its index in the script, so a renumbered fault would
+/// The random choices of a fault depend on its index in the script, so a renumbered fault would
 /// strike other messages.
 pub(crate) fn postponed(scenario: &Scenario, causes: &[Cause]) -> Option<Scenario> {
     let mut changed = scenario.unannotated();
-    let mut has_gap = false;
-    let mut is_redrawn = false;
+    let mut follows_removal = false;
+    let mut renumbers_random_fault = false;
     for (index, action) in changed.script.iter_mut().enumerate() {
         action.unbind();
         if causes.contains(&Cause::Action(index)) {
             // A postponed action is not meant to strike, so it must not count as a miss.
             action.must_act = false;
-            (action.at, action.until, has_gap) = (scenario.until + Span(1), None, true);
+            (action.at, action.until, follows_removal) = (scenario.until + Span(1), None, true);
         } else {
-            is_redrawn |= has_gap && action.is_random();
+            renumbers_random_fault |= follows_removal && action.is_random();
         }
     }
-    is_redrawn.then_some(changed)
+    renumbers_random_fault.then_some(changed)
 }
 
 /// Returns the scenario in which `actions` do not occur, and the other actions keep their random
-/// draws.
+/// choices.
 pub(crate) fn lacking(scenario: &Scenario, actions: &[Cause]) -> Option<Scenario> {
     postponed(scenario, actions).or_else(|| without(scenario, actions))
 }
@@ -197,6 +204,8 @@ pub fn without(scenario: &Scenario, causes: &[Cause]) -> Option<Scenario> {
         .flatten()
         .map(FaultInjection::unbound)
         .collect();
+    // Reset the sizes of roles first. Give up if the default size would lose any of the script's
+    // actions.
     for role in paths.iter().filter_map(|path| role_at(scenario, path)) {
         let membership = changed
             .membership
@@ -204,6 +213,7 @@ pub fn without(scenario: &Scenario, causes: &[Cause]) -> Option<Scenario> {
         let (default_size, lost) = resized(&changed, membership, &[]);
         changed = lost.is_empty().then_some(default_size)?;
     }
+    // Reset the other settings by removing them from the document and parsing it again.
     let mut document = changed.canonical();
     for path in paths
         .into_iter()

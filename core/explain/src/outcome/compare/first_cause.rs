@@ -28,31 +28,34 @@ pub(super) async fn find_first_cause(
     if is_cured || !finding.kind().is_failure() || inquiry.trials.is_exceeded() {
         return None;
     }
-    let calm = inquiry.baseline.get()?.clone();
-    if !fails_alike(finding, &calm) || gain(finding, run, &calm).is_some_and(|(_, is_cure)| is_cure)
+    // Go on only if the run without faults has the same failure.
+    let baseline = inquiry.baseline.get()?.clone();
+    if !fails_alike(finding, &baseline)
+        || gain(finding, run, &baseline).is_some_and(|(_, is_cure)| is_cure)
     {
         return None;
     }
     if !known.is_empty() {
-        return Some((calm, Vec::new()));
+        return Some((baseline, Vec::new()));
     }
+    // Search for settings again, this time in the run without faults.
     let scenario = inquiry.scenario.baseline();
     let without_faults = Inquiry {
         scenario: &scenario,
-        run: &calm,
+        run: &baseline,
         broken: OnceCell::new(),
         baseline: OnceCell::new(),
         measured: RefCell::default(),
         ..*inquiry
     };
     let faults = inquiry.actions(|action| !action.is_in_baseline());
-    let mut found = without_faults.of_settings(None).await;
-    found.retain(|_| !inquiry.trials.is_exceeded());
-    for contrast in &mut found {
+    let mut contrasts = without_faults.of_settings(None).await;
+    contrasts.retain(|_| !inquiry.trials.is_exceeded());
+    for contrast in &mut contrasts {
         contrast.scope = Scope::SettingsWithoutFaults;
         contrast.removed.extend_from_slice(&faults);
     }
-    Some((calm, found))
+    Some((baseline, contrasts))
 }
 
 /// Replays an overloaded run without its faults and at one request a second. Returns that scenario
@@ -63,6 +66,8 @@ pub(super) async fn despite_light_load(
 ) -> Option<(Scenario, Record)> {
     run.overload()?;
     let rate = run.setup.workload.number(RATE.name)?;
+    // The same requests take `rate` times as long to arrive, so the time limit grows by that
+    // factor.
     let mut light = longer(&world.scenario().baseline(), rate.unsigned_abs());
     light.workload.0.insert(RATE.name, Value::Number(1));
     let trial = Trials::of(world).run(&light).await?;

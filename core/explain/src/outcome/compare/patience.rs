@@ -33,24 +33,31 @@ pub(super) async fn are_timeouts_to_blame(
 ) -> bool {
     let scenario = world.scenario();
     let timeouts = explainer.timeouts;
-    let before = run.leaders.needless;
+    let needless_in_run = run.leaders.needless;
+    // The headroom is in thousandths, so a value below 1000 means that a timeout is too short for
+    // the latency.
     let is_tight = headroom(scenario, timeouts).is_some_and(|headroom| headroom < 1000);
-    let fitting = fitting_factor(scenario, timeouts);
+    let base_factor = fitting_factor(scenario, timeouts);
     let is_evidence = |trial: &dyn World| {
         let replay = Record::of(trial, explainer);
-        let known = run.broken();
+        let broken_in_run = run.broken();
         // A fault that strikes only during a needless change of leader goes with that change.
-        let may_lose = is_tight || before > 0 && replay.acted().count() > 0;
+        let may_lose = is_tight || needless_in_run > 0 && replay.acted().count() > 0;
         (may_lose || !run.loses_in(&replay, |_| true))
             && replay.untargeted() <= run.untargeted()
-            && replay.broken().iter().all(|name| known.contains(name))
+            && replay
+                .broken()
+                .iter()
+                .all(|name| broken_in_run.contains(name))
     };
+    // Needless changes of leader, or a run that more time does not finish, go on to the replays
+    // below. Any other unfinished run gets one replay, if its timeouts are tight.
     match sequel {
         _ if timeouts.is_empty() => return false,
-        _ if before > 0 => {}
+        _ if needless_in_run > 0 => {}
         Some(Sequel::Stalls(_) | Sequel::Advances(_)) => {}
         Some(_) if is_tight => {
-            let patient = aligned(world, explainer, scaled(scenario, timeouts, fitting)).await;
+            let patient = aligned(world, explainer, scaled(scenario, timeouts, base_factor)).await;
             let trial = trials.run(&patient).await;
             return trial.is_some_and(|trial| {
                 !work::is_unfinished(&*trial, explainer) && is_evidence(&*trial)
@@ -61,21 +68,22 @@ pub(super) async fn are_timeouts_to_blame(
     // If the latency alone does not explain the timeouts, one replay might go well by chance, so
     // two must agree.
     let factors: &[u64] = if is_tight { &[2] } else { &[4, 16] };
-    for factor in factors.iter().map(|factor| factor * fitting) {
+    for factor in factors.iter().map(|factor| factor * base_factor) {
         let patient = longer(&scaled(scenario, timeouts, factor), factor);
         let trial = trials.run(&aligned(world, explainer, patient).await).await;
         let Some(trial) = trial.filter(|trial| is_evidence(&**trial)) else {
             // Beyond the budget, the run itself shows that a working leader was replaced.
-            return trials.is_exceeded() && before > 0;
+            return trials.is_exceeded() && needless_in_run > 0;
         };
-        let needless = leaders::history(&*trial, explainer, trials).await.needless;
-        let has_fewer = needless == 0 || is_tight && 2 * needless < before;
-        let must_finish = before == 0 || sequel.is_some_and(Sequel::is_stuck);
+        let needless_in_replay = leaders::history(&*trial, explainer, trials).await.needless;
+        let has_fewer =
+            needless_in_replay == 0 || is_tight && 2 * needless_in_replay < needless_in_run;
+        let must_finish = needless_in_run == 0 || sequel.is_some_and(Sequel::is_stuck);
         if !has_fewer || must_finish && work::is_unfinished(&*trial, explainer) {
             return false;
         }
     }
-    before > 0 || !trials.is_exceeded()
+    needless_in_run > 0 || !trials.is_exceeded()
 }
 
 /// Adjusts the script of `patient`, a scenario with longer timeouts. Such timeouts postpone the
@@ -85,15 +93,25 @@ async fn aligned(world: &dyn World, explainer: &Explainer, mut patient: Scenario
         return patient;
     }
     let trials = Trials::of(world);
-    let Some(old) = first_election(world.scenario(), &trials).await else {
+    let Some(original_election) = first_election(world.scenario(), &trials).await else {
         return patient;
     };
     let mut beginning = patient.clone();
-    beginning.script.retain(|action| action.at <= old);
-    let new = first_election(&beginning, &trials).await;
-    let delay = new.map_or(Span::ZERO, |election| election.max(old).since(old));
+    beginning
+        .script
+        .retain(|action| action.at <= original_election);
+    let delayed_election = first_election(&beginning, &trials).await;
+    let delay = delayed_election.map_or(Span::ZERO, |election| {
+        election.max(original_election).since(original_election)
+    });
     for action in &mut patient.script {
-        let moved = |at: Time| if at > old { at + delay } else { at };
+        let moved = |at: Time| {
+            if at > original_election {
+                at + delay
+            } else {
+                at
+            }
+        };
         (action.at, action.until) = (moved(action.at), action.until.map(moved));
     }
     patient
@@ -123,9 +141,9 @@ pub(super) async fn short_timeout(
         )
     };
     let delays = Vec::from_iter(run.acted().filter(may_delay));
-    let mut extra = Span::ZERO;
+    let mut extra_delay = Span::ZERO;
     for fault in &delays {
-        extra = extra.max(fault.action.args.span("extra_ms")?);
+        extra_delay = extra_delay.max(fault.action.args.span("extra_ms")?);
     }
     let goes_well = async |changed: &Scenario| {
         let trial = trials.run(changed).await?;
@@ -133,27 +151,30 @@ pub(super) async fn short_timeout(
     };
     // A delay explains nothing if the run fails without it too.
     if !delays.is_empty() {
-        let prompt = factors::lacking(scenario, &factors::actions(delays))?;
-        goes_well(&prompt).await?.then_some(())?;
+        let without_delays = factors::lacking(scenario, &factors::actions(delays))?;
+        goes_well(&without_delays).await?.then_some(())?;
     }
-    let trip = extra + scenario.latency.upper_bound()?.times(2);
+    let round_trip = extra_delay + scenario.latency.upper_bound()?.times(2);
     let timeout = |setting: &Parameter| {
         let span = scenario.settings.span(setting.name)?;
         let is_timeout = means(scenario, setting.name, Meaning::Timeout);
         (is_timeout && span > Span::ZERO).then_some((setting.name, span))
     };
-    let all = Vec::from_iter(scenario.spec.parameters.iter().filter_map(timeout));
+    let timeouts = Vec::from_iter(scenario.spec.parameters.iter().filter_map(timeout));
+    // Replays the run with every timeout made ample, except the one named `kept`.
     let succeeds = async |kept: &str| {
         let mut patient = longer(scenario, AMPLE_TRIPS);
-        for (name, span) in all.iter().filter(|(name, _)| *name != kept) {
-            let ample = trip.max(*span).times(AMPLE_TRIPS).min(Span::MAX);
+        for (name, span) in timeouts.iter().filter(|(name, _)| *name != kept) {
+            let ample = round_trip.max(*span).times(AMPLE_TRIPS).min(Span::MAX);
             patient.settings.0.insert(name, Value::Span(ample));
         }
         goes_well(&patient).await
     };
-    for (name, _) in all.iter().filter(|(_, span)| *span < trip) {
+    // Blame the first short timeout that makes the run fail by itself. The empty name keeps no
+    // timeout, which checks that ample timeouts succeed.
+    for (name, _) in timeouts.iter().filter(|(_, span)| *span < round_trip) {
         if !succeeds(name).await? {
-            return succeeds("").await?.then_some((trip, name));
+            return succeeds("").await?.then_some((round_trip, name));
         }
     }
     None

@@ -18,31 +18,34 @@ const QUIET_DELAYS: u64 = 4;
 pub(super) async fn end(world: &dyn World, faults: &[Cause], since: Time) -> Option<Time> {
     let scenario = world.scenario();
     let trials = Trials::of(world);
-    let calm = trials.run(&without(scenario, faults)?).await?;
+    let without_faults = trials.run(&without(scenario, faults)?).await?;
     let notable = |event: &Event| match event.kind {
         EventKind::RuleApplied(rule, _) if rule.narrated && event.at >= since => Some(rule),
         _ => None,
     };
-    let mut usual = Vec::new();
-    let mut found = None::<Time>;
-    replay(&*calm, &mut |_, events| {
+    // Collect the rules that the run applies even without the faults.
+    let mut usual_rules = Vec::new();
+    let mut last_reaction_at = None::<Time>;
+    replay(&*without_faults, &mut |_, events| {
         for rule in events.iter().filter_map(notable) {
-            usual.extend(Some(rule.name).filter(|name| !usual.contains(name)));
+            usual_rules.extend(Some(rule.name).filter(|name| !usual_rules.contains(name)));
         }
         until(false)
     })
     .await;
+    // Follow the real run until no other rule has applied for a while. If the latency has no upper
+    // bound, 100 ms stands in for it.
     let delay = scenario.latency.upper_bound().unwrap_or(Span::from_ms(100));
     replay(world, &mut |past, events| {
         let now = past.now();
         let mut rules = events.iter().filter_map(notable);
-        if found.is_some_and(|last| now.since(last) > delay.times(QUIET_DELAYS)) {
+        if last_reaction_at.is_some_and(|last| now.since(last) > delay.times(QUIET_DELAYS)) {
             return until(true);
-        } else if rules.any(|rule| !usual.contains(&rule.name)) {
-            found = Some(now);
+        } else if rules.any(|rule| !usual_rules.contains(&rule.name)) {
+            last_reaction_at = Some(now);
         }
         until(false)
     })
     .await;
-    found
+    last_reaction_at
 }

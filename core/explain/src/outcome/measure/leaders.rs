@@ -144,14 +144,14 @@ struct Reader<'a> {
 pub(crate) async fn history(world: &dyn World, explainer: &Explainer, trials: &Trials) -> Leaders {
     let servers = (0..world.scenario().servers()).map(NodeId);
     let correct = servers.filter(|node| world.node_status(*node).honest);
-    let last = match explainer.slots {
+    let last_round = match explainer.slots {
         Some(slots) => (slots.highest_round)(world),
         None => correct.map(|node| world.summary(node).round).max(),
     };
-    let (Some(first), Some(last)) = (explainer.first_round, last) else {
+    let (Some(first_round), Some(last_round)) = (explainer.first_round, last_round) else {
         return Leaders::default();
     };
-    if last <= first || !trials.afford(world) {
+    if last_round <= first_round || !trials.afford(world) {
         return Leaders::default();
     }
     let acted = super::faults(world)
@@ -177,16 +177,19 @@ pub(crate) async fn history(world: &dyn World, explainer: &Explainer, trials: &T
     };
     let mut is_first_step = true;
     replay(world, &mut |past, events| {
+        // Some systems have a leader from the start, without any election.
         if std::mem::take(&mut is_first_step) {
             let mut servers = (0..past.scenario().servers()).map(NodeId);
             let leader = servers.find(|node| past.summary(*node).leads);
             reader.current = leader.map(|node| (past.summary(node).round, node));
         }
         reader.read(past, events);
-        let is_last = reader.current.is_some_and(|(round, _)| round >= last);
+        // Stop at the last round, unless rounds begin anew in each slot.
+        let is_last = reader.current.is_some_and(|(round, _)| round >= last_round);
         until(is_last && explainer.slots.is_none())
     })
     .await;
+    // Keep only the deadlines of correct servers.
     for (node, deadline) in (0..).map(NodeId).zip(&mut reader.leaders.deadlines) {
         deadline.take_if(|_| {
             node.0 >= world.scenario().servers() || !NodeCondition::of(world, node).is_correct()
@@ -202,6 +205,8 @@ impl Reader<'_> {
         let is_scripted =
             (events.iter()).any(|event| matches!(event.kind, EventKind::ActionStarted(_)));
         for event in events {
+            // Track the node's timers. The first of the system's timeouts is the one that makes a
+            // node give up its round.
             let timers = &mut self.timers[event.node.index()];
             let is_alarm = |timer| past.scenario().spec.timeouts.first() == Some(&timer);
             let deadline = &mut self.leaders.deadlines[event.node.index()];
@@ -215,18 +220,21 @@ impl Reader<'_> {
                     timers.push((timer, event.at));
                 }
                 EventKind::TimerFired { timer } => {
-                    let set = timers.iter().find(|(name, _)| *name == timer);
-                    let set = set.filter(|_| !is_scripted);
-                    self.expired[event.node.index()] = set.map(|(_, set)| (*set, event.at));
+                    let set_at = timers.iter().find(|(name, _)| *name == timer);
+                    let set_at = set_at.filter(|_| !is_scripted);
+                    self.expired[event.node.index()] =
+                        set_at.map(|(_, set_at)| (*set_at, event.at));
                 }
                 _ => {}
             }
+            // Follow the changes of leader that correct nodes report.
             if let Some(leadership) = (self.explainer.leadership)(past, event)
                 && past.node_status(event.node).honest
             {
-                let before = self.current;
+                let previous_leader = self.current;
                 self.follow(past, event, leadership);
-                if self.current != before {
+                // The round has changed, so forget what was known about the old leader.
+                if self.current != previous_leader {
                     (self.returned, self.is_deposed) = (None, false);
                     for until in self
                         .cut_off
@@ -264,15 +272,18 @@ impl Reader<'_> {
             }
             // A leader that joins a view change has heard from more than one node.
             EventKind::Claimed(Claim::RoundChangeRequested { .. } | Claim::Entered { .. }) => {
-                (self.leaders.disturbance)
-                    .take_if(|found| (found.leader, found.at) == (event.node, event.at));
+                (self.leaders.disturbance).take_if(|disturbance| {
+                    (disturbance.leader, disturbance.at) == (event.node, event.at)
+                });
             }
             EventKind::Claimed(Claim::Answered { op, .. }) => {
+                // A response to a request that was issued after the leader's return shows that the
+                // leader works again.
                 let mut requests = past.event_log().requests[op.client.index()].iter().rev();
-                self.returned.take_if(|back| {
+                self.returned.take_if(|returned_at| {
                     requests
                         .find(|request| request.op.number == op.number)
-                        .is_some_and(|request| request.at >= *back)
+                        .is_some_and(|request| request.at >= *returned_at)
                 });
             }
             _ => {}
@@ -281,16 +292,21 @@ impl Reader<'_> {
 
     /// Records a disturbance if the working leader has just moved to the round of a stray node.
     fn note_step_down(&mut self, past: &dyn World, event: &Event) {
-        let Some((led, leader)) = self.current.filter(|(_, leader)| *leader == event.node) else {
+        let Some((leader_round, leader)) = self.current.filter(|(_, leader)| *leader == event.node)
+        else {
             return;
         };
-        self.strays.retain(|(asked, _)| *asked > led);
+        self.strays
+            .retain(|(stray_round, _)| *stray_round > leader_round);
         if self.is_deposed || self.strays.is_empty() {
             return;
         }
         let round = past.summary(leader).round;
-        self.is_deposed = round > led;
-        if let Some(&(_, stray)) = self.strays.iter().find(|(asked, _)| *asked == round)
+        self.is_deposed = round > leader_round;
+        if let Some(&(_, stray)) = self
+            .strays
+            .iter()
+            .find(|(stray_round, _)| *stray_round == round)
             && self.explainer.slots.is_none()
             && self.returned.is_none()
             && self.can_lead(past, leader)
@@ -311,6 +327,8 @@ impl Reader<'_> {
             let is_cut_off = self
                 .current
                 .is_some_and(|current| !network.connected(node, current.1));
+            // For a connected node, the minimum replaces `Time::NEVER` with the present, and keeps
+            // an earlier time.
             *until = if is_cut_off {
                 Time::NEVER
             } else {
@@ -322,6 +340,8 @@ impl Reader<'_> {
             !NodeCondition::of(past, leader).is_correct()
                 || !self.can_lead(past, leader) && others_can()
         };
+        // For a leader that is present, the minimum records a return now, and keeps `None` or an
+        // earlier return.
         self.returned = if self.current.is_some_and(is_away) {
             Some(Time::NEVER)
         } else {
@@ -372,6 +392,7 @@ impl Reader<'_> {
         if self.is_deposed || !self.can_lead(past, leader) {
             return;
         }
+        // Collect the messages that are still on their way, and prefer those to this node.
         let mut late = Vec::new();
         past.in_flight(&mut |message| {
             if message.lost.is_none()
@@ -409,6 +430,7 @@ impl Reader<'_> {
         }
         let at = past.now();
         self.note_round(round, at);
+        // Take the first timeout that asked for this round or an earlier one.
         let suspicion = self
             .suspicions
             .iter()
@@ -433,6 +455,8 @@ impl Reader<'_> {
         if old != new && !self.explainer.collects_votes {
             self.leaders.changes.push(change);
         }
+        // If the old leader could have gone on, the change is needless after a timeout, and a
+        // disruption otherwise.
         if self.returned.is_none() && self.can_lead(past, old) {
             // Proposers that compete, and rounds within a slot, depose nobody.
             let holds_office = !self.explainer.collects_votes && self.explainer.slots.is_none();
@@ -448,14 +472,16 @@ impl Reader<'_> {
         } else if !NodeCondition::of(past, old).is_correct() || self.can_lead(past, new) {
             self.is_vacant = true;
         }
+        // A correct node that fills a vacancy is a failover. A recorded failover is replaced only
+        // if another fault has begun since.
         if NodeCondition::of(past, new).is_correct()
             && std::mem::take(&mut self.is_vacant)
             && old != new
         {
-            let is_outdated = |known: Failover| {
+            let is_outdated = |failover: Failover| {
                 self.onsets
                     .iter()
-                    .any(|onset| known.at < *onset && *onset <= at)
+                    .any(|onset| failover.at < *onset && *onset <= at)
             };
             if self.leaders.failover.is_none_or(is_outdated) {
                 self.leaders.failover = Some(change);

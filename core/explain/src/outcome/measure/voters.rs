@@ -87,6 +87,7 @@ impl Shortage {
             from: at,
             counts: Vec::new(),
         });
+        // Of several changes at one instant, only the last counts.
         shortage.counts.pop_if(|(since, ..)| *since == at);
         shortage.counts.push((at, votes, roll));
         None
@@ -155,8 +156,8 @@ fn roll_by(
         .copied()
         .filter(|asker| !is_lone_client(world, *asker));
     let mut rolls = askers.clone().filter_map(|asker| roll(Some(asker)));
-    let short = rolls.find(|roll| count(roll) < roll.needed);
-    short.or_else(|| roll(askers.next()))
+    let short_roll = rolls.find(|roll| count(roll) < roll.needed);
+    short_roll.or_else(|| roll(askers.next()))
 }
 
 /// A client whose own failure is all that keeps work from being done.
@@ -173,6 +174,7 @@ impl BrokenClient {
         let scenario = world.scenario();
         let is_down = |node: &NodeId| !world.node_status(*node).up;
         let mut clients = (scenario.servers()..scenario.total_nodes()).map(NodeId);
+        // Blame the first waiting node, or a client that is down if nobody waits.
         let node = waiting.first().copied().or_else(|| clients.find(is_down))?;
         waiting
             .iter()
@@ -210,29 +212,35 @@ pub(super) async fn history(
     faults: &[&Fault],
     trials: &Trials,
 ) -> Voters {
-    let mut found = Voters {
+    let mut voters = Voters {
         worst: record.roll.clone(),
         ..Voters::default()
     };
+    // Wear can crash and repair nodes until the run ends.
     let ends = faults
         .iter()
         .filter_map(|begun| match begun.action.fault.name {
             names::WEAR => Some(record.end),
             _ => begun.action.until,
         });
-    let Some(last) = ends.max().filter(|_| record.roll.is_some()) else {
-        return found;
+    let Some(last_end) = ends.max().filter(|_| record.roll.is_some()) else {
+        return voters;
     };
     let spare = |roll: &VoterRoll| roll.answering() as i64 - roll.needed as i64;
     let setup = &record.setup;
-    let mut of_all = None;
-    let mut of_correct = None;
-    let mut before = None;
+    let mut open_shortage = None;
+    let mut open_correct_shortage = None;
+    let mut previous_roll = None;
     let past = replay(world, &mut |past, events| {
-        let to = past.now();
+        let now = past.now();
         // Of several changes at one instant, only the last counts.
-        if let Some((_, roll)) = before.take_if(|(at, _)| *at < to) {
-            found.worst = found.worst.take().into_iter().chain(roll).min_by_key(spare);
+        if let Some((_, roll)) = previous_roll.take_if(|(at, _)| *at < now) {
+            voters.worst = voters
+                .worst
+                .take()
+                .into_iter()
+                .chain(roll)
+                .min_by_key(spare);
         }
         let has_changed = events.iter().any(|event| {
             matches!(
@@ -241,7 +249,7 @@ pub(super) async fn history(
             )
         });
         // Who waits is known only once the nodes have started.
-        if has_changed || to == Time::ZERO {
+        if has_changed || now == Time::ZERO {
             // Finding the nodes that wait reads all requests, and few changes need them.
             let waiting = LazyCell::new(|| (explainer.waiting)(past));
             let mut clients = (setup.servers()..setup.total_nodes()).map(NodeId);
@@ -253,25 +261,33 @@ pub(super) async fn history(
                     && !issued_requests(past)
                         .any(|request| request.at >= outage.from && request.response.is_some())
             };
+            // Follow the shortages in which even the votes of traitors are too few.
             let short = shortage(past, explainer, asker.as_slice());
             let short = short.map(|roll| (roll.votes(past), roll));
-            if let Some(over) = Shortage::follow(&mut of_all, to, short) {
-                found.shortages.push((over.from, to));
-                found.outages.extend(over.ended(to).filter(has_waited));
+            if let Some(ended_shortage) = Shortage::follow(&mut open_shortage, now, short) {
+                voters.shortages.push((ended_shortage.from, now));
+                voters
+                    .outages
+                    .extend(ended_shortage.ended(now).filter(has_waited));
             }
-            let correct = correct_roll(past, explainer, asker.as_slice());
-            let short = correct.clone().filter(VoterRoll::is_short);
+            // Follow the shortages of correct voters alone.
+            let correct_voters = correct_roll(past, explainer, asker.as_slice());
+            let short = correct_voters.clone().filter(VoterRoll::is_short);
             let short = short.map(|roll| (roll.answering(), roll));
-            if let Some(over) = Shortage::follow(&mut of_correct, to, short) {
-                found.correct_shortages.push((over.from, to));
-                found.holdup = over.ended(to).filter(has_waited).or(found.holdup.take());
+            if let Some(ended_shortage) = Shortage::follow(&mut open_correct_shortage, now, short) {
+                voters.correct_shortages.push((ended_shortage.from, now));
+                voters.holdup = ended_shortage
+                    .ended(now)
+                    .filter(has_waited)
+                    .or(voters.holdup.take());
             }
-            before = Some((to, correct));
+            previous_roll = Some((now, correct_voters));
         }
-        found.is_partial = past.events() > LONGEST_RUN;
-        until(to > last || found.is_partial)
+        voters.is_partial = past.events() > LONGEST_RUN;
+        until(now > last_end || voters.is_partial)
     })
     .await;
+    // Charge the replay to the budget.
     trials.afford(&*past);
-    found
+    voters
 }

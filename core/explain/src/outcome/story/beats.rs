@@ -22,32 +22,33 @@ impl Beats {
     /// Adds a beat after the others. A wait keeps its end, and is left out if it has no room.
     pub(super) fn insert(&mut self, mut beat: Beat) {
         let is_wait = beat.part == BeatRole::Wait;
-        let turn = Span(self.delay.0 / 4);
+        let min_length = Span(self.delay.0 / 4);
         let Range { mut start, mut end } = beat.during;
-        if let Some(last) = self.all.last() {
-            let room = end.since(last.during.start);
-            let lead = if is_wait {
+        // Start late enough for the previous beat to be seen.
+        if let Some(previous) = self.all.last() {
+            let room = end.since(previous.during.start);
+            let min_gap = if is_wait {
                 // The messages of the last beat arrive first, unless the wait is as short as that.
                 start = start.min(Time(end.0 - room.min(self.delay).0 / 2));
                 self.delay.min(Span(room.0 / 2))
             } else {
-                turn
+                min_length
             };
-            start = start.max(last.during.start + lead);
-            if last.part == BeatRole::Wait {
-                start = start.max(last.during.end);
+            start = start.max(previous.during.start + min_gap);
+            if previous.part == BeatRole::Wait {
+                start = start.max(previous.during.end);
             }
         }
         if !is_wait {
             end = start + self.delay;
-        } else if end.since(start) < turn {
+        } else if end.since(start) < min_length {
             return;
         }
         // A short gap would only make another caption flicker.
-        if let Some(last) = self.all.last_mut()
-            && start.since(last.during.end) < self.delay
+        if let Some(previous) = self.all.last_mut()
+            && start.since(previous.during.end) < self.delay
         {
-            last.during.end = start;
+            previous.during.end = start;
         }
         beat.during = start..end;
         self.all.push(beat);

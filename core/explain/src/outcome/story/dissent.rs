@@ -47,8 +47,8 @@ impl Corrections {
                 votes.push(label);
             }
             EventKind::Claimed(Claim::Applied { label, .. }) => {
-                let own = votes.iter().find(|vote| vote.sequence == label.sequence);
-                if let Some(&held) = own.filter(|vote| vote.digest != label.digest)
+                let own_vote = votes.iter().find(|vote| vote.sequence == label.sequence);
+                if let Some(&held) = own_vote.filter(|vote| vote.digest != label.digest)
                     && past.node_status(node).honest
                 {
                     self.all.push(Correction {
@@ -72,13 +72,19 @@ impl Plot<'_> {
         let (complaint, outvoted) = self.vain_complaint()?;
         let corrections = self.corrections(complaint)?;
         let world = &*self.run.world;
-        let last = *corrections.last()?;
-        let decided = world.event_log().decided.get(&last.executed.sequence)?.at;
+        let last_correction = *corrections.last()?;
+        let decided_at = world
+            .event_log()
+            .decided
+            .get(&last_correction.executed.sequence)?
+            .at;
         // The others' replies are seen first.
-        let since = decided + self.delay.times(2);
-        let complained = complaint.end();
-        let heard = complaint.end() + self.delay;
-        if since + self.delay > complaint.first.at || heard >= corrections[0].at {
+        let wait_start = decided_at + self.delay.times(2);
+        let complained_at = complaint.end();
+        let heard_at = complaint.end() + self.delay;
+        // Give up unless the beats have room: the decision, the complaint and the correction must
+        // follow each other in that order.
+        if wait_start + self.delay > complaint.first.at || heard_at >= corrections[0].at {
             return None;
         }
         let beat = |part, during, sentence, nodes: &[NodeId]| {
@@ -88,28 +94,50 @@ impl Plot<'_> {
             let sentence = words::cue(world, wave.cue.caption, wave.first, &wave.nodes);
             beat(part, at..at, sentence, &wave.nodes)
         };
+        // The deceived nodes are those that complain and are later corrected.
         let mut deceived = Vec::new();
         for node in &complaint.nodes {
-            let is_corrected = corrections.iter().any(|known| known.node == *node);
+            let is_corrected = corrections
+                .iter()
+                .any(|correction| correction.node == *node);
             deceived.extend(is_corrected.then_some(*node));
         }
-        let holds = words::holds(world, &deceived, last.held);
-        let stays = words::outvoted(self.scenario(), outvoted, complaint.nodes.len());
+        let holds_sentence = words::holds(world, &deceived, last_correction.held);
+        let outvoted_sentence = words::outvoted(self.scenario(), outvoted, complaint.nodes.len());
         let mut beats = vec![
-            beat(BeatRole::Wait, since..complained, holds, &deceived),
-            told(BeatRole::Detection, complained, complaint),
-            beat(BeatRole::Result, heard..heard, stays, &complaint.nodes),
+            beat(
+                BeatRole::Wait,
+                wait_start..complained_at,
+                holds_sentence,
+                &deceived,
+            ),
+            told(BeatRole::Detection, complained_at, complaint),
+            beat(
+                BeatRole::Result,
+                heard_at..heard_at,
+                outvoted_sentence,
+                &complaint.nodes,
+            ),
         ];
+        // Add the last recovery step between the complaint and the correction, and then the
+        // correction itself.
         let is_help = |wave: &&CueWave<'_>| {
-            wave.cue.role == CueRole::Recovery && heard < wave.first.at && wave.end() < last.at
+            wave.cue.role == CueRole::Recovery
+                && heard_at < wave.first.at
+                && wave.end() < last_correction.at
         };
-        let help = self.waves.iter().rfind(is_help);
-        beats.extend(help.map(|wave| told(BeatRole::Recovery, wave.end(), wave)));
-        let values = [last.executed, last.held];
-        let sentence = words::corrected(world, &deceived, values, self.is_answered_after(last));
+        let helping_wave = self.waves.iter().rfind(is_help);
+        beats.extend(helping_wave.map(|wave| told(BeatRole::Recovery, wave.end(), wave)));
+        let values = [last_correction.executed, last_correction.held];
+        let sentence = words::corrected(
+            world,
+            &deceived,
+            values,
+            self.is_answered_after(last_correction),
+        );
         beats.push(beat(
             BeatRole::Recovery,
-            last.at..last.at,
+            last_correction.at..last_correction.at,
             sentence,
             &deceived,
         ));
@@ -123,6 +151,7 @@ impl Plot<'_> {
         if is_replaced || !self.subjects.contains(&self.onset.leader?) {
             return None;
         }
+        // Find the first wave whose sign also has a cue for being masked.
         let (complaint, sentence) = self.waves.iter().find_map(|wave| {
             let mut cues = self.cues.iter();
             let cue = cues.find(|cue| (cue.sign, cue.role) == (wave.cue.sign, CueRole::Masked))?;
@@ -136,13 +165,13 @@ impl Plot<'_> {
     /// Returns the first correction at a complaining node, followed by the same correction at the
     /// other such nodes.
     fn corrections(&self, complaint: &CueWave<'_>) -> Option<Vec<&Correction>> {
-        let mut own = self.run.corrections.iter().filter(|correction| {
+        let mut at_complainers = self.run.corrections.iter().filter(|correction| {
             (self.onset.at..self.next).contains(&correction.at)
                 && complaint.nodes.contains(&correction.node)
         });
-        let first = own.next()?;
-        let same = own.filter(|other| other.held == first.held);
-        Some([first].into_iter().chain(same).collect())
+        let first = at_complainers.next()?;
+        let same_vote = at_complainers.filter(|other| other.held == first.held);
+        Some([first].into_iter().chain(same_vote).collect())
     }
 
     /// Returns whether the losing value is a request that gets its response after the correction.

@@ -70,8 +70,8 @@ pub(super) struct Finale {
 
 /// Returns the time of the last decision within `span`, ignoring the nodes in `except`.
 fn last_decision(seen: &Seen, span: Range<Time>, except: &[NodeId]) -> Option<Time> {
-    let mut all = seen.decisions.iter().rev();
-    let found = all.find(|(at, node)| span.contains(at) && !except.contains(node));
+    let mut latest_first = seen.decisions.iter().rev();
+    let found = latest_first.find(|(at, node)| span.contains(at) && !except.contains(node));
     found.map(|decision| decision.0)
 }
 
@@ -96,8 +96,11 @@ fn in_order(beats: Vec<Beat>, closing: Beat) -> Vec<Beat> {
 /// Returns the latency of a request in the `calm` run without faults. If the request does not end
 /// there, the last earlier request that does is used.
 fn usual_latency(request: &RequestRecord, calm: &dyn World) -> Option<Span> {
-    let all = calm.event_log().requests.get(request.op.client.index())?;
-    let mut earlier = all.iter().take(request.op.number as usize).rev();
+    let client_requests = calm.event_log().requests.get(request.op.client.index())?;
+    let mut earlier = client_requests
+        .iter()
+        .take(request.op.number as usize)
+        .rev();
     earlier.find_map(|usual| Some(usual.end()?.since(usual.at)))
 }
 
@@ -129,7 +132,7 @@ fn belongs_to(message: &Args, op: Op, world: &dyn World) -> bool {
         protocol::About::Number => {
             let decided = world.event_log().decided.get(&sequence.unsigned_abs());
             let mut ops = decided.into_iter().flat_map(|decided| decided.ops.iter());
-            ops.any(|own| own.client == op.client && own.number == op.number)
+            ops.any(|decided_op| decided_op.client == op.client && decided_op.number == op.number)
         }
         protocol::About::State | protocol::About::View => false,
     }
@@ -144,6 +147,7 @@ async fn advance(world: &mut dyn World, to: Time) {
 impl Plot<'_> {
     /// Advances a replay of the run to the end of this story, and returns its state there.
     pub(super) async fn state(&self, world: &mut dyn World, explainer: &Explainer) -> State {
+        // On the way, stop at the story's last decision to read the result there.
         let mut conclusion = None;
         if let Some(at) = last_decision(self.run, self.onset.at..self.next, &[]) {
             advance(world, at).await;
@@ -153,6 +157,7 @@ impl Plot<'_> {
         advance(world, at).await;
         let world = &*world;
         let membership = &self.scenario().membership;
+        // Count the voters as a waiting node sees them, or else as a correct client does.
         let waiting = (explainer.waiting)(world);
         let mut clients = (membership.servers()..membership.total()).map(NodeId);
         let asker = (waiting.first().copied())
@@ -191,11 +196,11 @@ impl Plot<'_> {
 
     /// Returns whether a request has failed by `now`, although it does not fail without faults.
     pub(super) fn has_failed(&self, request: &RequestRecord, now: Time) -> bool {
-        let all = &self.calm.world.event_log().requests[request.op.client.index()];
-        let usual = all.get(request.op.number as usize - 1);
+        let baseline_requests = &self.calm.world.event_log().requests[request.op.client.index()];
+        let in_baseline = baseline_requests.get(request.op.number as usize - 1);
         self.whole.adds_failures
             && request.failed.is_some_and(|failure| failure.0 <= now)
-            && usual.is_none_or(|usual| usual.failed.is_none())
+            && in_baseline.is_none_or(|in_baseline| in_baseline.failed.is_none())
     }
 
     /// Chooses the request that the story follows.
@@ -211,12 +216,14 @@ impl Plot<'_> {
         {
             return None;
         }
-        let all = issued_requests(&*self.run.world).filter(|request| {
+        let open_requests = issued_requests(&*self.run.world).filter(|request| {
             request.at <= state.at
                 && request.end().is_none_or(|at| at >= self.onset.at)
                 && state.running.contains(&request.op.client)
         });
-        let all = Vec::from_iter(all);
+        let open_requests = Vec::from_iter(open_requests);
+        // Look for a victim. A request that was open at the client that timed out first ranks
+        // first, because `false` sorts before `true`.
         let timeout = self.detections().next().map(|detection| detection.first);
         let rank = |request: &&&RequestRecord| {
             let is_awaited = timeout.is_some_and(|timeout| {
@@ -231,7 +238,7 @@ impl Plot<'_> {
                 && (self.has_failed(request, state.at)
                     || self.lateness(request, state.at).is_some())
         };
-        let victim = all
+        let victim = open_requests
             .iter()
             .filter(suffers)
             .min_by_key(rank)
@@ -240,7 +247,8 @@ impl Plot<'_> {
         if victim.is_some_and(|request| !self.is_repair() || request.failed.is_none()) {
             return victim;
         }
-        let answered = all
+        // Otherwise look for a request that was answered within the story.
+        let answered = open_requests
             .iter()
             .filter_map(|request| Some((request.response?.0, **request)));
         let answered = answered.filter(|response| response.0 <= state.at);
@@ -268,9 +276,9 @@ impl Plot<'_> {
     fn stall(&self, state: &State) -> Option<StoryEnding> {
         // Before the next story, only a timeout that comes again in vain is evidence.
         let has_repeated = || {
-            let mut later = self.detections().map(|detection| detection.first);
-            let first = later.next();
-            first.is_some_and(|first| later.any(|mark| mark.cue == first.cue))
+            let mut detection_marks = self.detections().map(|detection| detection.first);
+            let first = detection_marks.next();
+            first.is_some_and(|first| detection_marks.any(|mark| mark.cue == first.cue))
                 && self
                     .waves
                     .iter()
@@ -294,12 +302,12 @@ impl Plot<'_> {
             Some(StoryEnding::Idle)
         } else if self.scenario().clients() == 0 {
             self.decided(state, &mut done)
-        } else if let Some(found) = self.request(state) {
-            request = Some(found);
-            done = found.end().filter(|at| *at <= state.at).unwrap_or(done);
-            match self.lateness(&found, state.at) {
+        } else if let Some(followed) = self.request(state) {
+            request = Some(followed);
+            done = followed.end().filter(|at| *at <= state.at).unwrap_or(done);
+            match self.lateness(&followed, state.at) {
                 _ if done == Time::NEVER => self.stall(state),
-                _ if found.failed.is_some() => Some(StoryEnding::Failed),
+                _ if followed.failed.is_some() => Some(StoryEnding::Failed),
                 Some(late) => Some(StoryEnding::Late(late)),
                 _ => Some(StoryEnding::OnTime),
             }
@@ -308,8 +316,9 @@ impl Plot<'_> {
         } else {
             None
         };
-        let later = issued_requests(&*self.run.world).filter(|request| request.at >= done);
-        let responses = later.filter_map(|request| Some(request.response?.0));
+        // After a failure, service resumes with the first response to a later request.
+        let later_requests = issued_requests(&*self.run.world).filter(|request| request.at >= done);
+        let responses = later_requests.filter_map(|request| Some(request.response?.0));
         Finale {
             served: match ending {
                 Some(StoryEnding::Failed) => responses.min().unwrap_or(Time::NEVER),
@@ -325,8 +334,8 @@ impl Plot<'_> {
     /// `done` to the time of the last decision, if the work is done.
     fn decided(&self, state: &State, done: &mut Time) -> Option<StoryEnding> {
         let span = self.onset.at..self.next;
-        let waits = !self.is_final() && (state.is_waiting || state.alert.is_some());
-        if waits || self.unfinished(state).is_some() {
+        let is_still_waiting = !self.is_final() && (state.is_waiting || state.alert.is_some());
+        if is_still_waiting || self.unfinished(state).is_some() {
             return self.stall(state);
         }
         let Some(at) = last_decision(self.run, span, &[]) else {
@@ -337,9 +346,9 @@ impl Plot<'_> {
             return None;
         }
         *done = at;
-        let usual = last_decision(self.calm, Time::ZERO..Time::NEVER, &self.subjects);
+        let usual_decision_at = last_decision(self.calm, Time::ZERO..Time::NEVER, &self.subjects);
         // A decision that only the faults have made necessary is late from their beginning.
-        let late = at.since(usual.unwrap_or_default().max(self.onset.at));
+        let late = at.since(usual_decision_at.unwrap_or_default().max(self.onset.at));
         let decides =
             |seen: &Seen, node: &NodeId| seen.decisions.iter().any(|decision| decision.1 == *node);
         let is_left_out = |node: &NodeId| decides(self.calm, node) && !decides(self.run, node);
@@ -401,7 +410,8 @@ impl Plot<'_> {
         let mut at = finale.done;
         let subjects = &self.subjects[..];
         let is_repair = self.is_repair();
-        let (part, sentence) = match finale.ending {
+        // Choose the role and the sentence of the closing beat. Some arms also move its time `at`.
+        let (role, sentence) = match finale.ending {
             Some(StoryEnding::OnTime | StoryEnding::Idle) if !beats.is_empty() => return beats,
             Some(StoryEnding::Idle) if !told.is_empty() && at == Time::NEVER => return beats,
             None => return beats,
@@ -432,7 +442,7 @@ impl Plot<'_> {
                     request.is_some_and(|request| matches!(request.failed, Some((_, false))));
                 // A result about all nodes is no recovery while they are apart or in conflict.
                 let is_partial = request.is_none() && (state.is_split || self.is_violated_by(at));
-                let part =
+                let role =
                     if is_partial || has_given_up && told.iter().any(|wave| wave.first.at > at) {
                         BeatRole::Result
                     } else if has_given_up {
@@ -442,14 +452,16 @@ impl Plot<'_> {
                     } else {
                         BeatRole::Result
                     };
-                let is_extra = !is_partial
+                let is_extra_decision = !is_partial
                     && last_decision(self.calm, self.onset.at..Time::NEVER, subjects).is_none();
                 (
-                    part,
-                    words::done(world, request, ending, &state.conclusion, is_extra),
+                    role,
+                    words::done(world, request, ending, &state.conclusion, is_extra_decision),
                 )
             }
             Some(ending) => {
+                // The work is stalled. Name the missing quorum, or else a specific cause, or else
+                // only the stall.
                 at = self.stall_time(finale, told).min(state.at);
                 let roll = state
                     .roll
@@ -466,7 +478,7 @@ impl Plot<'_> {
             }
         };
         let nodes = request.map_or(subjects.to_vec(), |request| vec![request.op.client]);
-        let closing = Beat::new(part, at..at, sentence, nodes).about(self.subject(
+        let closing = Beat::new(role, at..at, sentence, nodes).about(self.subject(
             finale,
             state,
             request.is_some(),
@@ -497,7 +509,7 @@ impl Plot<'_> {
         let why = self
             .own_words(CueRole::Masked)
             .or_else(|| words::masked(world, &self.subjects, roll?));
-        let part = if why.is_some() || request.is_some() {
+        let role = if why.is_some() || request.is_some() {
             BeatRole::Masked
         } else {
             BeatRole::Result
@@ -511,7 +523,7 @@ impl Plot<'_> {
                 false,
             )
         };
-        (part, why.unwrap_or_else(done))
+        (role, why.unwrap_or_else(done))
     }
 
     /// Returns whether the fault is masked: the other nodes work on time, notice nothing, and
@@ -527,7 +539,10 @@ impl Plot<'_> {
         // A request that was under way may no longer have needed the node, while the next one does.
         let is_new = |request: &RequestRecord| request.at >= self.onset.at;
         let is_untested = self.next != Time::NEVER
-            && finale.request.as_ref().is_some_and(|own| !is_new(own))
+            && finale
+                .request
+                .as_ref()
+                .is_some_and(|followed| !is_new(followed))
             && issued_requests(&*self.run.world).any(is_new);
         finale.ending == Some(StoryEnding::OnTime)
             && !is_untested
@@ -566,13 +581,13 @@ impl Plot<'_> {
         let due = |request: RequestRecord| {
             request.at + usual_latency(&request, &*self.calm.world).unwrap_or_default()
         };
-        let usual = last_decision(self.calm, self.onset.at..self.next, &[]);
-        let last = told.last().map(|wave| wave.first.at);
-        let since = last
+        let usual_decision_at = last_decision(self.calm, self.onset.at..self.next, &[]);
+        let last_wave_at = told.last().map(|wave| wave.first.at);
+        let since = last_wave_at
             .or(finale.request.map(due))
-            .or(usual.filter(|_| self.is_brief()));
-        let decided = last_decision(self.run, self.onset.at..self.next, &[]);
-        let since = since.max(decided).unwrap_or_default().max(self.onset.at);
+            .or(usual_decision_at.filter(|_| self.is_brief()));
+        let decided_at = last_decision(self.run, self.onset.at..self.next, &[]);
+        let since = since.max(decided_at).unwrap_or_default().max(self.onset.at);
         since + self.delay.times(LATE_DELAYS)
     }
 
@@ -585,14 +600,14 @@ impl Plot<'_> {
     /// which that node held up a message or a piece of the late work.
     fn holdup(&self, finale: &Finale, late: Span) -> Option<Beat> {
         let from = (finale.request).map_or(self.onset.at, |request| request.at.max(self.onset.at));
-        let within = self.run.holdups.iter().rev().filter(|(node, span)| {
+        let candidates = self.run.holdups.iter().rev().filter(|(node, span)| {
             self.subjects.contains(node) && from < span.end && span.end <= finale.done
         });
-        let (node, span) = within.max_by_key(|(_, span)| span.end.since(span.start))?;
-        let held = span.end.since(span.start).min(late);
+        let (node, span) = candidates.max_by_key(|(_, span)| span.end.since(span.start))?;
+        let held_for = span.end.since(span.start).min(late);
         Some(Beat::new(
             BeatRole::Wait,
-            Time(span.end.0 - held.0)..span.end,
+            Time(span.end.0 - held_for.0)..span.end,
             words::held_up(self.scenario(), *node),
             vec![*node],
         ))
@@ -607,8 +622,11 @@ impl Plot<'_> {
         let scenario = self.scenario();
         let beat = |part, during, sentence| Beat::new(part, during, sentence, vec![node]);
         let at = self.onset.at;
-        let first = self.waves.first().map(|wave| wave.first.at);
-        let until = (first.into_iter().chain(caught_up).min()).unwrap_or(at + self.delay.times(2));
+        let first_wave_at = self.waves.first().map(|wave| wave.first.at);
+        // The wait lasts until the first wave or until the node has caught up. If neither happens,
+        // it lasts two message delays.
+        let until =
+            (first_wave_at.into_iter().chain(caught_up).min()).unwrap_or(at + self.delay.times(2));
         let mut beats = vec![beat(
             BeatRole::Wait,
             at..until,

@@ -94,6 +94,8 @@ impl<'a> Plot<'a> {
     ) -> Option<Self> {
         let onset = &run.onsets[index];
         let scenario = run.world.scenario();
+        // Returns `Some` for an onset without a script action, with a flag that says whether it is
+        // a repair.
         let random = |onset: &Onset| {
             let first = onset
                 .changes
@@ -142,16 +144,21 @@ impl<'a> Plot<'a> {
     /// faults if it occurs more often than without them.
     fn find_waves(&self) -> Vec<CueWave<'a>> {
         let marks = self.marks(self.run);
-        let usual = self.marks(self.calm);
+        let baseline_marks = self.marks(self.calm);
         let is_caused = Vec::from_iter((0..self.cues.len()).map(|cue| {
             let count = |marks: &[Mark]| marks.iter().filter(|mark| mark.cue == cue).count();
-            count(marks) > count(usual)
+            count(marks) > count(baseline_marks)
         }));
+        // A mark that the run without faults has at the same instant and node is not caused by
+        // them.
         let is_usual = |mark: &Mark| {
-            let later = &usual[usual.partition_point(|other| other.at < mark.at)..];
-            let mut instant = later.iter().take_while(|other| other.at == mark.at);
-            instant.any(|other| (other.cue, other.node) == (mark.cue, mark.node))
+            let later =
+                &baseline_marks[baseline_marks.partition_point(|other| other.at < mark.at)..];
+            let mut same_instant = later.iter().take_while(|other| other.at == mark.at);
+            same_instant.any(|other| (other.cue, other.node) == (mark.cue, mark.node))
         };
+        // A mark joins a matching wave that began less than one message delay earlier, or else
+        // starts a new wave.
         let mut waves: Vec<CueWave<'a>> = Vec::new();
         for mark in marks
             .iter()
@@ -185,13 +192,13 @@ impl<'a> Plot<'a> {
                 .other
                 .is_some_and(|node| self.subjects.contains(&node))
         };
-        let mut has_own = vec![false; self.cues.len()];
+        let mut concerns_subjects = vec![false; self.cues.len()];
         for wave in &waves {
-            has_own[wave.first.cue] |= is_own(wave);
+            concerns_subjects[wave.first.cue] |= is_own(wave);
         }
         let violation = self.whole.violation.map(|violation| violation.witness.at);
         waves.retain(|wave| {
-            is_own(wave) || !has_own[wave.first.cue] || violation == Some(wave.first.at)
+            is_own(wave) || !concerns_subjects[wave.first.cue] || violation == Some(wave.first.at)
         });
         waves
     }
@@ -206,8 +213,8 @@ impl<'a> Plot<'a> {
             let mut waves = self.waves.iter().take_while(|wave| wave.first.at <= done);
             waves.any(|wave| wave.cue.role == role && !wave.cue.is_minor)
         };
-        let has_detection = has_major(CueRole::Detection);
-        let has_repair = has_major(CueRole::Recovery);
+        let has_major_detection = has_major(CueRole::Detection);
+        let has_major_recovery = has_major(CueRole::Recovery);
         let is_stalled = matches!(ending, Some(StoryEnding::NoQuorum | StoryEnding::Blocked));
         let mut told: Vec<CueWave<'a>> = Vec::new();
         for (index, wave) in self.waves.iter().enumerate() {
@@ -215,30 +222,30 @@ impl<'a> Plot<'a> {
                 at, node, other, ..
             } = wave.first;
             let cue = wave.cue;
-            let times = told
+            let times_told = told
                 .iter()
                 .filter(|earlier| earlier.first.cue == wave.first.cue)
                 .count();
             let has_recovered = has_recovery(&told);
-            let follows = told
+            let follows_closely = told
                 .last()
                 .is_some_and(|last| at.since(last.first.at) < self.delay);
-            let is_told = match cue.role {
+            let is_chosen = match cue.role {
                 // Without a quorum, the first timeout shows that nothing helps.
                 _ if ending == Some(StoryEnding::NoQuorum) => {
                     told.is_empty()
                         && cue.role == CueRole::Detection
-                        && !(cue.is_minor && has_detection)
+                        && !(cue.is_minor && has_major_detection)
                 }
                 CueRole::Detection if *at > done => {
-                    times == 0 && other.is_some_and(|suspect| self.subjects.contains(&suspect))
+                    times_told == 0 && other.is_some_and(|suspect| self.subjects.contains(&suspect))
                 }
                 CueRole::Detection
                     if has_recovered && self.scenario().membership.is_client(*node) =>
                 {
                     self.leads_to(index, done)
                 }
-                CueRole::Detection if times == 0 => !(cue.is_minor && has_detection),
+                CueRole::Detection if times_told == 0 => !(cue.is_minor && has_major_detection),
                 CueRole::Detection => {
                     // Another node, or another slot, may time out in the round that was told.
                     let is_told_round = |other: &CueWave<'_>| {
@@ -247,13 +254,14 @@ impl<'a> Plot<'a> {
                     };
                     let repeats_round =
                         cue.again.contains("{round}") && told.iter().any(is_told_round);
-                    times == 1
+                    // A detection is told a second time only if its cue has words for a repeat.
+                    times_told == 1
                         && !is_stalled
                         && !has_recovered
                         && !cue.again.is_empty()
                         && !repeats_round
                 }
-                _ if times > 0 => false,
+                _ if times_told > 0 => false,
                 CueRole::Setback => *at <= done && !is_stalled && self.is_setback(index),
                 _ if cue.is_minor
                     && !is_stalled
@@ -264,14 +272,14 @@ impl<'a> Plot<'a> {
                 {
                     true
                 }
-                _ if cue.is_minor => !has_repair && self.leads_to(index, done),
-                _ => *at <= done || follows || self.is_repair() && other.is_some(),
+                _ if cue.is_minor => !has_major_recovery && self.leads_to(index, done),
+                _ => *at <= done || follows_closely || self.is_repair() && other.is_some(),
             };
-            if is_told && told.len() < MAX_WAVES {
+            if is_chosen && told.len() < MAX_WAVES {
                 told.push(CueWave {
                     nodes: wave.nodes.clone(),
                     marks: wave.marks.clone(),
-                    is_again: times > 0 && !has_recovered,
+                    is_again: times_told > 0 && !has_recovered,
                     ..*wave
                 });
             }
@@ -326,6 +334,7 @@ impl<'a> Plot<'a> {
     pub(super) fn tell(&self, state: &State) -> Story {
         let scenario = self.scenario();
         let changes = &self.onset.changes;
+        // Decide how the work ends, and which waves lead there.
         let finale = self.finale(state);
         let mut told = self.told(finale.served, finale.ending);
         // Other clients' timeouts after a failure only repeat it.
@@ -336,6 +345,7 @@ impl<'a> Plot<'a> {
                     || wave.first.other.is_some()
             });
         }
+        // The whole run may end worse than the work that this story follows.
         let (worse, last_beat) = self.worse_than(finale.ending, state).unzip();
         let mut closing = self.closing(&finale, state, &told);
         if let Some(beat) = self.step_down(&told) {
@@ -351,6 +361,7 @@ impl<'a> Plot<'a> {
             });
             closing.retain(|beat| !self.is_violated_by(beat.during.start));
         }
+        // If an attack lets the work go on, the story follows the deceived nodes instead.
         let actions = Vec::from_iter(changes.iter().filter_map(|change| change.action));
         let is_attack = |number: &usize| scenario.script[*number].fault.family == Family::Byzantine;
         let is_attack = !actions.is_empty() && actions.iter().all(is_attack);
@@ -395,14 +406,14 @@ impl<'a> Plot<'a> {
         changes.retain(|change| {
             (change.action).is_none_or(|index| scenario.script[index].fault.name != names::CORRUPT)
         });
-        let part = if changes.first()?.is_repair {
+        let role = if changes.first()?.is_repair {
             BeatRole::Return
         } else {
             BeatRole::Fault
         };
         let sentence = words::onset(scenario, &changes, leader);
         Some(Beat::new(
-            part,
+            role,
             at..at + self.delay,
             sentence,
             words::subjects(scenario, &changes),
@@ -423,13 +434,14 @@ impl<'a> Plot<'a> {
             all: Vec::new(),
             delay: self.delay,
         };
-        let part = if self.is_repair() {
+        let role = if self.is_repair() {
             BeatRole::Return
         } else {
             BeatRole::Fault
         };
         let sentence = words::onset(self.scenario(), &self.onset.changes, self.onset.leader);
-        beats.add(part, self.onset.at, sentence, &self.subjects);
+        beats.add(role, self.onset.at, sentence, &self.subjects);
+        // Merge the waves and the closing beats in order of time.
         let mut closing = closing.into_iter().peekable();
         for (index, wave) in told.iter().enumerate() {
             while let Some(beat) = closing.next_if(|beat| beat.during.start < wave.first.at) {
@@ -447,7 +459,9 @@ impl<'a> Plot<'a> {
         }
         let ends_on_wave = closing.peek().is_none();
         closing.for_each(|beat| beats.insert(beat));
-        let suspect = self.living_suspect(told, state);
+        // Append a note to the last beat: that the suspected node was alive, or else how long the
+        // reaction took.
+        let suspect_note = self.living_suspect(told, state);
         let last = beats.all.last_mut().filter(|_| ending.is_some());
         if let Some(last) =
             last.filter(|beat| !matches!(beat.part, BeatRole::Fault | BeatRole::Return))
@@ -456,10 +470,10 @@ impl<'a> Plot<'a> {
                 .last()
                 .filter(|_| ends_on_wave && worse.is_none() && !self.is_repair());
             // After an earlier fault, the time may be due to that one.
-            let is_first = self.run.onsets[0].at == self.onset.at;
+            let is_first_story = self.run.onsets[0].at == self.onset.at;
             let is_own = |node: NodeId| self.subjects.contains(&node);
-            let wave = wave.filter(|wave| is_first || wave.first.other.is_some_and(is_own));
-            let note = suspect.or_else(|| Some(words::took(wave?.end().since(self.onset.at))));
+            let wave = wave.filter(|wave| is_first_story || wave.first.other.is_some_and(is_own));
+            let note = suspect_note.or_else(|| Some(words::took(wave?.end().since(self.onset.at))));
             last.sentence.extend(note.map(|note| format!(" {note}")));
         }
         let last_beat = worse.or_else(|| self.summary(beats.all.last()?, ending?));
@@ -476,9 +490,11 @@ impl<'a> Plot<'a> {
             .filter(|_| !wave.cue.waits.is_empty())?;
         // The message that starts a wait is seen first, unless the wait is as short as that.
         let start = (since + self.delay).min(Time(at.0.saturating_sub(self.delay.0 / 2)));
-        let waiting = (wave.marks.iter())
-            .filter(|mark| self.waited_since(mark).is_some_and(|own| own <= start));
-        let mut who = Vec::from_iter(waiting.map(|mark| mark.node));
+        let waiting = (wave.marks.iter()).filter(|mark| {
+            self.waited_since(mark)
+                .is_some_and(|waiting_since| waiting_since <= start)
+        });
+        let mut waiting_nodes = Vec::from_iter(waiting.map(|mark| mark.node));
         // Others whose timer runs may be waiting for another node than the suspect.
         if let Some((_, peers)) = wave
             .first
@@ -486,9 +502,9 @@ impl<'a> Plot<'a> {
             .as_ref()
             .filter(|_| wave.first.other.is_none())
             && since + self.delay == start
-            && peers.len() > who.len()
+            && peers.len() > waiting_nodes.len()
         {
-            who.clone_from(peers);
+            waiting_nodes.clone_from(peers);
         }
         let has_replies = wave.marks.iter().any(|mark| mark.has_replies);
         let template = if has_replies && !wave.cue.waits_for_more.is_empty() {
@@ -496,12 +512,12 @@ impl<'a> Plot<'a> {
         } else {
             wave.cue.waits
         };
-        (!who.is_empty()).then(|| {
+        (!waiting_nodes.is_empty()).then(|| {
             Beat::new(
                 BeatRole::Wait,
                 since + self.delay..at,
-                words::cue(&*self.run.world, template, wave.first, &who),
-                who,
+                words::cue(&*self.run.world, template, wave.first, &waiting_nodes),
+                waiting_nodes,
             )
         })
     }
@@ -517,7 +533,7 @@ impl<'a> Plot<'a> {
             beats.insert(wait);
         }
         let is_retry = has_recovered && self.scenario().membership.is_client(wave.first.node);
-        let part = match wave.cue.role {
+        let role = match wave.cue.role {
             CueRole::Detection if !is_retry => BeatRole::Detection,
             CueRole::Setback => BeatRole::NoRecovery,
             _ => BeatRole::Recovery,
@@ -527,7 +543,9 @@ impl<'a> Plot<'a> {
         } else {
             wave.cue.caption
         };
-        beats.add(part, at, String::new(), &[]);
+        // Adding the beat may delay its start. The sentence is therefore filled in afterwards, for
+        // the nodes that have acted by then.
+        beats.add(role, at, String::new(), &[]);
         if let Some(beat) = beats.all.last_mut() {
             beat.nodes = wave.nodes_by(beat.during.start);
             beat.sentence = words::cue(world, template, wave.first, &beat.nodes);
@@ -551,9 +569,9 @@ impl<'a> Plot<'a> {
         };
         let change = self.onset.changes.iter().find(|change| !change.is_repair)?;
         let action = &self.scenario().script[change.action?];
-        let is_alone =
+        let is_only_absentee =
             (state.roll.as_ref()).is_none_or(|roll| roll.answering() + 1 >= roll.members.len());
-        (state.running.contains(&node) && is_alone && told.iter().any(blames))
+        (state.running.contains(&node) && is_only_absentee && told.iter().any(blames))
             .then(|| words::was_alive(self.scenario(), action, node))?
     }
 }

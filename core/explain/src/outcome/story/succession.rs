@@ -71,8 +71,8 @@ impl Succession {
                 let round = transit.label.view;
                 let steps_down = |leader: &mut Turn| {
                     leader.node == event.node && leader.round < round && {
-                        let now = past.summary(event.node);
-                        now.round == round && !now.leads
+                        let summary = past.summary(event.node);
+                        summary.round == round && !summary.leads
                     }
                 };
                 if self.latest.take_if(steps_down).is_some() {
@@ -100,8 +100,9 @@ impl Plot<'_> {
                 && !self.scenario().membership.is_client(mark.node)
         };
         let timeout = told.iter().rfind(|wave| is_timeout(wave.first))?;
-        let mut all = self.run.succession.step_downs.iter();
-        let turn = all.find(|turn| (self.onset.at..timeout.first.at).contains(&turn.at))?;
+        let mut step_downs = self.run.succession.step_downs.iter();
+        let turn = step_downs.find(|turn| (self.onset.at..timeout.first.at).contains(&turn.at))?;
+        // Find the server whose timeout began that higher round.
         let stray =
             self.run.marks.iter().find(|mark| {
                 mark.label.view == turn.round && mark.at <= turn.at && is_timeout(mark)

@@ -133,10 +133,10 @@ pub(super) async fn run(scenario: &Scenario, explainer: &Explainer, cues: &[Cue]
         slow: Vec::new(),
         seeks_leader: false,
     };
-    let limit = MAX_EVENTS / trials::event_cost(scenario);
+    let max_events = MAX_EVENTS / trials::event_cost(scenario);
     let has_traitors = scenario.byzantine_by(scenario.until).next().is_some();
     let mut corrections = Corrections::default();
-    let world = replay_from_start(scenario, limit, &mut |past, events| {
+    let world = replay_from_start(scenario, max_events, &mut |past, events| {
         watcher.read(past, events);
         if has_traitors && corrections.all.len() < MAX_NOTES {
             for event in events {
@@ -147,7 +147,7 @@ pub(super) async fn run(scenario: &Scenario, explainer: &Explainer, cues: &[Cue]
     })
     .await;
     // A system that runs once gets an added fault at its start. The traitors were there before.
-    if let Some(first) = watcher
+    if let Some(first_onset) = watcher
         .onsets
         .first_mut()
         .filter(|onset| onset.at == Time::ZERO)
@@ -159,12 +159,12 @@ pub(super) async fn run(scenario: &Scenario, explainer: &Explainer, cues: &[Cue]
         };
         let is_last = |change: &Change| change.action == Some(scenario.script.len() - 1);
         if scenario.clients() == 0
-            && first
+            && first_onset
                 .changes
                 .iter()
                 .any(|change| is_news(change) && is_last(change))
         {
-            first.changes.retain(is_news);
+            first_onset.changes.retain(is_news);
         }
     }
     Seen {
@@ -243,9 +243,9 @@ impl Watcher<'_> {
                     self.note_reply(past.scenario(), transit);
                 }
                 EventKind::WorkDone { .. } => {
-                    let begun = past.event_log().event(event.cause);
-                    let begun = begun.map_or(event.at, |begun| begun.at);
-                    self.hold_up(node, self.busy_since(node, begun)..event.at);
+                    let work_start = past.event_log().event(event.cause);
+                    let work_start = work_start.map_or(event.at, |work_start| work_start.at);
+                    self.hold_up(node, self.busy_since(node, work_start)..event.at);
                 }
                 EventKind::ActionStarted(_)
                 | EventKind::ActionEnded(_)
@@ -254,6 +254,8 @@ impl Watcher<'_> {
                 EventKind::Claimed(claim) => self.note_progress(past, event, claim),
                 _ => {}
             }
+            // Rule out the many events that cannot have a cue. A client's message counts only as a
+            // retry after a timeout.
             let may_have_cue = match event.kind {
                 EventKind::RuleApplied(..) | EventKind::Claimed(_) => true,
                 EventKind::Sent { .. } => {
@@ -272,9 +274,9 @@ impl Watcher<'_> {
 
     fn hear(&mut self, sender: NodeId, event: &Event) {
         if let Some(heard) = &mut self.heard {
-            let own = &mut heard[event.node.index()];
-            own.resize(own.len().max(sender.index() + 1), Time::ZERO);
-            own[sender.index()] = event.at;
+            let last_heard = &mut heard[event.node.index()];
+            last_heard.resize(last_heard.len().max(sender.index() + 1), Time::ZERO);
+            last_heard[sender.index()] = event.at;
         }
     }
 
@@ -305,19 +307,22 @@ impl Watcher<'_> {
             .iter()
             .rev()
             .take_while(|holdup| holdup.1.end >= at);
-        let before = recent.filter(|holdup| holdup.0 == node && holdup.1.end == at);
-        before.map(|holdup| holdup.1.start).min().unwrap_or(at)
+        let earlier_slices = recent.filter(|holdup| holdup.0 == node && holdup.1.end == at);
+        earlier_slices
+            .map(|holdup| holdup.1.start)
+            .min()
+            .unwrap_or(at)
     }
 
     /// Adds the beginning or end of a fault to the onset of the current instant. Actions that are
     /// not failures, or that have no effect, are ignored.
     fn note_change(&mut self, past: &dyn World, event: &Event) {
-        let (action, is_lifted) = match event.kind {
+        let (action_index, is_lifted) = match event.kind {
             EventKind::ActionStarted(index) => (Some(index as usize), false),
             EventKind::ActionEnded(index) => (Some(index as usize), true),
             _ => (None, false),
         };
-        let fault = action.map(|index| &past.scenario().script[index]);
+        let fault = action_index.map(|index| &past.scenario().script[index]);
         let is_idle = |index: usize| {
             let log = past.event_log();
             let index = &(index as u32);
@@ -326,7 +331,7 @@ impl Watcher<'_> {
         };
         if fault.is_some_and(|fault| {
             !fault.is_failure() || !fault.is_resolved() || fault.fault.name == names::WEAR
-        }) || action.is_some_and(is_idle)
+        }) || action_index.is_some_and(is_idle)
         {
             return;
         }
@@ -334,13 +339,24 @@ impl Watcher<'_> {
         let mut ongoing = past
             .ongoing_faults()
             .into_iter()
-            .filter(|(index, _)| Some(*index) != action);
-        if is_lifted && fault.is_some_and(|own| ongoing.any(|(_, other)| are_alike(own, other))) {
+            .filter(|(index, _)| Some(*index) != action_index);
+        if is_lifted
+            && fault.is_some_and(|lifted_fault| {
+                ongoing.any(|(_, other)| are_alike(lifted_fault, other))
+            })
+        {
             return;
         }
-        let node = fault.and_then(|action| action.args.node("node").or(action.args.node("from")));
+        // Update what is known about the node: whether it is down, its timers, and whether it is
+        // slow.
+        let node = fault.and_then(|action_index| {
+            action_index
+                .args
+                .node("node")
+                .or(action_index.args.node("from"))
+        });
         let node = node.unwrap_or(event.node);
-        let name = fault.map(|action| action.fault.name);
+        let name = fault.map(|action_index| action_index.fault.name);
         let is_up = past.node_status(node).up;
         let was_down = std::mem::replace(&mut self.down[node.index()], !is_up);
         if !is_up || name == Some("restart") {
@@ -349,6 +365,7 @@ impl Watcher<'_> {
         if matches!(name, Some(names::SLOW | names::WEAKEN)) {
             self.slow.push(node);
         }
+        // The first change of an instant starts a new onset.
         if self.onsets.last().is_none_or(|onset| onset.at < event.at) {
             // A crash leaves a node's state as it was, and a deposed leader may not know it yet.
             let servers = (0..past.scenario().servers()).map(NodeId);
@@ -380,7 +397,7 @@ impl Watcher<'_> {
         onset.changes.insert(
             place,
             Change {
-                action,
+                action: action_index,
                 is_lifted,
                 is_repair,
                 node,
@@ -401,8 +418,10 @@ impl Watcher<'_> {
                     && past.node_status(event.node).honest =>
             {
                 self.decisions.push((event.at, event.node));
-                if let Some(sum) = self.decided.get_mut(event.node.index()) {
-                    *sum = sum.wrapping_add(mix(mix(label.digest) ^ (u64::from(*stage) + 1)));
+                // Adding the hashes makes the checksum independent of the order of the decisions.
+                if let Some(checksum) = self.decided.get_mut(event.node.index()) {
+                    *checksum =
+                        checksum.wrapping_add(mix(mix(label.digest) ^ (u64::from(*stage) + 1)));
                 }
             }
             Claim::Applied { .. } | Claim::StateTransferred { .. } => {
@@ -439,6 +458,7 @@ impl Watcher<'_> {
                 (Sign::Suspects, Label::default(), Some(*node))
             }
             EventKind::TimerFired { .. } => {
+                // A timer marks a missed message, but only once for each pair of nodes.
                 let missed = self
                     .cues
                     .iter()
@@ -474,6 +494,7 @@ impl Watcher<'_> {
             has_replies: false,
             timer: None,
         };
+        // A new leader is marked at the leader's node, whichever node has reported it.
         if let Some((round, leader)) = self.new_leader(past, event) {
             (mark.node, mark.label.view) = (leader, round);
             mark.label.sequence = self.slot_at(past, event).unwrap_or(0);
@@ -502,6 +523,7 @@ impl Watcher<'_> {
             if changes.any(|change| change.node == event.node && !change.is_lifted) {
                 return;
             }
+            // After a server's timeout, the next leader to take office gets a mark.
             self.seeks_leader |= !past.scenario().membership.is_client(event.node);
             mark.timer = expired.map(|(timer, set)| (set, self.waiters(past, event, timer, set)));
         }
@@ -518,12 +540,13 @@ impl Watcher<'_> {
     fn slot_at(&self, past: &dyn World, event: &Event) -> Option<u64> {
         let slots = self.explainer.slots?;
         let events = past.event_log().events.iter().rev();
-        let own = events.filter(|other| other.node == event.node && other.id <= event.id);
-        own.map(slots.of).find(|slot| *slot > 0)
+        let node_events = events.filter(|other| other.node == event.node && other.id <= event.id);
+        node_events.map(slots.of).find(|slot| *slot > 0)
     }
 
     /// Returns the round and the working leader that an event installs after a timeout.
     fn new_leader(&mut self, past: &dyn World, event: &Event) -> Option<(u32, NodeId)> {
+        // Give up unless a server has timed out since the last change of leader.
         self.seeks_leader.then_some(())?;
         let leadership = (self.explainer.leadership)(past, event).or(claimed_leadership(event))?;
         let Leadership::Entered(round, leader) = leadership else {
@@ -531,8 +554,8 @@ impl Watcher<'_> {
         };
         // Followers of the old leader enter its round too, as after a restart.
         let is_new = leader == event.node || self.explainer.slots.is_some() || {
-            let own = past.summary(leader);
-            own.round < round || !own.leads
+            let leader_summary = past.summary(leader);
+            leader_summary.round < round || !leader_summary.leads
         };
         (is_new && NodeCondition::of(past, leader).is_correct()).then_some(())?;
         self.seeks_leader = false;
@@ -548,17 +571,17 @@ impl Watcher<'_> {
         let is_shared =
             scenario.spec.timeouts.contains(&timer) && !scenario.membership.is_client(node);
         // The peers need to be listed only for the first mark of an instant.
-        let is_known = self.marks.last().is_some_and(|mark| mark.at == event.at);
-        if !is_shared || is_known {
+        let is_listed = self.marks.last().is_some_and(|mark| mark.at == event.at);
+        if !is_shared || is_listed {
             return vec![node];
         }
         let peers = scenario
             .membership
             .nodes_of(scenario.membership.role_index(node));
-        let latest = set + delay(scenario);
+        let latest_start = set + delay(scenario);
         let runs = |peer: &NodeId| {
             let mut timers = self.timers[peer.index()].iter();
-            timers.any(|(name, since)| *name == timer && *since <= latest)
+            timers.any(|(name, since)| *name == timer && *since <= latest_start)
                 && NodeCondition::of(past, *peer).is_correct()
         };
         Vec::from_iter(peers.map(NodeId).filter(|peer| *peer == node || runs(peer)))
@@ -567,6 +590,7 @@ impl Watcher<'_> {
 
 /// Returns the usual time between the events of one wave, such as the timeouts of several nodes.
 pub(super) fn delay(scenario: &Scenario) -> Span {
+    // The minimum of 4 µs keeps a quarter of the delay above zero.
     scenario.latency.sampled_mean().max(Span(4))
 }
 

@@ -115,9 +115,11 @@ impl Plot<'_> {
         {
             return None;
         }
-        let mut later = issued_requests(world).filter(|request| request.at >= self.onset.at);
+        // Otherwise the run is worse if a later request fails, or if work is left at the end.
+        let mut later_requests =
+            issued_requests(world).filter(|request| request.at >= self.onset.at);
         let has_losses =
-            !self.is_repair() && later.any(|request| self.has_failed(request, state.at));
+            !self.is_repair() && later_requests.any(|request| self.has_failed(request, state.at));
         let ending = has_losses
             .then_some(StoryEnding::Failed)
             .or(self.unfinished(state))?;

@@ -27,19 +27,19 @@ fn tell(scenario: &Scenario, template: &str, fields: &Fields<'_>) -> String {
 /// Returns the nodes that `changes` are about, sorted. For a partition, these are the nodes of its
 /// smallest group.
 pub(super) fn subjects(scenario: &Scenario, changes: &[Change]) -> Vec<NodeId> {
-    let mut all = Vec::new();
+    let mut sorted = Vec::new();
     for change in changes {
         let nodes = match change.action {
             Some(index) => scenario.script[index].subjects(),
             None => vec![change.node],
         };
         for node in nodes {
-            if let Err(place) = all.binary_search(&node) {
-                all.insert(place, node);
+            if let Err(place) = sorted.binary_search(&node) {
+                sorted.insert(place, node);
             }
         }
     }
-    all
+    sorted
 }
 
 /// Describes what fails or returns at one instant. `leader` is the node that led just before.
@@ -49,6 +49,7 @@ pub(super) fn onset(scenario: &Scenario, changes: &[Change], leader: Option<Node
         let is = |change: &Change| action(change).is_some_and(|action| action.fault.name == name);
         changes.iter().all(is)
     };
+    // Several traitors, crashes or restarts share one sentence.
     let nodes = subjects(scenario, changes);
     if are_all("corrupt") {
         return about(scenario, "{Who} {who:is a traitor|are traitors}.", &nodes);
@@ -57,6 +58,7 @@ pub(super) fn onset(scenario: &Scenario, changes: &[Change], leader: Option<Node
     } else if are_all("restart") && nodes.len() > 1 {
         return about(scenario, "{Who} {who:restarts|restart}.", &nodes);
     }
+    // Otherwise describe up to two changes, and count any larger number.
     let sentence = |change: &Change| match action(change) {
         Some(action) => brief(
             action,
@@ -67,18 +69,18 @@ pub(super) fn onset(scenario: &Scenario, changes: &[Change], leader: Option<Node
         None if change.is_repair => about(scenario, "{Who} is repaired.", &[change.node]),
         None => about(scenario, "{Who} crashes at random.", &[change.node]),
     };
-    let first = sentence(&changes[0]);
+    let first_sentence = sentence(&changes[0]);
     let count = changes.len();
     match &changes[1..] {
-        [] => first,
-        [second] if sentence(second) == first => first,
-        [second] => joined(&[&first, &sentence(second)]),
+        [] => first_sentence,
+        [second] if sentence(second) == first_sentence => first_sentence,
+        [second] => joined(&[&first_sentence, &sentence(second)]),
         _ if changes.iter().all(|change| change.is_repair) => {
             t!("{count} faults end at once.", count)
         }
         _ if are_all("slow") => t!("Messages on {count} links are slowed down.", count),
         _ => joined(&[
-            &first,
+            &first_sentence,
             &t!("That is one of {count} changes at once.", count),
         ]),
     }
@@ -212,8 +214,8 @@ pub(super) fn done(
     conclusion: &str,
     is_extra: bool,
 ) -> String {
-    let late = match ending {
-        StoryEnding::Late(late) => Some(duration(late)),
+    let lateness = match ending {
+        StoryEnding::Late(lateness) => Some(duration(lateness)),
         _ => None,
     };
     let Some(request) = request else {
@@ -231,13 +233,15 @@ pub(super) fn done(
             },
             Some(duration(at.since(request.at))),
         ),
-        None if late.is_none() && world.scenario().stores_keys() => {
+        None if lateness.is_none() && world.scenario().stores_keys() => {
             ("{Client} completes {op} on time.", None)
         }
-        None if late.is_none() => ("{Op} is answered on time.", None),
-        None if world.scenario().spec.words.jobs => ("The job is done, {time} late.", late),
-        None if world.scenario().stores_keys() => ("{Client} completes {op}, {time} late.", late),
-        None => ("{Op} is answered, {time} late.", late),
+        None if lateness.is_none() => ("{Op} is answered on time.", None),
+        None if world.scenario().spec.words.jobs => ("The job is done, {time} late.", lateness),
+        None if world.scenario().stores_keys() => {
+            ("{Client} completes {op}, {time} late.", lateness)
+        }
+        None => ("{Op} is answered, {time} late.", lateness),
     };
     say(
         template,
@@ -247,9 +251,9 @@ pub(super) fn done(
 }
 
 pub(super) fn no_quorum(scenario: &Scenario, roll: &VoterRoll) -> String {
-    let role = roll.members.first().map_or(NodeId(0), |member| member.0);
+    let first_voter = roll.members.first().map_or(NodeId(0), |member| member.0);
     let fields = Fields::new(&scenario.membership)
-        .text("many", scenario.membership.role(role).nouns())
+        .text("many", scenario.membership.role(first_voter).nouns())
         .number("count", roll.answering() as u64)
         .number("n", roll.members.len() as u64)
         .number("quorum", roll.needed as u64);
@@ -341,13 +345,13 @@ pub(super) fn corrected(
         .maybe("executed", value(world, executed))
         .maybe("held", value(world, held));
     let template = "{Who} {who:catches up: it executes|catch up: they execute} {executed} like the others, not {held}.";
-    let says = tell(scenario, template, &fields);
+    let sentence = tell(scenario, template, &fields);
     if is_answered {
         joined(&[
-            &says,
+            &sentence,
             &say("Request {held} gets its turn later.", &fields).text,
         ])
     } else {
-        says
+        sentence
     }
 }

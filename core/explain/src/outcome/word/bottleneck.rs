@@ -8,8 +8,8 @@ use quorumscope_engine::world::Device::{Processor, Uplink};
 
 /// Returns the bottleneck's name in reports, and its sentence. For a growing queue the sentence is
 /// empty, because `Bottleneck::overload` describes it.
-pub(super) fn told(setup: &Scenario, found: &Bottleneck) -> (&'static str, String) {
-    let (name, template) = match found.limit {
+pub(super) fn told(setup: &Scenario, bottleneck: &Bottleneck) -> (&'static str, String) {
+    let (name, template) = match bottleneck.limit {
         Limit::Saturated(Processor) => (
             "processor",
             "The bottleneck is the processor of {who}: it handles messages {share} % of the time.",
@@ -41,8 +41,8 @@ pub(super) fn told(setup: &Scenario, found: &Bottleneck) -> (&'static str, Strin
             "No processor or uplink is saturated with messages: the busiest works {share} % of the time.",
         ),
     };
-    let fields = (fields(setup).nodes("who", found.node.as_slice()))
+    let fields = (fields(setup).nodes("who", bottleneck.node.as_slice()))
         .number("count", u32::from(setup.concurrency()))
-        .number("share", libm::round(found.share * 100.0) as u32);
+        .number("share", libm::round(bottleneck.share * 100.0) as u32);
     (name, say(template, &fields).text)
 }

@@ -39,17 +39,21 @@ fn best_setting(evidence: &Evidence) -> Option<&Contrast> {
 /// Returns the one replay that the ending describes.
 pub(super) fn chosen(evidence: &Evidence) -> Option<&Contrast> {
     let of_faults = of_faults(evidence);
-    let has_quorums = evidence.seen.own.iter().any(|own| own.quorums.is_some());
+    let has_quorums = evidence
+        .seen
+        .own
+        .iter()
+        .any(|reason| reason.quorums.is_some());
     // A setting comes first if the faults are not the whole cause, or the picture shows them.
     let prefers_setting = of_faults.is_none_or(|contrast| !contrast.is_cure)
         || matches!(evidence.finding, Finding::TimeoutTooShort)
         || has_quorums
         || shows_all_faults(evidence);
-    let named = of_faults.map(|all| all.costliest.as_deref().unwrap_or(all));
+    let fault_contrast = of_faults.map(|all| all.costliest.as_deref().unwrap_or(all));
     if prefers_setting {
-        best_setting(evidence).or(named)
+        best_setting(evidence).or(fault_contrast)
     } else {
-        named
+        fault_contrast
     }
 }
 
@@ -80,37 +84,41 @@ fn told_faults(evidence: &Evidence) -> ToldFaults<'_> {
         Some(contrast) => is_among(fault, &contrast.blamed) || is_among(fault, replayed),
         None => !has_other_cause,
     };
-    let told = Vec::from_iter(run.acted().filter(is_told));
-    faults::tell(&run.setup, &told, replayed)
+    let mentioned = Vec::from_iter(run.acted().filter(is_told));
+    faults::tell(&run.setup, &mentioned, replayed)
 }
 
 /// Returns one sentence for each cause or tolerated fault. Settings come first, since they hold
 /// from the start.
 pub(super) fn causes(evidence: &Evidence) -> Vec<CauseSentence> {
     let Evidence { run, seen, .. } = evidence;
-    let mut all = Vec::new();
+    let mut sentences = Vec::new();
     // A timeout that is too short has a sentence of its own, which gives both numbers.
     if let Some(contrast) = best_setting(evidence).filter(|_| seen.short_timeout.is_none()) {
         let paths = settings::paths(&contrast.blamed);
-        all.extend(paths.map(|path| CauseSentence::timeless(settings::sentence(run, path))));
+        sentences.extend(paths.map(|path| CauseSentence::timeless(settings::sentence(run, path))));
     }
     let told = told_faults(evidence);
     for group in told.groups {
-        let own = (seen.own.as_ref()).filter(|own| {
-            !own.traitors.is_empty() && own.traitors == group.nodes && group.faults[0].is_traitor()
+        // If the system's own reason is about exactly these traitors, its sentence replaces the
+        // general one.
+        let reason = (seen.own.as_ref()).filter(|reason| {
+            !reason.traitors.is_empty()
+                && reason.traitors == group.nodes
+                && group.faults[0].is_traitor()
         });
-        all.push(CauseSentence {
-            text: own.map_or(group.sentence, |own| own.fact.clone()),
+        sentences.push(CauseSentence {
+            text: reason.map_or(group.sentence, |reason| reason.fact.clone()),
             known_from: group.known_from,
         });
     }
     if !told.rest.is_empty() {
-        all.push(CauseSentence::timeless(t!(
+        sentences.push(CauseSentence::timeless(t!(
             "This summary leaves out {count} more faults.",
             count = told.rest.len()
         )));
     }
-    all
+    sentences
 }
 
 /// Returns the words by which a sentence refers to the faults that a replay lacks, such as "this
@@ -118,13 +126,16 @@ pub(super) fn causes(evidence: &Evidence) -> Vec<CauseSentence> {
 fn reference(evidence: &Evidence, contrast: &Contrast) -> Option<String> {
     let ToldFaults { groups, rest } = told_faults(evidence);
     let is_removed = |fault: &&Fault| is_among(fault, &contrast.removed);
-    let told = groups.iter().flat_map(|group| &group.faults).chain(&rest);
-    let (removed, kept): (Vec<&Fault>, Vec<&Fault>) = told.copied().partition(is_removed);
+    let mentioned = groups.iter().flat_map(|group| &group.faults).chain(&rest);
+    let (removed, kept): (Vec<&Fault>, Vec<&Fault>) = mentioned.copied().partition(is_removed);
     let count = removed.len();
     let lacks_others = evidence.run.acted().filter(is_removed).count() > count;
+    // "These faults" is exact only if the replay lacks all mentioned faults, and no others.
     if kept.is_empty() && count > 0 && !lacks_others {
         return Some(t!("{count:this fault|these faults}", count));
     }
+    // Otherwise the removed faults must form one group, which is identified by its name or by its
+    // time.
     let group = (groups.iter()).find(|group| group.faults == removed && !lacks_others)?;
     group.name(&evidence.run.setup, &kept).or_else(|| {
         let at = removed[0].action.at;
@@ -241,12 +252,12 @@ fn remedy_template(evidence: &Evidence, contrast: &Contrast) -> Option<&'static 
 /// Compares the time of the slowest request with the `usual` time in a replay without faults.
 fn cost(evidence: &Evidence, contrast: &Contrast, usual: Span) -> Option<String> {
     let run = &evidence.run;
-    let (own, ..) = run.requests.slowest?;
+    let (slowest, ..) = run.requests.slowest?;
     // Beside an outage, a delay that is mostly due to something else would seem to be its length.
     let outage = run.voters.last_outage();
     if matches!(evidence.finding, Finding::Recovered)
         && (contrast.is_cure || contrast.scope != Scope::Fault)
-        && outage.is_some_and(|outage| usual + outage.length().times(2) < own)
+        && outage.is_some_and(|outage| usual + outage.length().times(2) < slowest)
     {
         return None;
     }
@@ -259,7 +270,7 @@ fn cost(evidence: &Evidence, contrast: &Contrast, usual: Span) -> Option<String>
     };
     let fields = fields(&run.setup)
         .number("asked", run.requests.asked as u64)
-        .text("time", duration(own))
+        .text("time", duration(slowest))
         .text("usual", duration(usual));
     Some(say(template, &with_missing_faults(fields, evidence, contrast)?).text)
 }

@@ -42,11 +42,11 @@ pub(super) fn draft(evidence: &Evidence) -> Option<Draft> {
 /// above the capacity. Returns whether any was added.
 fn add_mismatches(draft: &mut Draft, evidence: &Evidence) -> bool {
     let Evidence { run, seen, .. } = evidence;
-    let timeout = seen.short_timeout.and_then(|(trip, name)| {
+    let timeout = seen.short_timeout.and_then(|(round_trip, name)| {
         let path = format!("settings.{name}");
         Some(t!(
             "A round trip can take {time}, but the setting “{title}” is only {some}.",
-            time = duration(trip),
+            time = duration(round_trip),
             title = settings::title(&run.setup, &path),
             some = settings::value(run, &path)?
         ))
@@ -71,9 +71,11 @@ fn violated(evidence: &Evidence, property: &Property) -> Option<Draft> {
     let Evidence { run, seen, .. } = evidence;
     let result = violation_sentence(run, seen.violation?);
     let mut draft = Draft::new(result, causes(evidence), Dated::Turn);
-    let own = seen.own.as_ref();
-    draft.witness = own.map(|own| own.fact.clone()).or(seen.witness.clone());
-    draft.figure = own.and_then(|own| own.figure.clone());
+    let reason = seen.own.as_ref();
+    draft.witness = reason
+        .map(|reason| reason.fact.clone())
+        .or(seen.witness.clone());
+    draft.figure = reason.and_then(|reason| reason.figure.clone());
     let unexpected = if run.setup.spec.is_programmable() {
         t!("A correct program keeps this property in this run.")
     } else {
@@ -81,7 +83,7 @@ fn violated(evidence: &Evidence, property: &Property) -> Option<Draft> {
     };
     // A bystander may break another assumption than the fault or the setting that is to blame.
     let alone = (evidence.contrasts.iter()).find_map(|contrast| contrast.alone.as_ref());
-    let why = (own.map(|own| own.cause.clone()))
+    let why = (reason.map(|reason| reason.cause.clone()))
         .filter(|cause| !cause.is_empty())
         .or_else(|| broken_assumption(alone.or(seen.failing_baseline.as_ref())?, property))
         .or_else(|| broken_assumption(run, property))
@@ -96,21 +98,21 @@ fn violated(evidence: &Evidence, property: &Property) -> Option<Draft> {
 fn requests_failed(evidence: &Evidence) -> Option<Draft> {
     let Evidence { run, seen, .. } = evidence;
     let requests = &run.requests;
-    let lost = requests.failed - requests.degraded;
+    let without_response = requests.failed - requests.degraded;
     let asked = requests.sent();
     let time = since_start(requests.first_failure?);
-    let more = requests.degraded;
-    let result = if lost == 0 {
+    let degraded = requests.degraded;
+    let result = if without_response == 0 {
         t!(
             "{count} of {asked:# request|# requests} got only a fallback response, starting at {time}.",
-            count = more,
+            count = degraded,
             asked,
             time
         )
     } else {
         t!(
             "{count} of {asked:# request|# requests} failed, {count:at|starting at} {time}.",
-            count = lost,
+            count = without_response,
             asked,
             time
         )
@@ -124,10 +126,10 @@ fn requests_failed(evidence: &Evidence) -> Option<Draft> {
     if !add_mismatches(&mut draft, evidence) {
         draft.add(seen.awaited.clone());
     }
-    draft.add((lost > 0 && more > 0).then(|| {
+    draft.add((without_response > 0 && degraded > 0).then(|| {
         t!(
             "{more:One other request|# other requests} got only a fallback response.",
-            more
+            more = degraded
         )
     }));
     // The time limit cuts any steady load off in the middle of some requests.
@@ -182,6 +184,7 @@ fn no_quorum(evidence: &Evidence) -> Option<Draft> {
     let fields = roll_fields(run, &roll).nodes("asker", run.cut_off.as_slice());
     let mut draft = Draft::new(say(template, &fields).text, causes(evidence), Dated::Turn);
     draft.figure = Some(Figure::Roll(roll));
+    // The record lists only outages that have ended, so add the present one.
     let outages = run.voters.outages.len() + 1;
     draft.add((outages > 1).then(|| t!("This is the last of {outages} outages.", outages)));
     // The others may have gone on without the node that is cut off.
@@ -229,11 +232,11 @@ fn timeouts_too_short(evidence: &Evidence) -> Draft {
 /// Drafts the ending of a run in which timeouts have replaced working leaders.
 fn needless_changes(evidence: &Evidence, suspicion: &Suspicion) -> Draft {
     let Evidence { run, explainer, .. } = evidence;
-    let (set, expired) = suspicion.timer;
+    let (set_at, expired_at) = suspicion.timer;
     let fields = (fields(&run.setup).node("who", suspicion.node))
         .node("old", suspicion.leader)
         .number("count", run.leaders.needless)
-        .text("timeout", duration(expired.since(set)));
+        .text("timeout", duration(expired_at.since(set_at)));
     let result = if explainer.collects_votes {
         "A correct, reachable {leader} had to start again {count:once|# times}."
     } else {
@@ -292,10 +295,13 @@ fn unfinished(evidence: &Evidence, sequel: Sequel) -> Draft {
         .unwrap_or_else(|| results::unfinished(evidence, is_stuck));
     let mut draft = Draft::new(result, causes(evidence), Dated::End);
     draft.figure = stall_figure(run);
-    let saturated = (seen.bottleneck.as_ref()).filter(|found| found.node.is_some());
-    let limited = saturated.and_then(|found| found.overload.clone().or_else(|| limit(evidence)));
-    let client = (run.broken_client).map(|client| broken_client(&run.setup, client));
-    if let Some(why) = client.or(limited) {
+    // Give one reason for the stall. A failed client or a saturated server comes first, then a
+    // mismatch of numbers, and then whatever blocks the work.
+    let saturated = (seen.bottleneck.as_ref()).filter(|bottleneck| bottleneck.node.is_some());
+    let saturation_sentence =
+        saturated.and_then(|bottleneck| bottleneck.overload.clone().or_else(|| limit(evidence)));
+    let client_sentence = (run.broken_client).map(|client| broken_client(&run.setup, client));
+    if let Some(why) = client_sentence.or(saturation_sentence) {
         draft.add([why]);
     } else if !add_mismatches(&mut draft, evidence) {
         let obstacle = seen.obstacle.clone().filter(|_| is_stuck);

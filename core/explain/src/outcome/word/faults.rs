@@ -96,27 +96,34 @@ pub(super) fn tell<'a>(
         wording.is_singled_out = is_among(fault, singled_out);
         (wording, *fault)
     }));
+    // Each pass takes the earliest remaining fault, together with the faults that can share its
+    // sentence.
     let mut groups = Vec::new();
     while groups.len() < MAX_SENTENCES
-        && let Some((first, fault)) = rest.first().cloned()
+        && let Some((first_wording, fault)) = rest.first().cloned()
     {
-        let summary = first.summary(fault);
+        let summary = first_wording.summary(fault);
         let is_similar = |(other, fault): &(Wording, &Fault)| {
             summary.is_some() && other.summary(fault) == summary
         };
         let similar = Vec::from_iter(rest.iter().filter(|other| is_similar(other)));
-        let are_many = similar.len() >= MANY && similar.iter().any(|(other, _)| *other != first);
+        let are_many =
+            similar.len() >= MANY && similar.iter().any(|(other, _)| *other != first_wording);
         let members = Vec::from_iter(rest.extract_if(.., |other| {
-            other.0 == first || are_many && is_similar(other)
+            other.0 == first_wording || are_many && is_similar(other)
         }));
-        let wording = summary.as_ref().filter(|_| are_many).unwrap_or(&first);
+        let wording = summary
+            .as_ref()
+            .filter(|_| are_many)
+            .unwrap_or(&first_wording);
         groups.push(wording.group(setup, &members));
     }
+    // If faults remain, the last sentence gives way to the one that counts them.
     let mut rest = Vec::from_iter(rest.into_iter().map(|(_, fault)| fault));
     if !rest.is_empty()
-        && let Some(last) = groups.pop()
+        && let Some(last_group) = groups.pop()
     {
-        rest.extend(last.faults);
+        rest.extend(last_group.faults);
     }
     ToldFaults { groups, rest }
 }
@@ -125,14 +132,14 @@ impl FaultGroup<'_> {
     /// Returns a name for these faults, such as "the crash of replica 2". Returns `None` if there is
     /// no short name, or if a reader could take it to include one of the `others`.
     pub(super) fn name(&self, setup: &Scenario, others: &[&Fault]) -> Option<String> {
-        let own = &self.wording;
-        let noun = own.noun(self.faults[0])?;
+        let wording = &self.wording;
+        let noun = wording.noun(self.faults[0])?;
         let is_included = |fault: &&Fault| {
             let other = Wording::new(setup, fault);
-            let is_on_route = own.is_two_way
+            let is_on_route = wording.is_two_way
                 || other.is_two_way
-                || (own.from.is_none() || own.from == other.from)
-                    && (own.to.is_none() || own.to == other.to);
+                || (wording.from.is_none() || wording.from == other.from)
+                    && (wording.to.is_none() || wording.to == other.to);
             let node = fault.action.args.fixed_node("node");
             // The name of a link's fault has the ends of the link, and no other node.
             let has_node =
@@ -142,7 +149,7 @@ impl FaultGroup<'_> {
         if others.iter().any(is_included) || noun.contains("{who}") && self.nodes.is_empty() {
             return None;
         }
-        let fields = (own.with_route(Fields::new(&setup.membership))).nodes("who", &self.nodes);
+        let fields = (wording.with_route(Fields::new(&setup.membership))).nodes("who", &self.nodes);
         Some(say(noun, &fields).text)
     }
 }
@@ -187,6 +194,7 @@ impl Wording {
     /// that follow do the same for the other families of faults.
     fn add_link(&mut self, setup: &Scenario, action: &FaultInjection) -> &'static str {
         let args = &action.args;
+        // An omission names a node and its peer, so its direction decides which of them sends.
         let [from, to] = match (action.fault.name, args.name("direction")) {
             (names::OMIT, Some("receive")) => ["peer", "node"],
             (names::OMIT, _) => ["node", "peer"],
@@ -280,6 +288,7 @@ impl Wording {
 
     fn add_clock(&mut self, action: &FaultInjection) -> &'static str {
         if let Some(ppm) = action.args.number("ppm") {
+            // A drift of 10,000 parts per million is one per cent.
             self.amount = Some(numeral(&format!("{} %", ppm.unsigned_abs() as f64 / 1e4)));
             return if ppm < 0 {
                 "The {who:clock|clocks} of {who} ran {amount} too slow\
@@ -391,9 +400,9 @@ impl Wording {
     fn group<'a>(&self, setup: &Scenario, members: &[(Self, &'a Fault)]) -> FaultGroup<'a> {
         let mut nodes = Vec::new();
         let mut links = Vec::new();
-        for (own, fault) in members {
+        for (member_wording, fault) in members {
             nodes.extend(fault.action.args.fixed_node("node"));
-            links.extend(own.from.zip(own.to));
+            links.extend(member_wording.from.zip(member_wording.to));
         }
         nodes.sort_unstable();
         nodes.dedup();

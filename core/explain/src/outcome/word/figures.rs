@@ -37,9 +37,9 @@ pub(super) fn late_messages(run: &Record, suspicion: &Suspicion) -> DeadlineBars
             .late
             .iter()
             .filter(|message| message.transit.kind == index);
-        let last = of_kind
+        let last_to_arrive = of_kind
             .max_by_key(|message| (message.arrives_at, message.transit.from, message.transit.to));
-        bars.extend(last.map(|message| {
+        bars.extend(last_to_arrive.map(|message| {
             let from = membership.short(message.transit.from);
             let to = membership.short(message.transit.to);
             Bar {
@@ -76,9 +76,10 @@ pub(super) fn stall_figure(run: &Record) -> Option<Figure> {
 fn round_bars(run: &Record) -> Vec<Bar> {
     let leaders = &run.leaders;
     let deadlines = leaders.deadlines.iter().flatten().copied();
-    let pending = deadlines.filter(|at| *at > run.end);
-    let end = pending.min().unwrap_or(run.end);
+    let future_deadlines = deadlines.filter(|at| *at > run.end);
+    let end = future_deadlines.min().unwrap_or(run.end);
     let shown = &leaders.rounds[leaders.rounds.len().saturating_sub(MAX_BARS)..];
+    // Each round ends when the next begins.
     let ends = shown.iter().skip(1).map(|(_, at)| *at).chain([end]);
     let bar = |(&(round, from), to): (&(u32, Time), Time)| Bar {
         title: say("{term} {round}", &fields(&run.setup).number("round", round)).text,

@@ -36,8 +36,8 @@ pub(super) fn draft(evidence: &Evidence) -> Draft {
     }
     let is_normal = matches!(finding, Finding::Normal);
     // A system without requests states its result in its own reason.
-    let own = seen.own.as_ref().filter(|_| run.requests.asked == 0);
-    let result = (own.map(|own| own.fact.clone()))
+    let reason = seen.own.as_ref().filter(|_| run.requests.asked == 0);
+    let result = (reason.map(|reason| reason.fact.clone()))
         .or_else(|| results::timed(evidence).filter(|_| is_normal))
         .unwrap_or_else(|| results::achieved(evidence));
     let is_done = run.requests.asked > 0 && run.requests.open() == 0;
@@ -48,8 +48,8 @@ pub(super) fn draft(evidence: &Evidence) -> Draft {
     };
     let mut draft = Draft::new(result, causes(evidence), dated);
     draft.figure = figure(evidence);
-    let has_bottleneck =
-        (seen.bottleneck.as_ref()).is_some_and(|found| !matches!(found.limit, Limit::Unknown));
+    let has_bottleneck = (seen.bottleneck.as_ref())
+        .is_some_and(|bottleneck| !matches!(bottleneck.limit, Limit::Unknown));
     // Without any fault, the bottleneck is what has caused the times of the result.
     if is_normal && has_bottleneck {
         (draft.causes).extend(limit(evidence).map(CauseSentence::timeless));
@@ -73,14 +73,14 @@ fn add_mechanism(draft: &mut Draft, evidence: &Evidence) {
     }
     // Beyond the bound, the system's own argument would explain a safety that is not there.
     let is_lucky = matches!(finding, Finding::Unguaranteed(_)) && possible_attack(run).is_some();
-    if let Some(own) = seen.own.as_ref().filter(|_| !is_lucky) {
+    if let Some(reason) = seen.own.as_ref().filter(|_| !is_lucky) {
         // What a traitor did is already listed among the causes.
-        draft.add(own.traitors.is_empty().then(|| own.fact.clone()));
-        draft.add([own.cause.clone(), own.details.clone()]);
+        draft.add(reason.traitors.is_empty().then(|| reason.fact.clone()));
+        draft.add([reason.cause.clone(), reason.details.clone()]);
     }
     // Any other reason of a system may itself be about a change of leader.
-    let is_of_attack =
-        (seen.own.as_ref()).is_some_and(|own| !own.traitors.is_empty() || own.figure.is_some());
+    let is_of_attack = (seen.own.as_ref())
+        .is_some_and(|reason| !reason.traitors.is_empty() || reason.figure.is_some());
     if draft.notes.is_empty() || is_of_attack || run.deposed().is_some() {
         draft.add(leader_change(run));
     }
@@ -140,8 +140,8 @@ fn figure(
     let is_tolerated = matches!(finding, Finding::Tolerated);
     let roll = run.voters.worst.clone();
     let roll = roll.filter(|roll| !(is_tolerated && roll.is_short()));
-    let own = seen.own.as_ref().and_then(|own| own.figure.clone());
-    own.or(roll.map(Figure::Roll))
+    let system_figure = seen.own.as_ref().and_then(|reason| reason.figure.clone());
+    system_figure.or(roll.map(Figure::Roll))
 }
 
 /// Drafts the ending of a run in which the fault at `index` of the script had no effect.
@@ -151,7 +151,7 @@ fn not_attacked(evidence: &Evidence, index: usize, warning: &str) -> Draft {
     draft.figure = run.voters.worst.clone().map(Figure::Roll);
     let fault = run.faults.iter().find(|fault| fault.indices[0] == index);
     let idle_traitors = idle_traitors(run);
-    let (idle, why) = match fault {
+    let (idle_sentence, why) = match fault {
         Some(fault) if fault.is_traitor() && idle_traitors.is_some() => {
             let need = no_effect::need(run.setup.spec.name, &fault.action);
             (idle_traitors.clone(), need.map(|need| t(need).into()))
@@ -167,11 +167,13 @@ fn not_attacked(evidence: &Evidence, index: usize, warning: &str) -> Draft {
             (Some(say(template, &fields).text), why)
         }
         None => {
-            let idle = t!("A fault of the script never began.").into();
-            (Some(idle), Some(warning.into()))
+            let idle_sentence = t!("A fault of the script never began.").into();
+            (Some(idle_sentence), Some(warning.into()))
         }
     };
-    draft.causes.extend(idle.map(CauseSentence::timeless));
+    draft
+        .causes
+        .extend(idle_sentence.map(CauseSentence::timeless));
     draft.add(why);
     draft.add(idle_traitors);
     draft
@@ -188,6 +190,7 @@ fn unguaranteed(run: &Record, property: Option<&Property>) -> Vec<String> {
         );
         return Vec::from_iter([caveat].into_iter().chain(broken_assumption(run, property)));
     }
+    // Give the most specific reason: a possible attack, a shortage of voters, or the bound itself.
     let shortage = || {
         let roll = run.roll.as_ref().filter(|roll| roll.is_short())?;
         let template = "In the end, only {count} of {n} {many} {count:is|are} correct and reachable, \
@@ -250,13 +253,13 @@ fn disturbance(run: &Record) -> Option<String> {
 /// Says who has replaced a faulty leader. If there were several changes, counts them and describes
 /// the last.
 pub(super) fn failover(run: &Record) -> Vec<String> {
-    let Some(first) = &run.leaders.failover else {
+    let Some(first_failover) = &run.leaders.failover else {
         return Vec::new();
     };
     let changes = &run.leaders.changes;
     let (change, templates): (_, &[&str]) = match &changes[..] {
         [] | [_] => (
-            first,
+            first_failover,
             &[
                 "{New} took over from {old} as the {leader}, in {term} {round}[ of height {height}] \
                 at {time}.",
@@ -296,11 +299,11 @@ fn voters(run: &Record) -> Option<String> {
 /// Names the traitors that count towards the bound although they did nothing.
 fn idle_traitors(run: &Record) -> Option<String> {
     let traitors = |has_acted| {
-        let all = run
+        let matching = run
             .faults
             .iter()
             .filter(move |fault| fault.is_traitor() && fault.has_acted == has_acted);
-        all.filter_map(|fault| fault.action.args.fixed_node("node"))
+        matching.filter_map(|fault| fault.action.args.fixed_node("node"))
     };
     let mut idle = Vec::from_iter(
         traitors(false).filter(|node| traitors(true).all(|traitor| traitor != *node)),
@@ -327,6 +330,7 @@ fn possible_attack(run: &Record) -> Option<String> {
         .count() as u32;
     // A fork needs two correct nodes that can disagree.
     let can_fork = !run.assumptions.safe() && !sizes.safe_with(traitors) && sizes.n - traitors >= 2;
+    // Name the first attack that is possible: fooling a client, forking, or stopping progress.
     let template =
         if false_repliers >= run.assumptions.accepted_replies() && run.requests.answered > 0 {
             "A client accepts a result from {weak:one node|# nodes that agree}, so \

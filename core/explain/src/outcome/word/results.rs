@@ -53,6 +53,7 @@ pub(super) fn timed(Evidence { run, seen, .. }: &Evidence) -> Option<String> {
     let count = run.requests.answered;
     let asked = run.requests.asked;
     Some(if run.setup.spec.words.jobs {
+        // There is no such sentence for a run with unfinished jobs.
         (count == asked).then_some(())?;
         t!(
             "{count:The job|Each of the # jobs} was completed within {time}.",

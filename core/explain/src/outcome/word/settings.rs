@@ -14,6 +14,7 @@ use quorumscope_engine::text::language::decimal;
 use quorumscope_engine::text::template::list;
 
 pub(super) fn percent(per_mille: i64) -> String {
+    // Show one decimal place, unless the percentage is whole.
     format!(
         "{} %",
         decimal(per_mille as f64 / 10.0, (per_mille % 10 != 0).into())
@@ -78,6 +79,8 @@ fn removed_rule(setup: &Scenario) -> Option<&'static str> {
     let removed = removable::removed(&setup.settings)?;
     let mut parameters = setup.spec.parameters.iter();
     let setting = parameters.find(|parameter| parameter.name == removable::SETTING)?;
+    // The setting's first choice removes no rule. The other choices are in the same order as the
+    // terms.
     let ParameterType::Choice([_none, rules @ ..]) = setting.value_type else {
         return None;
     };
