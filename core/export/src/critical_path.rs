@@ -129,6 +129,7 @@ impl CriticalPath {
                 .any(|segment| segment.nodes.contains(node))
                 || quorums().any(|quorum| quorum.heard.contains(node))
         };
+        // Only a node that the first quorum did not wait for can qualify.
         let mut nodes =
             (quorums().next()).map_or_else(Vec::new, |quorum| quorum.not_awaited.clone());
         nodes.retain(|node| !is_needed(node));
@@ -206,6 +207,8 @@ impl<'a> Paths<'a> {
     /// Returns the events of the step that an input triggered.
     fn effects(&self, input: &'a Event) -> impl Iterator<Item = &'a Event> {
         let later = (input.id + 1..).map_while(|id| self.world.event_log().event(id));
+        // The step's events follow the input directly, and each is caused by the input or by an
+        // earlier event of the step.
         later.take_while(|event| {
             (event.at, event.node) == (input.at, input.node)
                 && (input.id..event.id).contains(&event.cause)

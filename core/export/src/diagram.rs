@@ -143,10 +143,11 @@ impl Bar {
         let [start, end] = stay.times;
         let mut mark_at = |at: Time, is_start: bool| {
             let first = marks.partition_point(|mark| mark.at < at);
-            let mut own = (marks[first..].iter_mut())
+            let mut node_marks = (marks[first..].iter_mut())
                 .take_while(|mark| mark.at == at)
                 .filter(|mark| mark.node == Some(stay.node));
-            let mark = own.find(|mark| match (mark.kind, mark.bounds_stay) {
+            // A stay can also end at the mark of a script action.
+            let mark = node_marks.find(|mark| match (mark.kind, mark.bounds_stay) {
                 (MarkKind::Sign(MarkerKind::Action), _) => !is_start,
                 (_, enters) => enters == Some(is_start),
             })?;

@@ -53,8 +53,9 @@ impl From<String> for Exported {
 type Writer = fn(&dyn World, Stretch, Option<Size>) -> Result<Exported, Refusal>;
 
 fn writer(format: &Format) -> Option<Writer> {
-    let mut all = space_time::WRITERS.iter().chain(exam::WRITERS);
-    all.find(|writer| writer.0 == format.name)
+    let mut writers = space_time::WRITERS.iter().chain(exam::WRITERS);
+    writers
+        .find(|writer| writer.0 == format.name)
         .map(|writer| writer.1)
 }
 
@@ -113,14 +114,15 @@ pub(crate) fn refuse(
     let mut ends = Vec::from_iter(instants.iter().map(rounded));
     ends.dedup();
     ends.retain(|to| stretch.from < *to && *to < stretch.to);
-    let mut rest = &ends[..];
+    // Find the latest end that fits, by binary search.
+    let mut candidates = &ends[..];
     let mut fitting = None;
-    while let Some(&to) = rest.get(rest.len() / 2) {
+    while let Some(&to) = candidates.get(candidates.len() / 2) {
         let shorter = Stretch { to, ..stretch };
         if fits(shorter) {
-            (rest, fitting) = (&rest[rest.len() / 2 + 1..], Some(shorter));
+            (candidates, fitting) = (&candidates[candidates.len() / 2 + 1..], Some(shorter));
         } else {
-            rest = &rest[..rest.len() / 2];
+            candidates = &candidates[..candidates.len() / 2];
         }
     }
     let advice = match fitting {

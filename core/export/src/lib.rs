@@ -100,12 +100,13 @@ pub fn supports(spec: &Spec, format: &str) -> bool {
 /// Returns a warning if exporting this scenario in this format is probably a mistake.
 #[must_use]
 pub fn warning(format: &Format, scenario: &Scenario) -> Option<String> {
-    let scripted = (scenario.script.iter()).any(|action| action.fault.name == names::EVENT);
+    let has_scripted_events =
+        (scenario.script.iter()).any(|action| action.fault.name == names::EVENT);
     let count = scenario
         .settings
         .number("events")
         .filter(|count| *count > 0)?;
-    (scripted && LOGICAL_NAMES.contains(&format.name)).then(|| {
+    (has_scripted_events && LOGICAL_NAMES.contains(&format.name)).then(|| {
         format!(
             "besides the events of the script, each node generates {count} at random: \
              set settings.events to 0 to export only the scripted ones"
@@ -116,8 +117,8 @@ pub fn warning(format: &Format, scenario: &Scenario) -> Option<String> {
 /// Returns the format with this name, including the variants for exercises.
 #[must_use]
 pub fn find(name: &str) -> Option<&'static Format> {
-    let mut all = ALL.iter().copied().chain(exercise::FORMATS);
-    all.find(|format| format.name == name)
+    let mut formats = ALL.iter().copied().chain(exercise::FORMATS);
+    formats.find(|format| format.name == name)
 }
 
 /// A file format for a run, or for a time range of it.
@@ -183,11 +184,16 @@ impl Stretch {
     /// Clamps the range to the part that has been simulated, which ends at the last event or the
     /// current time.
     fn known(self, world: &dyn World) -> Self {
-        let last = world.event_log().events.last();
-        let known = last.map_or(Time::ZERO, |event| event.at).max(world.now());
+        let last_event = world.event_log().events.last();
+        let simulated_until = last_event
+            .map_or(Time::ZERO, |event| event.at)
+            .max(world.now());
         Self {
-            from: self.from.min(known),
-            to: self.to.min(known).max(self.from.min(known)),
+            from: self.from.min(simulated_until),
+            to: self
+                .to
+                .min(simulated_until)
+                .max(self.from.min(simulated_until)),
         }
     }
 }
@@ -215,6 +221,7 @@ fn at_most(most: usize, what: &str, instants: &[Time], stretch: Stretch) -> Resu
         return Ok(());
     }
     let mut instants = instants.to_vec();
+    // Find the time of the first item beyond the limit, without sorting the whole list.
     let (_, &mut first_too_many, _) = instants.select_nth_unstable(most);
     let message = format!(
         "from {} to {} contains {} {what}, and at most {most} can be exported: end it before {}",

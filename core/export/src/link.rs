@@ -99,11 +99,13 @@ pub fn pack(document: &Value) -> String {
 
 /// Compresses and encodes a document. The checksum is included only if `checked` is set.
 fn packed(document: &Value, checked: bool) -> String {
-    let unchecked = if checked { 0 } else { CHECK };
+    let dropped_bytes = if checked { 0 } else { CHECK };
     let mut text = document.to_string();
     loop {
+        // Level 9 is the best compression. The zlib header is always left out, and is added again
+        // for reading.
         let zlib = compress_to_vec_zlib(text.as_bytes(), 9);
-        let payload = BASE64.encode(&zlib[ZLIB_HEAD.len()..zlib.len() - unchecked]);
+        let payload = BASE64.encode(&zlib[ZLIB_HEAD.len()..zlib.len() - dropped_bytes]);
         if !payload.ends_with(['_', '-']) {
             return format!("{CODEC}.{payload}");
         }
@@ -135,6 +137,7 @@ fn unpack(packed: &[u8]) -> Option<String> {
     let zlib = [&ZLIB_HEAD, packed].concat();
     let text = match decompress_to_vec_zlib_with_limit(&zlib, MAX_INFLATED) {
         Err(error) if error.status == TINFLStatus::Adler32Mismatch => return None,
+        // Without a checksum, the data is read as a raw deflate stream.
         Err(_) => decompress_to_vec_with_limit(packed, MAX_INFLATED).ok()?,
         Ok(text) => text,
     };
@@ -236,13 +239,13 @@ pub fn open_as_is(text: &str) -> Result<(Scenario, LinkExtras), Problem> {
 impl LinkExtras {
     fn write(&self, fields: &mut Map<String, Value>) {
         let moment = self.moment.map(|moment| json::ms(moment.since(Time::ZERO)));
-        let given = [
+        let extras = [
             ("moment_ms", moment),
             ("engine", self.engine.clone().map(Value::from)),
             ("trace", self.trace.map(Value::from)),
             ("view", self.view.clone()),
         ];
-        for (name, value) in given {
+        for (name, value) in extras {
             if let Some(value) = value {
                 fields.insert(name.into(), value);
             }
@@ -255,7 +258,7 @@ impl LinkExtras {
         let mut own = [const { None }; OWN.len()];
         for (name, value) in std::mem::take(fields) {
             match OWN.iter().position(|own| *own == name) {
-                Some(place) => own[place] = Some(value),
+                Some(index) => own[index] = Some(value),
                 None => drop(fields.insert(name, value)),
             }
         }

@@ -60,6 +60,8 @@ pub fn read(text: &str, present: &Scenario) -> Result<Recorded, Problem> {
         ));
     }
     let text: &str = &source::with_line_feeds(text);
+    // A trace begins with an event, or with a header that has a trace hash. A report on one line
+    // has a hash too, but also has `messages`.
     match head(text) {
         Some(head) if head.get("event").is_some_and(Value::is_u64) => trace(None, text, present),
         Some(head) if head.get("trace_hash").is_some() && head.get("messages").is_none() => {
@@ -99,8 +101,8 @@ fn document(text: &str) -> Result<Recorded, Problem> {
 }
 
 /// Parses the scenario inside a recording. The path of an error starts with `scenario`.
-fn inside(own: &Value) -> Result<Scenario, Problem> {
-    Scenario::from_value(own).map_err(|problem| {
+fn inside(document: &Value) -> Result<Scenario, Problem> {
+    Scenario::from_value(document).map_err(|problem| {
         let path = format!("scenario.{}", problem.path);
         Problem::new(path.trim_end_matches('.'), &problem.message)
     })
@@ -110,6 +112,7 @@ fn inside(own: &Value) -> Result<Scenario, Problem> {
 fn replay(scenario: &Scenario, record: bool, until: Time) -> Result<Box<dyn World>, Problem> {
     let mut world = open(scenario);
     world.record(record);
+    // The limit is checked after every 65,536 steps.
     while !world.run_until(until, 1 << 16) {
         if world.events() > MAX_EVENTS {
             let message = t!(
@@ -125,34 +128,37 @@ fn replay(scenario: &Scenario, record: bool, until: Time) -> Result<Box<dyn Worl
 /// Replays a scenario, and compares the new report with the `recorded` one.
 fn against_report(recorded: &Value, scenario: &Scenario) -> Result<ReplayComparison, Problem> {
     let world = replay(scenario, false, Time::NEVER)?;
-    let mut here = report(world.as_ref());
+    let mut replayed = report(world.as_ref());
     // Versions without `confirmed` judged the outcome and the actions without effect by other rules.
-    if let (None, Some(fields)) = (recorded.pointer("/outcome/confirmed"), here.as_object_mut()) {
+    if let (None, Some(fields)) = (
+        recorded.pointer("/outcome/confirmed"),
+        replayed.as_object_mut(),
+    ) {
         for name in ["outcome", "no_effect"] {
             match recorded.get(name) {
-                Some(then) => fields.insert(name.into(), then.clone()),
+                Some(recorded_value) => fields.insert(name.into(), recorded_value.clone()),
                 None => fields.remove(name),
             };
         }
     }
-    if let (None, Some(fields)) = (recorded.get("warnings"), here.as_object_mut()) {
+    if let (None, Some(fields)) = (recorded.get("warnings"), replayed.as_object_mut()) {
         fields.remove("warnings");
     }
     for pointer in ["/scenario/settings", "/metrics"] {
-        drop_additions(recorded.pointer(pointer), here.pointer_mut(pointer));
+        drop_additions(recorded.pointer(pointer), replayed.pointer_mut(pointer));
     }
     // Workload parameters that the recording lacks are left out. The scenario has set them to what
     // the recording's version did.
-    if let Some(Value::Object(now)) = here.pointer_mut("/scenario/workload") {
-        now.retain(|name, _| recorded["scenario"]["workload"].get(name).is_some());
+    if let Some(Value::Object(workload)) = replayed.pointer_mut("/scenario/workload") {
+        workload.retain(|name, _| recorded["scenario"]["workload"].get(name).is_some());
     }
-    drop_unchecked_additions(recorded, &mut here);
-    keep_whole_run_rates(recorded, &mut here);
-    keep_explanations(recorded, &mut here);
-    let differs = difference(recorded, &here, "");
+    drop_unchecked_additions(recorded, &mut replayed);
+    keep_whole_run_rates(recorded, &mut replayed);
+    keep_explanations(recorded, &mut replayed);
+    let first_difference = difference(recorded, &replayed, "");
     Ok(ReplayComparison {
-        same: differs.is_none(),
-        description: match differs {
+        same: first_difference.is_none(),
+        description: match first_difference {
             Some(found) => t!("the report differs from its replay here: {found}", found),
             None => t!(
                 "the report and its replay are the same, trace hash {hash}",
@@ -165,7 +171,7 @@ fn against_report(recorded: &Value, scenario: &Scenario) -> Result<ReplayCompari
 
 /// Copies the recorded report's explanatory sentences and causes into the replay's report. These
 /// change with the version and the language, while the run does not.
-fn keep_explanations(recorded: &Value, here: &mut Value) {
+fn keep_explanations(recorded: &Value, replayed: &mut Value) {
     let mut pointers = Vec::from_iter(
         ["/outcome/causes", "/outcome/confirmed", "/stalled/reason"].map(String::from),
     );
@@ -179,27 +185,32 @@ fn keep_explanations(recorded: &Value, here: &mut Value) {
         pointers.extend((0..length).map(|index| format!("/{list}/{index}/{name}")));
     }
     for pointer in &pointers {
-        if let (Some(then), Some(now)) = (recorded.pointer(pointer), here.pointer_mut(pointer)) {
-            now.clone_from(then);
+        if let (Some(recorded_value), Some(replayed_value)) =
+            (recorded.pointer(pointer), replayed.pointer_mut(pointer))
+        {
+            replayed_value.clone_from(recorded_value);
         }
     }
 }
 
 /// Copies the recorded rates and bottleneck into the replay's report, if the recording's version
 /// measured throughput over the whole run.
-fn keep_whole_run_rates(recorded: &Value, here: &mut Value) {
+fn keep_whole_run_rates(recorded: &Value, replayed: &mut Value) {
     let number = |value: &Value| value.as_f64().unwrap_or(f64::NAN);
-    let whole = number(&here["metrics"]["answered"]) * 1000.0 / number(&here["ended_at_ms"]);
-    if (number(&recorded["metrics"]["answered_per_s"]) - whole).abs() <= 1e-9 * whole {
+    let whole_run_rate =
+        number(&replayed["metrics"]["answered"]) * 1000.0 / number(&replayed["ended_at_ms"]);
+    if (number(&recorded["metrics"]["answered_per_s"]) - whole_run_rate).abs()
+        <= 1e-9 * whole_run_rate
+    {
         for (part, name) in [
             ("metrics", "answered_per_s"),
             ("metrics", "processor_utilization"),
             ("metrics", "uplink_utilization"),
             ("outcome", "bottleneck"),
         ] {
-            if let Some(Value::Object(fields)) = here.get_mut(part) {
+            if let Some(Value::Object(fields)) = replayed.get_mut(part) {
                 match recorded[part].get(name) {
-                    Some(then) => fields.insert(name.into(), then.clone()),
+                    Some(recorded_value) => fields.insert(name.into(), recorded_value.clone()),
                     None => fields.remove(name),
                 };
             }
@@ -208,20 +219,24 @@ fn keep_whole_run_rates(recorded: &Value, here: &mut Value) {
 }
 
 /// Removes the settings and metrics that an earlier version lacked, if they are off or unmeasured.
-fn drop_additions(recorded: Option<&Value>, here: Option<&mut Value>) {
-    if let (Some(Value::Object(then)), Some(Value::Object(now))) = (recorded, here) {
-        now.retain(|name, value| then.contains_key(name) || !(value.is_null() || *value == false));
+fn drop_additions(recorded: Option<&Value>, replayed: Option<&mut Value>) {
+    if let (Some(Value::Object(recorded_fields)), Some(Value::Object(replayed_fields))) =
+        (recorded, replayed)
+    {
+        replayed_fields.retain(|name, value| {
+            recorded_fields.contains_key(name) || !(value.is_null() || *value == false)
+        });
     }
 }
 
 /// Removes the properties that an earlier version lacked, if they are not checked. They come last.
-fn drop_unchecked_additions(recorded: &Value, here: &mut Value) {
-    if let (Some(then), Some(Value::Array(now))) = (
+fn drop_unchecked_additions(recorded: &Value, replayed: &mut Value) {
+    if let (Some(recorded_properties), Some(Value::Array(replayed_properties))) = (
         recorded["properties"].as_array(),
-        here.get_mut("properties"),
+        replayed.get_mut("properties"),
     ) {
-        while now.len() > then.len()
-            && now
+        while replayed_properties.len() > recorded_properties.len()
+            && replayed_properties
                 .pop_if(|property| property["status"] == "not-checked")
                 .is_some()
         {}
@@ -237,27 +252,27 @@ fn trace(head: Option<&Value>, text: &str, present: &Scenario) -> Result<Recorde
     };
     let world = replay(&scenario, true, last_instant(text))?;
     let missing = || Problem::new("event", t!("is missing: its number"));
-    let mut next = None;
+    let mut expected_id = None;
     let mut count = 0;
     let lines = text
         .lines()
         .enumerate()
         .filter(|(_, line)| !line.trim().is_empty());
-    for (at, line) in lines.skip(usize::from(head.is_some())) {
-        let recorded = json::parse(line).map_err(|problem| on_line(at, &problem))?;
+    for (line_index, line) in lines.skip(usize::from(head.is_some())) {
+        let recorded = json::parse(line).map_err(|problem| on_line(line_index, &problem))?;
         let id = recorded.get("event").and_then(Value::as_u64);
-        let id = id.ok_or_else(|| on_line(at, &missing()))?;
-        let verdict = against_event(&recorded, id, next, world.as_ref());
+        let id = id.ok_or_else(|| on_line(line_index, &missing()))?;
+        let verdict = against_event(&recorded, id, expected_id, world.as_ref());
         if let Some(verdict) = verdict {
             return Ok(Recorded {
                 scenario,
                 verdict: Some(verdict),
             });
         }
-        next = Some(id + 1);
+        expected_id = Some(id + 1);
         count += 1;
     }
-    let verdict = Some(at_the_end(head, count, next, world.as_ref()));
+    let verdict = Some(at_the_end(head, count, expected_id, world.as_ref()));
     Ok(Recorded { scenario, verdict })
 }
 
@@ -270,9 +285,13 @@ fn last_instant(text: &str) -> Time {
 }
 
 /// Adds the line number to a problem in a JSON Lines file.
-fn on_line(at: usize, problem: &Problem) -> Problem {
+fn on_line(line_index: usize, problem: &Problem) -> Problem {
     let message = problem.message.replace(" at line 1 column ", " at column ");
-    let path = format!("{} {}", t!("line {line}", line = at + 1), problem.path);
+    let path = format!(
+        "{} {}",
+        t!("line {line}", line = line_index + 1),
+        problem.path
+    );
     Problem::new(path.trim_end(), message)
 }
 
@@ -309,8 +328,8 @@ fn against_event(
         );
         return differs(None, description);
     };
-    let here = trace_json::event(event, world.scenario().spec);
-    let found = difference(recorded, &here, "")?;
+    let replayed = trace_json::event(event, world.scenario().spec);
+    let found = difference(recorded, &replayed, "")?;
     differs(
         Some(id),
         t!(
@@ -329,28 +348,29 @@ fn at_the_end(
     next: Option<EventId>,
     world: &dyn World,
 ) -> ReplayComparison {
-    let here = trace_hash(world);
-    let seen = head
+    let replayed_hash = trace_hash(world);
+    let recorded_hash = head
         .and_then(|head| head.get("trace_hash"))
         .and_then(Value::as_str);
-    let whole = next == Some(world.events()) && world.ended();
+    let is_complete = next == Some(world.events()) && world.ended();
     // A trace that was exported mid-run has the hash of its last instant.
-    let other = seen.filter(|seen| *seen != here && ends_with(head, world));
+    let conflicting_hash = recorded_hash
+        .filter(|recorded_hash| *recorded_hash != replayed_hash && ends_with(head, world));
     ReplayComparison {
-        same: other.is_none(),
-        description: match other {
-            Some(seen) => t!(
+        same: conflicting_hash.is_none(),
+        description: match conflicting_hash {
+            Some(recorded_hash) => t!(
                 "{count} recorded {count:event is|events are} the same in the replay, but the trace \
                  hash was recorded as {seen} and is {here}",
                 count,
-                seen,
-                here
+                seen = recorded_hash,
+                here = replayed_hash
             ),
-            None if whole => t!(
+            None if is_complete => t!(
                 "{count} recorded {count:event is|events are} the same in the replay, to the end, \
                  trace hash {here}",
                 count,
-                here
+                here = replayed_hash
             ),
             None => t!(
                 "{count} recorded {count:event is|events are} the same in the replay; the run goes on \
@@ -367,15 +387,16 @@ fn ends_with(head: Option<&Value>, world: &dyn World) -> bool {
     // Earlier versions store the line count under "events".
     let lines = head.and_then(|head| head.get("lines").or(head.get("events")));
     let lines = lines.and_then(Value::as_u64);
-    let here = world.events();
-    lines.is_none_or(|lines| lines == here || lines > here && world.ended())
+    let replayed_events = world.events();
+    lines.is_none_or(|lines| lines == replayed_events || lines > replayed_events && world.ended())
 }
 
 /// Describes the first difference between two JSON values; numbers are compared by value.
-fn difference(recorded: &Value, here: &Value, path: &str) -> Option<String> {
-    match (recorded, here) {
-        (Value::Object(then), Value::Object(now)) => {
-            let mut names: Vec<&String> = then.keys().chain(now.keys()).collect();
+fn difference(recorded: &Value, replayed: &Value, path: &str) -> Option<String> {
+    match (recorded, replayed) {
+        (Value::Object(recorded_part), Value::Object(replayed_part)) => {
+            let mut names: Vec<&String> =
+                recorded_part.keys().chain(replayed_part.keys()).collect();
             names.sort();
             names.dedup();
             // The text of a violation is in the language of whoever recorded it.
@@ -386,36 +407,46 @@ fn difference(recorded: &Value, here: &Value, path: &str) -> Option<String> {
                 } else {
                     format!("{path}.{name}")
                 };
-                part(then.get(name), now.get(name), &path)
+                part(recorded_part.get(name), replayed_part.get(name), &path)
             })
         }
-        (Value::Array(then), Value::Array(now)) => {
-            let most = then.len().max(now.len());
-            (0..most).find_map(|at| part(then.get(at), now.get(at), &format!("{path}[{at}]")))
+        (Value::Array(recorded_part), Value::Array(replayed_part)) => {
+            let length = recorded_part.len().max(replayed_part.len());
+            (0..length).find_map(|index| {
+                part(
+                    recorded_part.get(index),
+                    replayed_part.get(index),
+                    &format!("{path}[{index}]"),
+                )
+            })
         }
-        (Value::Number(then), Value::Number(now)) if then.as_f64() == now.as_f64() => None,
-        _ if recorded == here => None,
+        (Value::Number(recorded_part), Value::Number(replayed_part))
+            if recorded_part.as_f64() == replayed_part.as_f64() =>
+        {
+            None
+        }
+        _ if recorded == replayed => None,
         _ => Some(t!(
             "{path} was recorded as {then} and is {now}",
             path,
             then = clipped(recorded),
-            now = clipped(here)
+            now = clipped(replayed)
         )),
     }
 }
 
-fn part(recorded: Option<&Value>, here: Option<&Value>, path: &str) -> Option<String> {
-    match (recorded, here) {
-        (Some(recorded), Some(here)) => difference(recorded, here, path),
+fn part(recorded: Option<&Value>, replayed: Option<&Value>, path: &str) -> Option<String> {
+    match (recorded, replayed) {
+        (Some(recorded), Some(replayed)) => difference(recorded, replayed, path),
         (Some(recorded), None) => Some(t!(
             "{path} was recorded as {then} and is not there",
             path,
             then = clipped(recorded)
         )),
-        (None, Some(here)) => Some(t!(
+        (None, Some(replayed)) => Some(t!(
             "{path} was not recorded and is {now}",
             path,
-            now = clipped(here)
+            now = clipped(replayed)
         )),
         (None, None) => None,
     }

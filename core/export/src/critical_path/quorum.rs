@@ -74,6 +74,7 @@ fn divide(
     let votes =
         (arrived.filter_map(delivered)).filter(|vote| vote.kind == transit.kind && matches(vote));
     let senders = Vec::from_iter(votes.map(|vote| vote.from));
+    // The peers are the nodes with the sender's role.
     let membership = &request.run.world.scenario().membership;
     let peers = membership.nodes_of(membership.role_index(transit.from));
     let peers = (peers.map(NodeId)).filter(|node| *node != transit.to && may_send(*node));
@@ -88,13 +89,13 @@ fn of_votes(request: &Request<'_>, hop: Hop<'_>, previous: Option<&Hop<'_>>) -> 
     let vote = hop.transit;
     let about = request.about(hop.transit.kind);
     let to_client = run.world.scenario().membership.is_client(vote.to);
-    let may_count = match about {
+    let may_be_vote = match about {
         About::Request => run.input(request.response) == Some(hop.delivery),
         About::Number => vote.label.sequence > 0,
         About::View => true,
         About::State => false,
     };
-    if !may_count {
+    if !may_be_vote {
         return None;
     }
     let has_voted = |node| {
@@ -105,6 +106,7 @@ fn of_votes(request: &Request<'_>, hop: Hop<'_>, previous: Option<&Hop<'_>>) -> 
         let send = run.cause(hop.delivery).map(|cause| &cause.kind);
         matches!(send, Some(EventKind::Sent { to, .. }) if matches!(to, Recipients::One(_)))
     };
+    // If the previous message on the path was not a vote, its sender counts as the proposer.
     let proposer = previous
         .filter(|previous| !previous.is_vote)
         .map(|previous| previous.transit.from);
@@ -112,8 +114,8 @@ fn of_votes(request: &Request<'_>, hop: Hop<'_>, previous: Option<&Hop<'_>>) -> 
     let is_reply = about == About::Number && is_unicast(&hop) && proposer == Some(vote.to);
     let is_ack = is_reply && vote.label.digest == 0;
     // A read has no slot, and needs acknowledgements of its own round.
-    let round = previous.filter(|_| is_ack && request.slot.is_none());
-    let since = round.map_or(Time::ZERO, |round| round.transit.sent);
+    let read_round = previous.filter(|_| is_ack && request.slot.is_none());
+    let since = read_round.map_or(Time::ZERO, |read_round| read_round.transit.sent);
     let matches = |Transit { label, .. }: &Transit| match request.slot.filter(|_| is_ack) {
         Some((slot, _)) => label.view == vote.label.view && label.sequence >= slot,
         None if about == About::View => label.view == vote.label.view,
@@ -129,6 +131,7 @@ fn of_votes(request: &Request<'_>, hop: Hop<'_>, previous: Option<&Hop<'_>>) -> 
     let is_collected = is_reply
         && previous
             .is_some_and(|previous| !is_unicast(previous) && previous.transit.label == vote.label);
+    // A lone message counts as a vote only if something else shows that votes are being collected.
     (quorum.heard.len() > 1 || is_ack || is_collected || has_voted(vote.to)).then_some(quorum)
 }
 
@@ -141,14 +144,14 @@ fn of_replies(request: &Request<'_>, hop: Hop<'_>, earlier: &[Hop<'_>]) -> Optio
     if request.is_job {
         return None;
     }
-    let copies = Vec::from_iter(request.at(reply.to, hop.delivery.id).filter(|event| {
+    let question_sends = Vec::from_iter(request.at(reply.to, hop.delivery.id).filter(|event| {
         event.at == question.sent && sent(event) == Some((question.kind, question.label))
     }));
     let was_asked = |node| {
-        copies.iter().any(|copy| match &copy.kind {
+        question_sends.iter().any(|copy| match &copy.kind {
             EventKind::Sent { to, .. } => match to {
-                Recipients::One(one) => *one == node,
-                Recipients::These(all) => all.contains(&node),
+                Recipients::One(recipient) => *recipient == node,
+                Recipients::These(recipients) => recipients.contains(&node),
                 Recipients::Role { .. } => true,
             },
             _ => false,

@@ -46,10 +46,14 @@ impl<'a> Request<'a> {
             slot: None,
             is_job: run.world.scenario().spec.words.jobs,
         };
+        // The request's label is that of the client's first message with the request's number, or
+        // else of the first message that issuing it caused.
         let mut sends = request.at(op.client, response.id).filter_map(sent);
         let numbered = sends.find(|(_, label)| label.sequence == u64::from(op.number));
         let first = numbered.or_else(|| run.effects(issued).find_map(sent));
         request.label = first.map(|send| send.1);
+        // The slot is the log entry with this request that some server executed between the request
+        // and the response.
         request.slot = run.world.event_log().executed.iter().find_map(|log| {
             let since = log[log.partition_point(|entry| entry.at < issued.at)..].iter();
             let mut meanwhile = since.take_while(|entry| entry.at <= response.at);
@@ -75,10 +79,10 @@ impl<'a> Request<'a> {
         node: NodeId,
         end: EventId,
     ) -> impl DoubleEndedIterator<Item = &'a Event> + use<'a> {
-        let all = self.run.by_node.get(node.index());
-        let all = all.map_or(&[][..], Vec::as_slice);
-        let all = &all[all.partition_point(|event| event.id < self.issued.id)..];
-        all[..all.partition_point(|event| event.id < end)]
+        let events = self.run.by_node.get(node.index());
+        let events = events.map_or(&[][..], Vec::as_slice);
+        let events = &events[events.partition_point(|event| event.id < self.issued.id)..];
+        events[..events.partition_point(|event| event.id < end)]
             .iter()
             .copied()
     }
@@ -94,18 +98,21 @@ impl<'a> Request<'a> {
             } => (*kind, *label, *to == Recipients::One(self.op.client)),
             _ => return Owner::Any,
         };
-        let name = (label.sequence, label.digest);
+        let identity = (label.sequence, label.digest);
         if self
             .label
-            .is_some_and(|label| (label.sequence, label.digest) == name)
+            .is_some_and(|label| (label.sequence, label.digest) == identity)
         {
             return Owner::This;
         }
         match (self.about(kind), self.slot) {
-            (About::Request, _) if to_client && name.0 == u64::from(self.op.number) => Owner::This,
+            (About::Request, _) if to_client && identity.0 == u64::from(self.op.number) => {
+                Owner::This
+            }
             (About::Request, _) => Owner::Other,
-            (About::Number, Some(slot)) if name == slot => Owner::This,
-            (About::Number, Some(slot)) if (1..slot.0).contains(&name.0) => Owner::Other,
+            (About::Number, Some(slot)) if identity == slot => Owner::This,
+            // A lower sequence number belongs to an earlier slot.
+            (About::Number, Some(slot)) if (1..slot.0).contains(&identity.0) => Owner::Other,
             _ if self.is_job && !self.run.is_timed(event) => Owner::This,
             _ => Owner::Any,
         }

@@ -33,14 +33,14 @@ pub enum Measured {
 }
 
 impl Measured {
-    /// Returns the wait for the first response, if it is far above both the mean and its `usual`
-    /// value.
+    /// Returns the wait for the first response, if it is far above both the mean and its value in
+    /// the `baseline`.
     #[must_use]
-    pub fn outage(self, usual: Self) -> Option<Span> {
+    pub fn outage(self, baseline: Self) -> Option<Span> {
         let Self::Of { mean, first } = self else {
             return None;
         };
-        let expected = match usual {
+        let expected = match baseline {
             Self::Of { first, .. } => first.max(mean),
             _ => mean,
         };
@@ -65,12 +65,13 @@ pub async fn measure(scenario: &Scenario) -> Measured {
         }
     }
     let clients = world.event_log().requests.iter();
-    let each = clients.map(|client| of_client(client, world.ended()));
-    each.max().unwrap_or(Measured::Unknown)
+    let per_client = clients.map(|client| of_client(client, world.ended()));
+    per_client.max().unwrap_or(Measured::Unknown)
 }
 
 /// Measures the latency of one client's requests. `has_ended` is false if the trial was cut short.
 fn of_client(requests: &[RequestRecord], has_ended: bool) -> Measured {
+    // Each pair holds the time of the response and the time of the request.
     let answered = Vec::from_iter(
         requests
             .iter()
@@ -83,7 +84,7 @@ fn of_client(requests: &[RequestRecord], has_ended: bool) -> Measured {
     if requests.iter().filter(is_lost).count() > answered.len() {
         return Measured::Unanswered;
     }
-    let Some(&(start, issued)) = answered.iter().min() else {
+    let Some(&(first_response, first_issued)) = answered.iter().min() else {
         return Measured::Unknown;
     };
     let mean_since = |from: Time| {
@@ -91,9 +92,14 @@ fn of_client(requests: &[RequestRecord], has_ended: bool) -> Measured {
         let total: u64 = later.clone().map(|times| times.0.since(times.1).0).sum();
         total.checked_div(later.count() as u64)
     };
+    // If no request was issued after the first response, the mean covers all requests.
     Measured::Of {
-        mean: Span(mean_since(start).or(mean_since(Time::ZERO)).unwrap_or(0)),
-        first: start.since(issued),
+        mean: Span(
+            mean_since(first_response)
+                .or(mean_since(Time::ZERO))
+                .unwrap_or(0),
+        ),
+        first: first_response.since(first_issued),
     }
 }
 

@@ -26,6 +26,7 @@ pub(super) fn segments(request: &Request<'_>) -> Vec<Segment> {
     while event.id != request.issued.id {
         event = walk.step(event);
     }
+    // Put the segments in order of time, and merge the neighbours that describe the same thing.
     walk.segments.reverse();
     walk.segments.dedup_by(|next, last| {
         let is_same =
@@ -83,7 +84,7 @@ impl<'a> Walk<'a> {
     /// continues.
     fn step(&mut self, event: &'a Event) -> &'a Event {
         let request = self.request;
-        let here = [event.node; 2];
+        let at_this_node = [event.node; 2];
         let mut cause = request.run.cause(event);
         // Skip timers of zero length. A deadline that yields to a message of the same instant is
         // set again in this way.
@@ -92,7 +93,7 @@ impl<'a> Walk<'a> {
         ) {
             cause = request.run.cause(set);
         }
-        let since = cause.map_or(Time::ZERO, |cause| cause.at);
+        let cause_time = cause.map_or(Time::ZERO, |cause| cause.at);
         match event.kind {
             EventKind::Delivered(transit) => {
                 match request.owner(event) {
@@ -106,23 +107,34 @@ impl<'a> Walk<'a> {
                 return self.wait_for_turn(event);
             }
             EventKind::WorkDone { piece } => {
-                self.extend(since, Processing, SegmentSubject::Work(piece), here);
+                self.extend(
+                    cause_time,
+                    Processing,
+                    SegmentSubject::Work(piece),
+                    at_this_node,
+                );
             }
             EventKind::WorkBegun { piece, .. } => {
-                self.extend(since, Queue, SegmentSubject::Work(piece), here);
+                self.extend(cause_time, Queue, SegmentSubject::Work(piece), at_this_node);
             }
             EventKind::TimerFired { timer } => {
-                self.extend(since, Timer, SegmentSubject::Timer(timer), here);
+                self.extend(
+                    cause_time,
+                    Timer,
+                    SegmentSubject::Timer(timer),
+                    at_this_node,
+                );
                 if let Some(arrival) = self.arrival_while_running(event, cause) {
                     return self.rejoin(Some(arrival), event.node);
                 }
             }
             _ if cause.is_none_or(is_action) => {
-                self.extend(Time::ZERO, Timer, SegmentSubject::Action, here);
+                self.extend(Time::ZERO, Timer, SegmentSubject::Action, at_this_node);
                 return self.rejoin(request.arrival_before(event), event.node);
             }
-            _ => self.extend(since, Queue, SegmentSubject::Turn, here),
+            _ => self.extend(cause_time, Queue, SegmentSubject::Turn, at_this_node),
         }
+        // A cause from before the request was issued cannot be on its path.
         let cause = cause.filter(|cause| cause.id >= request.issued.id);
         cause.unwrap_or_else(|| self.rejoin(None, event.node))
     }
@@ -133,9 +145,10 @@ impl<'a> Walk<'a> {
         let subject = SegmentSubject::Message(transit, delivery.id);
         let Transit { from, to, .. } = transit;
         let waits = self.request.run.world.event_log().waits(delivery.id);
-        let taken = Time(delivery.at.0.saturating_sub(waits.processing.0));
-        let arrived = Time(taken.0.saturating_sub(waits.receiver_queue.0));
-        self.extend(taken, Processing, subject, [to; 2]);
+        let processing_start = Time(delivery.at.0.saturating_sub(waits.processing.0));
+        let arrived = Time(processing_start.0.saturating_sub(waits.receiver_queue.0));
+        // The walk goes backwards, so the latest part comes first.
+        self.extend(processing_start, Processing, subject, [to; 2]);
         self.extend(arrived, Queue, subject, [to; 2]);
         self.extend(
             transit.sent + waits.sender_queue,
@@ -196,6 +209,7 @@ impl<'a> Walk<'a> {
         let arrival = fork.map(|fork| fork.arrival).or(arrival);
         let node = arrival.map_or(node, |arrival| arrival.node);
         let arrival = arrival.unwrap_or(self.request.issued);
+        // Cut off whatever the walk has collected from before that arrival.
         self.segments.retain(|segment| segment.to > arrival.at);
         if let Some(first) = self.segments.last_mut() {
             first.from = first.from.max(arrival.at);

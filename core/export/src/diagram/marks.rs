@@ -153,17 +153,19 @@ pub(super) fn add_timestamps(
     if !stamps.is_complete() {
         return Err(evicted_error());
     }
-    let all = (0..nodes as u16).map(NodeId).flat_map(|node| {
-        let own = stamps.within(node, stretch.from, stretch.to).iter();
-        own.map(move |stamp| (node, stamp))
+    let stamped = (0..nodes as u16).map(NodeId).flat_map(|node| {
+        let node_stamps = stamps.within(node, stretch.from, stretch.to).iter();
+        node_stamps.map(move |stamp| (node, stamp))
     });
-    let instants = Vec::from_iter(all.clone().map(|(_, stamp)| stamp.at));
+    let instants = Vec::from_iter(stamped.clone().map(|(_, stamp)| stamp.at));
     crate::at_most(MAX_TIMESTAMPS, "node events", &instants, stretch)?;
-    for (node, stamp) in all {
-        let past = (nodes <= MAX_NODES).then(|| cone(events, stamp.event, nodes));
-        let vector = past
+    for (node, stamp) in stamped {
+        let causal_past = (nodes <= MAX_NODES).then(|| cone(events, stamp.event, nodes));
+        let vector = causal_past
             .flatten()
             .map(|past| format_vector(&stamps.vector(&past)));
+        // Attach the timestamps to the event's mark at this node, and insert a plain mark if there
+        // is none.
         let mut index = marks.partition_point(|mark| mark.event < stamp.event);
         let is_same = |mark: &Mark| (mark.event, mark.node) == (stamp.event, Some(node));
         if !marks.get(index).is_some_and(is_same) {

@@ -84,6 +84,7 @@ impl Replay {
         let mut world = open(run.scenario());
         world.record(true);
         world.set_event_limit(MAX_KEPT);
+        // Advance to just before the start of the range.
         while world.due().is_some_and(|due| due < from) && world.step() {}
         let start = world.save();
         Self { world, start }
@@ -96,25 +97,27 @@ impl Replay {
         let mut waiting = Vec::from_iter(messages);
         waiting.sort_by_key(|message| (message.arrow.transit.sent, message.arrow.transit.message));
         let mut waiting = waiting.into_iter().peekable();
-        let mut newest = None;
+        let mut newest_sent = None;
         loop {
             let due = world.due().filter(|due| *due <= to);
+            // A message has been sent if its time lies before the next step, or if the replay has
+            // already seen its number.
             let is_sent = |message: &&mut Message| {
                 let transit = &message.arrow.transit;
-                due.is_none_or(|due| transit.sent < due) || Some(transit.message) <= newest
+                due.is_none_or(|due| transit.sent < due) || Some(transit.message) <= newest_sent
             };
             while let Some(message) = waiting.next_if(is_sent) {
                 message.set_label(&world.visuals().label(&message.arrow.transit));
             }
-            let first = world.events();
+            let first_event = world.events();
             if due.is_none() || !world.step() {
                 return;
             }
             let events = &world.event_log().events;
-            let step = event_index(events, first)..event_index(events, world.events());
-            for event in &events[step] {
+            let step_events = event_index(events, first_event)..event_index(events, world.events());
+            for event in &events[step_events] {
                 if let EventKind::Sent { message, .. } = event.kind {
-                    newest = newest.max(Some(message));
+                    newest_sent = newest_sent.max(Some(message));
                 }
             }
         }
@@ -130,12 +133,17 @@ fn mark_duplicates(messages: &mut [Message], world: &dyn World) {
         .min();
     let first_end = messages.first().and_then(|message| message.end);
     let events = &world.event_log().events;
-    let since = &events[events.partition_point(|event| Some(event.at) < earliest)..];
-    let before = since.iter().take_while(|event| Some(event.id) < first_end);
-    let mut seen =
-        BTreeSet::from_iter(before.filter_map(MessageArrow::of).map(|arrow| key(&arrow)));
+    let since_earliest = &events[events.partition_point(|event| Some(event.at) < earliest)..];
+    let earlier_events = since_earliest
+        .iter()
+        .take_while(|event| Some(event.id) < first_end);
+    let mut ended_copies = BTreeSet::from_iter(
+        earlier_events
+            .filter_map(MessageArrow::of)
+            .map(|arrow| key(&arrow)),
+    );
     for message in messages {
-        message.is_duplicate = !seen.insert(key(&message.arrow));
+        message.is_duplicate = !ended_copies.insert(key(&message.arrow));
     }
 }
 
@@ -168,10 +176,13 @@ pub(super) fn messages_in(
             is_duplicate: false,
         }
     };
+    // Collect and label the messages that end in the range.
     let ended = |event| Some(message(MessageArrow::of(event)?, Some(event.id)));
-    let mut all = Vec::from_iter(events.iter().filter_map(ended));
-    replay.label(&mut all, stretch.to);
-    let ended = all.len();
+    let mut messages = Vec::from_iter(events.iter().filter_map(ended));
+    replay.label(&mut messages, stretch.to);
+    // The replay now stands at the end of the range, so it knows the messages that are still in
+    // flight.
+    let ended = messages.len();
     let visuals = replay.world.visuals();
     replay.world.in_flight(&mut |flight| {
         let arrow = MessageArrow {
@@ -181,15 +192,17 @@ pub(super) fn messages_in(
         };
         let mut message = message(arrow, None);
         message.set_label(&visuals.label(&flight.transit));
-        all.push(message);
+        messages.push(message);
     });
-    all[ended..].sort_by_key(|message| (message.arrow.transit.message, message.arrow.transit.to));
-    mark_duplicates(&mut all, world);
+    messages[ended..]
+        .sort_by_key(|message| (message.arrow.transit.message, message.arrow.transit.to));
+    mark_duplicates(&mut messages, world);
+    // A scripted message is labelled by its name alone.
     if let Some(timeline) = timeline {
-        for message in &mut all {
+        for message in &mut messages {
             let name = logical::message(timeline, &message.arrow.transit);
             (message.kind, message.label) = ("", [name.into(), name.into()]);
         }
     }
-    all
+    messages
 }

@@ -9,22 +9,26 @@ use serde_json::Value;
 /// part that could become a cell of its own is guarded.
 #[must_use]
 pub fn inert(cell: &str) -> String {
-    let is_numeral = |sign: char| sign.is_ascii_digit() || sign == '.' || sign == ',';
+    let is_numeral =
+        |character: char| character.is_ascii_digit() || character == '.' || character == ',';
+    // A negative number starts with a minus sign, but is harmless.
     if (cell.strip_prefix('-')).is_some_and(|rest| !rest.is_empty() && rest.chars().all(is_numeral))
     {
         return cell.into();
     }
-    let harmless = |sign: char| match sign {
+    let harmless = |character: char| match character {
         '\r' => '\n',
-        '\n' | '\t' => sign,
+        '\n' | '\t' => character,
         '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}' => char::REPLACEMENT_CHARACTER,
-        _ if sign.is_control() => char::REPLACEMENT_CHARACTER,
-        _ => sign,
+        _ if character.is_control() => char::REPLACEMENT_CHARACTER,
+        _ => character,
     };
     let cell: String = cell.replace("\r\n", "\n").chars().map(harmless).collect();
+    // A leading apostrophe makes a spreadsheet treat the part as text.
     let mut guarded = String::new();
     for part in cell.split_inclusive([';', '\t', '\n']) {
-        let start = part.trim_start_matches(|sign: char| sign.is_whitespace() || sign == '"');
+        let start = part
+            .trim_start_matches(|character: char| character.is_whitespace() || character == '"');
         if start.starts_with(['=', '+', '-', '@', '＝', '＋', '－', '＠']) {
             guarded.push('\'');
         }

@@ -97,12 +97,12 @@ fn line(event: &Event, spec: &Spec) -> String {
 /// trace events, and its timestamps go in the row of its `Claim::Reached`.
 pub(crate) fn stamped_line(event: &Event, spec: &Spec, timeline: &LogicalTimeline) -> String {
     let mut fields = trace_json::event(event, spec);
-    let about = match &event.kind {
+    let send_event = match &event.kind {
         EventKind::Claimed(Claim::Reached { .. }) => {
-            if let Some(own) = timeline.latest(event.node) {
-                fields["lamport"] = own.lamport.into();
-                fields["vector"] = format_vector(&own.vector).into();
-                fields["name"] = own.name.into();
+            if let Some(latest) = timeline.latest(event.node) {
+                fields["lamport"] = latest.lamport.into();
+                fields["vector"] = format_vector(&latest.vector).into();
+                fields["name"] = latest.name.into();
             }
             None
         }
@@ -112,7 +112,7 @@ pub(crate) fn stamped_line(event: &Event, spec: &Spec, timeline: &LogicalTimelin
         }
         _ => None,
     };
-    fields["message_name"] = about.map(|send| send.message.as_str()).into();
+    fields["message_name"] = send_event.map(|send| send.message.as_str()).into();
     row(&fields)
 }
 

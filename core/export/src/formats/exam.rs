@@ -79,6 +79,7 @@ fn as_tikz<const SOLVED: bool>(
     let target = size.unwrap_or(Size::Column);
     match fitted(world, stretch, SOLVED, target) {
         Ok((drawing, zoom)) => Ok(tikz::write(&drawing, zoom * target.points_per_pixel())?.into()),
+        // At the natural size, a pixel is 0.75 points.
         Err(refusal) if size.is_none() => Ok(Exported {
             text: tikz::write(&sheet::draw_sheet(world, stretch, SOLVED, None)?, 0.75)?,
             warnings: vec![refusal.problem.message.clone()],
@@ -97,10 +98,10 @@ fn fitted(
 ) -> Result<(ExamDrawing, f64), Refusal> {
     let draw = |stretch| -> Result<_, Problem> {
         // The blank sheet gets the scale of the solution, which also has the notes.
-        let whole = sheet::draw_sheet(world, stretch, true, Some(size))?;
+        let solution = sheet::draw_sheet(world, stretch, true, Some(size))?;
         let (width, height) = size.pixels();
-        let zoom = (width / whole.size.0).min(height / whole.size.1);
-        Ok((zoom * SIZE >= size.least_type()).then_some((whole, zoom)))
+        let zoom = (width / solution.size.0).min(height / solution.size.1);
+        Ok((zoom * SIZE >= size.least_type()).then_some((solution, zoom)))
     };
     match draw(stretch) {
         Ok(Some(sheet)) if solved => Ok(sheet),

@@ -91,7 +91,7 @@ pub(crate) fn escape(text: &str) -> String {
 /// anew. Returns `None` for anything else, such as the text between two amounts of money.
 fn formula(source: &str) -> Option<String> {
     let is_variable =
-        source.len() == 1 && source.starts_with(|sign: char| sign.is_ascii_alphabetic());
+        source.len() == 1 && source.starts_with(|character: char| character.is_ascii_alphabetic());
     if !is_variable && !source.contains(['_', '^', '\\']) || source.trim() != source {
         return None;
     }
@@ -123,7 +123,7 @@ fn formula(source: &str) -> Option<String> {
 /// Writes the first character or command of a formula, and returns the rest.
 fn token<'a>(source: &'a str, tex: &mut String) -> Option<&'a str> {
     if let Some(command) = source.strip_prefix('\\') {
-        let rest = command.trim_start_matches(|sign: char| sign.is_ascii_alphabetic());
+        let rest = command.trim_start_matches(|character: char| character.is_ascii_alphabetic());
         let name = symbols::command(&command[..command.len() - rest.len()])?;
         tex.extend(["\\", name, " "]);
         return Some(rest);

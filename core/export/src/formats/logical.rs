@@ -68,8 +68,8 @@ fn item<'a>(
     record: &'a Event,
 ) -> Option<Item<'a>> {
     let places_event = |index: u32| {
-        let order = world.scenario().script.get(index as usize);
-        order.is_some_and(|order| order.fault.name == fault_names::EVENT)
+        let action = world.scenario().script.get(index as usize);
+        action.is_some_and(|action| action.fault.name == fault_names::EVENT)
     };
     Some(match (&record.kind, timeline.started_by(record.id)) {
         (EventKind::Delivered(transit), Some(event)) => Item::Event(event, Some(transit)),
@@ -89,10 +89,10 @@ pub(crate) fn message<'a>(timeline: &'a LogicalTimeline, transit: &Transit) -> &
 
 /// Describes an event with its name, as in `b: sends m1 to n1`.
 pub(crate) fn words(world: &dyn World, event: &NodeEvent) -> String {
-    let does = action(event, &|node| names::brief(world, node));
+    let description = action(event, &|node| names::brief(world, node));
     match event.name {
-        Some(name) => format!("{name}: {does}"),
-        None => does,
+        Some(name) => format!("{name}: {description}"),
+        None => description,
     }
 }
 

@@ -50,8 +50,8 @@ fn write(world: &dyn World, stretch: Stretch, is_exercise: bool) -> Result<Strin
     }
     let instants = lines.iter().map(|(at, _)| *at);
     let instants = Vec::from_iter(instants.chain(ends.filter(|at| *at > to)));
-    let most = fitting(&text, &lines);
-    at_most(most, "messages and notes", &instants, stretch)?;
+    let max_lines = fitting(&text, &lines);
+    at_most(max_lines, "messages and notes", &instants, stretch)?;
     for (_, line) in lines {
         let _ = writeln!(text, "  {line}");
     }
@@ -60,10 +60,11 @@ fn write(world: &dyn World, stretch: Stretch, is_exercise: bool) -> Result<Strin
 
 /// Returns how many of the lines Mermaid can render after the head.
 fn fitting(head: &str, lines: &[(Time, String)]) -> usize {
-    let mut letters = head.len();
+    let mut length = head.len();
     let fitting = lines.iter().take(MOST).take_while(|(_, line)| {
-        letters += line.len() + 3;
-        letters <= MAX_LETTERS
+        // Each line also has an indentation of two spaces and a line feed.
+        length += line.len() + 3;
+        length <= MAX_LETTERS
     });
     fitting.count()
 }
@@ -73,41 +74,45 @@ fn fitting(head: &str, lines: &[(Time, String)]) -> usize {
 fn lines(diagram: &Diagram<'_>, with_minor: bool) -> Vec<(Time, String)> {
     let world = diagram.world;
     let stretch = diagram.stretch;
-    let mut all: Vec<(Time, EventId, String)> = Vec::new();
+    let mut statements: Vec<(Time, EventId, String)> = Vec::new();
     for message in &diagram.messages {
         let at = message.arrow.ended;
         // An exercise omits lost messages, because Mermaid has no arrow that simply ends on its
         // way.
         let is_hidden = diagram.is_exercise && message.arrow.lost.is_some();
         let end = message.end.filter(|_| !is_hidden);
-        all.extend(end.map(|end| (at, end, arrow(world, message))));
+        statements.extend(end.map(|end| (at, end, arrow(world, message))));
     }
     for mark in &diagram.marks {
         if with_minor || !mark.is_minor() {
-            all.push((mark.at, mark.event, note(world, mark)));
+            statements.push((mark.at, mark.event, note(world, mark)));
         }
     }
+    // A stay in the critical section becomes an activation of its participant.
     for bar in &diagram.bars {
         let [(start, entry), (end, exit)] = bar.ends;
         let node = names::short(world, bar.node);
         let start = start.max(stretch.from);
         let end = end.min(stretch.to);
         let entry = entry.unwrap_or(0);
-        all.push((start, entry, format!("activate {node}")));
+        statements.push((start, entry, format!("activate {node}")));
         if let Some(remark) = bar.remark() {
             let note = format!("Note over {node}: {}", escape(remark));
-            all.push((start, entry, note));
+            statements.push((start, entry, note));
         }
         let exit = exit.unwrap_or(EventId::MAX);
-        all.push((end, exit, format!("deactivate {node}")));
+        statements.push((end, exit, format!("deactivate {node}")));
     }
-    all.sort_by_key(|(at, event, _)| (*at, *event));
+    statements.sort_by_key(|(at, event, _)| (*at, *event));
     // An action and the step that it causes may have the same name.
-    all.dedup_by(|one, other| one.2.starts_with("Note") && (one.0, &one.2) == (other.0, &other.2));
-    let mut lines = Vec::from_iter(all.into_iter().map(|(at, _, line)| (at, line)));
+    statements
+        .dedup_by(|one, other| one.2.starts_with("Note") && (one.0, &one.2) == (other.0, &other.2));
+    let mut lines = Vec::from_iter(statements.into_iter().map(|(at, _, line)| (at, line)));
+    // Each note goes before the statements of its instant. Inserting in reverse keeps simultaneous
+    // notes in order.
     for note in diagram.notes.iter().rev() {
-        let place = lines.partition_point(|(at, _)| *at < note.at);
-        lines.insert(place, (note.at, caption(world, &note.text)));
+        let position = lines.partition_point(|(at, _)| *at < note.at);
+        lines.insert(position, (note.at, caption(world, &note.text)));
     }
     lines
 }

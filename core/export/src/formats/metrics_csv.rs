@@ -17,9 +17,9 @@ pub(crate) const METRICS_CSV: Format = Format {
 
 fn write(world: &dyn World, stretch: Stretch) -> Result<String, Problem> {
     let mut text = String::from("metric,of,value\r\n");
-    for (metric, of, value) in metrics::rows(world, stretch) {
+    for (metric, subject, value) in metrics::rows(world, stretch) {
         let value = cell(&value);
-        text.push_str(&format!("{metric},{},{value}\r\n", text_cell(&of)));
+        text.push_str(&format!("{metric},{},{value}\r\n", text_cell(&subject)));
     }
     Ok(text)
 }

@@ -22,8 +22,8 @@ fn write(world: &dyn World, stretch: Stretch) -> Result<String, Problem> {
 /// Returns the metrics of a time range as JSON.
 pub(crate) fn value(world: &dyn World, stretch: Stretch) -> Value {
     let mut metrics = Map::new();
-    for (metric, of, value) in metrics::rows(world, stretch) {
-        metrics.entry(metric).or_insert_with(|| json!({}))[of] = value;
+    for (metric, subject, value) in metrics::rows(world, stretch) {
+        metrics.entry(metric).or_insert_with(|| json!({}))[subject] = value;
     }
     Value::Object(metrics)
 }

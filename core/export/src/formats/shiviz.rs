@@ -53,26 +53,28 @@ const MAX_NAMED: u16 = 8;
 
 fn write(world: &dyn World, stretch: Stretch, is_exercise: bool) -> Result<String, Problem> {
     let events = arrows::events(world, stretch).iter();
-    let is_told = |event: &&Event| {
+    let has_entry = |event: &&Event| {
         matches!(event.kind, EventKind::Sent { .. } | EventKind::Delivered(_))
             || Marker::of(event, world.scenario()).is_some()
     };
-    let instants = Vec::from_iter(events.filter(is_told).map(|event| event.at));
+    let instants = Vec::from_iter(events.filter(has_entry).map(|event| event.at));
     at_most(MOST / world.nodes().max(1), "entries", &instants, stretch)?;
     let diagram = Diagram::of(world, stretch)?.concealed_if(is_exercise);
-    // A mark either becomes an entry of its own (`told`), or a remark on another entry.
-    let mut told = BTreeMap::new();
+    // A mark either becomes an entry of its own, in `descriptions`, or a remark on another entry.
+    let mut descriptions = BTreeMap::new();
     let mut remarks = Vec::new();
     for mark in &diagram.marks {
         let ms = mark.at.ms();
         let description = format!("{} at {ms} ms", mark.description);
         match (&mark.timestamps, mark.node) {
-            (Some(stamps), _) => told.insert(mark.event, format!("{description}, {stamps}")),
+            (Some(stamps), _) => {
+                descriptions.insert(mark.event, format!("{description}, {stamps}"))
+            }
             (None, Some(_))
                 if diagram.timeline.is_none()
                     && mark.kind != MarkKind::Sign(MarkerKind::Violated) =>
             {
-                told.insert(mark.event, description)
+                descriptions.insert(mark.event, description)
             }
             (None, node) => {
                 let node = node.map(|node| names::brief(world, node) + ": ");
@@ -89,56 +91,62 @@ fn write(world: &dyn World, stretch: Stretch, is_exercise: bool) -> Result<Strin
     remarks.extend(notes.map(|note| (note.at, format!("note: {}", note.text))));
     remarks.sort_by_key(|(at, _)| *at);
     let entries = match &diagram.timeline {
-        Some(timeline) => own_entries(&diagram, timeline, told),
-        None => entries(&diagram, told),
+        Some(timeline) => own_entries(&diagram, timeline, descriptions),
+        None => entries(&diagram, descriptions),
     };
     Ok(log(&diagram, &entries, &remarks))
 }
 
-/// Returns the entries for sends, deliveries and the marks in `told`, and computes their vector
-/// clocks.
-fn entries(diagram: &Diagram<'_>, mut told: BTreeMap<EventId, String>) -> Vec<LogEntry> {
+/// Returns the entries for sends, deliveries and the marks in `descriptions`, and computes their
+/// vector clocks.
+fn entries(diagram: &Diagram<'_>, mut descriptions: BTreeMap<EventId, String>) -> Vec<LogEntry> {
     let world = diagram.world;
-    let mut sent: BTreeMap<MessageId, &Message> = BTreeMap::new();
+    let mut by_id: BTreeMap<MessageId, &Message> = BTreeMap::new();
     for message in &diagram.messages {
         let transit = &message.arrow.transit;
-        sent.entry(transit.message).or_insert(message);
+        by_id.entry(transit.message).or_insert(message);
         if let Some(end) = message.end.filter(|_| message.arrow.lost.is_none()) {
             let from = names::brief(world, transit.from);
             let ms = message.arrow.ended.ms();
             let description = format!("receives {} from {from} at {ms} ms", message.description());
-            told.insert(end, description);
+            descriptions.insert(end, description);
         }
     }
+    // Each entry advances its node's clock. A message carries its sender's clock, which the
+    // recipient merges into its own.
     let mut clocks = vec![Clock::new(); world.nodes()];
-    let mut carried: BTreeMap<MessageId, Clock> = BTreeMap::new();
+    let mut clocks_in_transit: BTreeMap<MessageId, Clock> = BTreeMap::new();
     let mut entries = Vec::new();
-    let marked = diagram
+    let node_of_mark = diagram
         .marks
         .iter()
         .filter_map(|mark| Some((mark.event, mark.node?)));
-    let marked = BTreeMap::from_iter(marked);
+    let node_of_mark = BTreeMap::from_iter(node_of_mark);
     for event in arrows::events(world, diagram.stretch) {
         let description = match &event.kind {
-            EventKind::Sent { message, to, .. } => sent.get(message).map(|outgoing| {
+            EventKind::Sent { message, to, .. } => by_id.get(message).map(|outgoing| {
                 let to = recipients(world, event.node, to);
                 let ms = event.at.ms();
                 format!("sends {} to {to} at {ms} ms", outgoing.description())
             }),
-            _ => told.remove(&event.id),
+            _ => descriptions.remove(&event.id),
         };
         let Some(description) = description else {
             continue;
         };
-        let node = marked.get(&event.id).copied().unwrap_or(event.node);
+        let node = node_of_mark.get(&event.id).copied().unwrap_or(event.node);
         let clock = &mut clocks[node.index()];
         *clock.entry(node).or_default() += 1;
         match &event.kind {
             EventKind::Sent { message, .. } => {
-                carried.insert(*message, clock.clone());
+                clocks_in_transit.insert(*message, clock.clone());
             }
             EventKind::Delivered(transit) => {
-                for (node, count) in carried.get(&transit.message).into_iter().flatten() {
+                for (node, count) in clocks_in_transit
+                    .get(&transit.message)
+                    .into_iter()
+                    .flatten()
+                {
                     let known = clock.entry(*node).or_default();
                     *known = (*known).max(*count);
                 }
@@ -157,12 +165,19 @@ fn recipients(world: &dyn World, from: NodeId, to: &Recipients) -> String {
         Recipients::One(node) => vec![*node],
         Recipients::These(nodes) => nodes.to_vec(),
         Recipients::Role { role, copies } => {
-            let all = membership.nodes_of((*role).into());
+            let role_nodes = membership.nodes_of((*role).into());
             if *copies > MAX_NAMED {
-                let other = if all.contains(&from.0) { "other " } else { "" };
+                let other = if role_nodes.contains(&from.0) {
+                    "other "
+                } else {
+                    ""
+                };
                 return format!("all {other}{}", to.plural(membership));
             }
-            all.map(NodeId).filter(|node| *node != from).collect()
+            role_nodes
+                .map(NodeId)
+                .filter(|node| *node != from)
+                .collect()
         }
     };
     Vec::from_iter(nodes.into_iter().map(|node| names::brief(world, node))).join(", ")
@@ -174,20 +189,21 @@ fn recipients(world: &dyn World, from: NodeId, to: &Recipients) -> String {
 fn own_entries(
     diagram: &Diagram<'_>,
     timeline: &LogicalTimeline,
-    mut told: BTreeMap<EventId, String>,
+    mut descriptions: BTreeMap<EventId, String>,
 ) -> Vec<LogEntry> {
-    let mut before = vec![0; diagram.world.nodes()];
-    let all = timeline.events.iter();
-    for event in all
+    let mut earlier_counts = vec![0; diagram.world.nodes()];
+    let events = timeline.events.iter();
+    for event in events
         .clone()
         .take_while(|event| event.at < diagram.stretch.from)
     {
-        before[event.node.index()] += 1;
+        earlier_counts[event.node.index()] += 1;
     }
-    let entries = all.filter_map(|event| {
-        let description = told.remove(&event.trigger)?;
-        let counts = event.vector.iter().zip(&before);
-        let counts = counts.map(|(count, before)| count.saturating_sub(*before) as u64);
+    let entries = events.filter_map(|event| {
+        let description = descriptions.remove(&event.trigger)?;
+        let counts = event.vector.iter().zip(&earlier_counts);
+        let counts =
+            counts.map(|(count, earlier_counts)| count.saturating_sub(*earlier_counts) as u64);
         let clock = (0..).map(NodeId).zip(counts);
         let clock = clock.filter(|(_, count)| *count > 0).collect();
         Some((event.at, event.node, clock, description))
@@ -230,8 +246,8 @@ fn hosts(world: &dyn World) -> Vec<String> {
     let mut hosts: Vec<String> = Vec::new();
     for node in (0..world.nodes() as u16).map(NodeId) {
         // The regex runs in JavaScript, where a byte order mark is white space.
-        let space = |letter: char| letter.is_whitespace() || letter == '\u{feff}';
-        let mut host = names::brief(world, node).replace(space, "_");
+        let is_space = |letter: char| letter.is_whitespace() || letter == '\u{feff}';
+        let mut host = names::brief(world, node).replace(is_space, "_");
         while hosts.contains(&host) {
             host = format!("{host}_{node}");
         }

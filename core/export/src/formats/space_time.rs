@@ -129,6 +129,8 @@ impl Style {
             Some(size) => self.fitted(world, stretch, size, IS_EXERCISE)?,
             None => self.unbounded(world, stretch, IS_EXERCISE)?,
         };
+        // At a target size, the smallest text is scaled to the least readable size. Without a size,
+        // a pixel is 0.75 points.
         let zoom = size.map_or(1.0, |size| size.least_type() / SMALL);
         let text = match self {
             Self::Tikz => tikz::write(&picture, zoom * size.map_or(0.75, Size::points_per_pixel)),
@@ -154,20 +156,20 @@ impl Style {
         stretch: Stretch,
         is_exercise: bool,
     ) -> Result<Picture, Problem> {
-        let (most, instants): (_, Vec<Time>) = match self {
+        let (max_messages, instants): (_, Vec<Time>) = match self {
             Self::Tikz => {
                 let ended = arrows::ended(world, stretch);
                 (MAX_TIKZ, ended.iter().map(|arrow| arrow.ended).collect())
             }
             _ => {
-                let seen = arrows::seen(world, stretch);
+                let visible = arrows::seen(world, stretch);
                 (
                     MAX_SVG,
-                    seen.iter().map(|arrow| arrow.transit.sent).collect(),
+                    visible.iter().map(|arrow| arrow.transit.sent).collect(),
                 )
             }
         };
-        at_most(most, "messages", &instants, stretch)?;
+        at_most(max_messages, "messages", &instants, stretch)?;
         let picture = self.draw(Diagram::of(world, stretch)?.concealed_if(is_exercise), None)?;
         let (width, height) = picture
             .as_ref()
@@ -193,6 +195,7 @@ impl Style {
         let mut ends = events
             .iter()
             .filter(|event| MessageArrow::of(event).is_some());
+        // A range that reaches this time has too many messages, and is not even drawn.
         let too_late = ends.nth(MAX_SIZED).map_or(Time::NEVER, |end| end.at);
         let mut replay = Replay::new(world, stretch.from);
         let mut draw = |stretch: Stretch| {
@@ -210,6 +213,8 @@ impl Style {
             Err(problem) if problem.path != "span" => return Err(problem.into()),
             _ => {}
         }
+        // The range does not fit, so search for a shorter one among the instants at which something
+        // is drawn.
         let is_drawn = |event: &&Event| {
             matches!(event.kind, EventKind::Sent { .. } | EventKind::Scripted)
                 || MessageArrow::of(event).is_some()
@@ -242,13 +247,15 @@ fn layouts(subject: &Subject<'_>) -> Vec<Layout> {
     let diagram = subject.diagram;
     let length = diagram.stretch.to.since(diagram.stretch.from).0 as f64;
     let width = (length / subject.typical * WIDE).clamp(NARROWEST, WIDEST);
+    // A target size dictates the width, so the layout's own width is unused. Otherwise a doubled
+    // width is tried too.
     let widths = match subject.size {
         Some(_) => vec![0.0],
         None if 2.0 * width > WIDEST => vec![width],
         None => vec![width, 2.0 * width],
     };
     let may_spread = subject.size.is_some() || diagram.messages.len() <= MAX_SPREAD;
-    let mut all = Vec::new();
+    let mut layouts = Vec::new();
     for details in [&[Detail::Full, Detail::Short][..], &[Detail::Some]] {
         let layout = |detail: &Detail, width, is_to_scale| Layout {
             detail: *detail,
@@ -257,23 +264,24 @@ fn layouts(subject: &Subject<'_>) -> Vec<Layout> {
         };
         // The times of scripted events give only their order, so they are never drawn to scale.
         for detail in details.iter().filter(|_| diagram.timeline.is_none()) {
-            all.extend(widths.iter().map(|width| layout(detail, *width, true)));
+            layouts.extend(widths.iter().map(|width| layout(detail, *width, true)));
         }
         if may_spread || details == [Detail::Some] {
-            all.extend(
+            layouts.extend(
                 details
                     .iter()
                     .map(|detail| layout(detail, NARROWEST, false)),
             );
         }
     }
-    all
+    layouts
 }
 
 /// Escapes text for element content and double-quoted attributes in SVG and HTML.
 #[must_use]
 pub fn escape(text: &str) -> String {
     // XML forbids these characters, even when escaped.
-    let is_forbidden = |sign: char| sign.is_control() || matches!(sign, '\u{fffe}' | '\u{ffff}');
+    let is_forbidden =
+        |character: char| character.is_control() || matches!(character, '\u{fffe}' | '\u{ffff}');
     html_escape::encode_double_quoted_attribute(&text.replace(is_forbidden, " ")).into_owned()
 }

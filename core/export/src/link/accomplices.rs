@@ -39,25 +39,36 @@ fn has_own_arguments(traitor: &FaultInjection, usual: &FaultInjection) -> bool {
 /// Returns `None` if the usual attack serves as well: it has no more traitors, makes none of the
 /// preset's traitors honest, or loses no argument.
 pub(super) fn joined(preset: &Scenario, attack: &Scenario) -> Option<Scenario> {
-    let own = traitors(preset);
-    let usual = traitors(attack);
+    let preset_traitors = traitors(preset);
+    let usual_traitors = traitors(attack);
     let mut script = preset.script.iter();
     let index = script.rposition(|action| is_initial_corruption(action, &preset.membership))?;
     let model = preset.script[index].unbound();
-    let keeps_all = own.iter().all(|node| usual.contains(node));
-    if usual.len() <= own.len() || keeps_all || !has_own_arguments(&model, attack.script.first()?) {
+    let keeps_all = preset_traitors
+        .iter()
+        .all(|node| usual_traitors.contains(node));
+    if usual_traitors.len() <= preset_traitors.len()
+        || keeps_all
+        || !has_own_arguments(&model, attack.script.first()?)
+    {
         return None;
     }
-    let last = own.last()?.0;
-    let successors = (last..preset.servers()).chain(0..last).map(NodeId);
-    let further = successors.filter(|node| !own.contains(node));
+    // The accomplices are the next servers after the last traitor, wrapping around to server 0.
+    let last_traitor = preset_traitors.last()?.0;
+    let successors = (last_traitor..preset.servers())
+        .chain(0..last_traitor)
+        .map(NodeId);
+    let candidates = successors.filter(|node| !preset_traitors.contains(node));
     let mut changed = tolerance::lowered(preset);
-    for (offset, node) in further.take(usual.len() - own.len()).enumerate() {
+    for (offset, node) in candidates
+        .take(usual_traitors.len() - preset_traitors.len())
+        .enumerate()
+    {
         let mut accomplice = model.clone();
         accomplice.args.0.insert("node", Value::Node(node));
         changed.script.insert(index + 1 + offset, accomplice);
     }
-    let changed = tolerance::raised(&changed, usual.len()).unwrap_or(changed);
+    let changed = tolerance::raised(&changed, usual_traitors.len()).unwrap_or(changed);
     Scenario::from_value(&changed.canonical())
         .is_ok()
         .then_some(changed)

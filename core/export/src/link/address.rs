@@ -11,8 +11,8 @@ pub fn find_in(text: &str) -> Option<&str> {
         return rest.split(['&', '#']).next();
     }
     let (codec, _) = text.split_once('.')?;
-    let digits = !codec.is_empty() && codec.bytes().all(|byte| byte.is_ascii_digit());
-    (digits && !text.contains(['/', '?', '='])).then_some(text)
+    let has_codec = !codec.is_empty() && codec.bytes().all(|byte| byte.is_ascii_digit());
+    (has_codec && !text.contains(['/', '?', '='])).then_some(text)
 }
 
 /// Whether the whole text is a URL or an encoded scenario, rather than merely containing one.
@@ -21,12 +21,14 @@ pub fn find_in(text: &str) -> Option<&str> {
 #[must_use]
 pub fn is_link(text: &str) -> bool {
     let text = text.trim();
-    let at = find_in(text).and_then(|code| text.find(code));
-    let (before, code) = text.split_at(at.unwrap_or(text.len()));
-    let address = before.contains("://") || before.starts_with('?');
-    let whole = !before.contains(char::is_whitespace) && !before.contains(['<', '>', '{', '"']);
-    let letters = |c: char| c.is_ascii_alphanumeric() || c.is_whitespace() || "-_.=&%#".contains(c);
-    whole && code.chars().all(letters) && (address || !code.is_empty())
+    let code_start = find_in(text).and_then(|code| text.find(code));
+    let (before, code) = text.split_at(code_start.unwrap_or(text.len()));
+    let is_address = before.contains("://") || before.starts_with('?');
+    let has_no_other_text =
+        !before.contains(char::is_whitespace) && !before.contains(['<', '>', '{', '"']);
+    let is_allowed =
+        |c: char| c.is_ascii_alphanumeric() || c.is_whitespace() || "-_.=&%#".contains(c);
+    has_no_other_text && code.chars().all(is_allowed) && (is_address || !code.is_empty())
 }
 
 /// Returns the parameters of a personal link that name its student. They stand at the end of the

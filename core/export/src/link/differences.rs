@@ -14,10 +14,13 @@ pub fn differences(from: &Scenario, to: &Scenario) -> Vec<(String, String)> {
     let spec = to.spec;
     let old = from.canonical();
     let new = to.canonical();
-    let mut words = Vec::new();
-    let mut add =
-        |word: &str, value: Value| words.extend(typed(&value).map(|text| (word.into(), text)));
+    let mut parameters_found = Vec::new();
+    let mut add = |word: &str, value: Value| {
+        parameters_found.extend(typed(&value).map(|text| (word.into(), text)));
+    };
     let is_resized = |role| from.membership.count(role) != to.membership.count(role);
+    // Compare the top-level fields, then the sizes of the remaining roles, and then the settings
+    // and the workload.
     for field in top_level::ALL {
         let differs = field
             .role(spec)
@@ -41,7 +44,7 @@ pub fn differences(from: &Scenario, to: &Scenario) -> Vec<(String, String)> {
             add(name, args.0.get(name).map_or(Value::Null, write_value));
         }
     }
-    words
+    parameters_found
 }
 
 /// Formats a value as a person would type it in a link, or returns `None` if it has no such form.

@@ -127,8 +127,9 @@ fn confusable_nodes(pairs: &[(String, String)], spec: &'static Spec) -> Vec<Stri
         .iter()
         .filter(|parameter| takes_nodes(parameter.value_type))
     {
-        let given = |pair: &&(String, String)| parameter(&pair.0, spec) == Some(setting.name);
-        let Some((_, text)) = pairs.iter().rfind(given) else {
+        let names_setting =
+            |pair: &&(String, String)| parameter(&pair.0, spec) == Some(setting.name);
+        let Some((_, text)) = pairs.iter().rfind(names_setting) else {
             continue;
         };
         let membership = read_query(pairs).0.membership;
@@ -162,6 +163,7 @@ pub fn warnings(address: &str, spec: &'static Spec) -> Vec<String> {
                 example = quoted("script: [{do: crash, node: 0}]")
             );
         }
+        // Suggest a setting with that label, a parameter without the `_ms`, or a similar name.
         let meant = labelled(&name, spec)
             .or(name
                 .strip_suffix("_ms")
@@ -210,46 +212,50 @@ pub(crate) fn unmet(pairs: &[(String, String)], run: &Scenario) -> Vec<(usize, S
             .rposition(|pair| parameter(&pair.0, run.spec) == Some(name))
     };
     let mut warnings = Vec::new();
-    if let Some(at) = given("f")
-        && let Ok(f) = pairs[at].1.parse::<usize>()
+    if let Some(index) = given("f")
+        && let Ok(f) = pairs[index].1.parse::<usize>()
     {
         if let Err(problem) = configured(run) {
             let problem = problem.to_string();
-            warnings.push((at, t!("The algorithm is not configured for f = {f}, which is too large to simulate ({problem}).", f, problem)));
+            warnings.push((index, t!("The algorithm is not configured for f = {f}, which is too large to simulate ({problem}).", f, problem)));
         }
-        let count = run
+        let traitor_count = run
             .byzantine_by(run.until)
             .filter(|node| !run.membership.is_client(*node))
             .count();
-        if count > f && given(ATTACK).is_none() {
-            warnings.push((at, t!("f is {f}, but with those of its script the run has {count:# traitor|# traitors}.", f, count)));
+        if traitor_count > f && given(ATTACK).is_none() {
+            warnings.push((index, t!("f is {f}, but with those of its script the run has {count:# traitor|# traitors}.", f, count = traitor_count)));
         }
         // An `f` above the number of servers is refused, so it needs no warning.
         let is_valid = f <= run.servers().into();
-        if (1..f).contains(&count) && is_valid && given(ATTACK).is_none() {
-            warnings.push((at, too_few(f, count)));
+        if (1..f).contains(&traitor_count) && is_valid && given(ATTACK).is_none() {
+            warnings.push((index, too_few(f, traitor_count)));
         }
     }
-    if let Some(at) = given(ATTACK)
-        && let Ok(behaviour) = known_behaviour(&pairs[at].1, run.spec)
-        && let Ok(f) = given("f").map_or("1", |at| &pairs[at].1).parse::<u16>()
+    // Warn if fewer nodes make the attack than `f` asks for.
+    if let Some(index) = given(ATTACK)
+        && let Ok(behaviour) = known_behaviour(&pairs[index].1, run.spec)
+        && let Ok(f) = given("f")
+            .map_or("1", |index| &pairs[index].1)
+            .parse::<u16>()
     {
-        let has_it = |node: &_| run.behaviour_of(*node, Time::ZERO) == Some(behaviour);
-        let count = run.byzantine_by(Time::ZERO).filter(has_it).count();
-        if (1..f.into()).contains(&count) {
-            warnings.push((at, too_few(f.into(), count)));
+        let has_behaviour = |node: &_| run.behaviour_of(*node, Time::ZERO) == Some(behaviour);
+        let traitor_count = run.byzantine_by(Time::ZERO).filter(has_behaviour).count();
+        if (1..f.into()).contains(&traitor_count) {
+            warnings.push((index, too_few(f.into(), traitor_count)));
         }
     }
+    // Warn if the script has another general loss beside the link's own.
     let losses = run.script.iter().filter(|action| {
         action.fault.name == names::OMIT
             && action.at == Time::ZERO
             && action.args.0.keys().all(|name| *name == "per_mille")
     });
-    if let Some(at) = given("loss")
+    if let Some(index) = given("loss")
         && losses.count() > 1
     {
         warnings.push((
-            at,
+            index,
             t!("The script already loses messages, and this loss adds to that.").into(),
         ));
     }
@@ -279,13 +285,13 @@ pub(crate) fn overruled(
             .rposition(|pair| parameter(&pair.0, spec) == Some(name))
     };
     // Without `behaviour`, `f` sets up the preset's own attack again.
-    let own_attack = given("preset")
+    let preset_attack = given("preset")
         .and(given("f"))
         .filter(|_| given("behaviour").is_none());
-    if let Some(at) = given(ATTACK).or(own_attack).and(given("clients")) {
-        let asked = pairs[at].1.parse::<u16>().ok()?;
+    if let Some(at) = given(ATTACK).or(preset_attack).and(given("clients")) {
+        let requested_clients = pairs[at].1.parse::<u16>().ok()?;
         let count = clients();
-        return (asked != count).then(|| {
+        return (requested_clients != count).then(|| {
             (
                 at,
                 t!("The attack sets the number of clients to {count}.", count),

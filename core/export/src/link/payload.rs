@@ -29,6 +29,7 @@ pub(super) fn after_gap(mut text: &str) -> &str {
     let is_gap = |c: char| c.is_whitespace() || matches!(c, '>' | '\\' | '\u{ad}' | '\u{200b}');
     loop {
         text = text.trim_start_matches(is_gap);
+        // Quoted-printable text ends a wrapped line with `=`.
         match text.strip_prefix("=\n").or(text.strip_prefix("=\r")) {
             Some(rest) => text = rest,
             None => return text,
@@ -82,14 +83,16 @@ impl Stream {
     /// Inflates base64url characters.
     #[must_use]
     pub fn of(data: &str) -> Self {
-        let whole = data.len() - usize::from(data.len() % 4 == 1);
-        let packed = BASE64.decode(&data[..whole]).unwrap_or_default();
+        // A single leftover character cannot encode a byte, so it is dropped.
+        let usable_length = data.len() - usize::from(data.len() % 4 == 1);
+        let packed = BASE64.decode(&data[..usable_length]).unwrap_or_default();
         let flags = inflate_flags::TINFL_FLAG_USING_NON_WRAPPING_OUTPUT_BUF
             | inflate_flags::TINFL_FLAG_HAS_MORE_INPUT;
         let mut state = DecompressorOxide::new();
         let mut text = vec![0; 4096];
         let mut read = 0;
         let mut written = 0;
+        // Double the output buffer until the data ends or the limit is reached.
         loop {
             let (status, more_read, more_written) =
                 decompress(&mut state, &packed[read..], &mut text, written, flags);

@@ -117,6 +117,8 @@ fn read_from(base: Option<&Scenario>, pairs: &[(String, String)]) -> (Scenario, 
         notices: Vec::new(),
     };
     let mut is_recount = false;
+    // Apply the general parameters in their fixed order. The sizes depend on the system, so they
+    // come right after `protocol`.
     for &name in general_parameters() {
         if name == "f" && recounts(&reading.scenario, &|word| reading.given(word)) {
             is_recount = true;
@@ -135,14 +137,15 @@ fn read_from(base: Option<&Scenario>, pairs: &[(String, String)]) -> (Scenario, 
             });
         }
     }
-    let earlier = reading.notices.len();
+    let notices_before = reading.notices.len();
     reading.apply_settings();
     // A value may be valid only together with a later one, such as a minimum above the default
     // maximum, so try a second pass.
-    if reading.notices.len() > earlier {
-        reading.notices.truncate(earlier);
+    if reading.notices.len() > notices_before {
+        reading.notices.truncate(notices_before);
         reading.apply_settings();
     }
+    // The traitors are set up last, because an attack adapts the finished scenario.
     let set_traitors = if is_recount { recounted } else { attacked };
     match set_traitors(&reading.scenario, &|word| reading.given(word)) {
         Ok(scenario) => reading.scenario = scenario,
@@ -266,16 +269,19 @@ pub fn field_of(name: &str, spec: &'static Spec) -> Option<(&'static str, &'stat
         _ => known == name && !is_general(name),
     };
     let role = spec.roles.iter().find(|role| role.plural == name);
-    let top = top_level::find(name).filter(|field| field.words.contains(&name));
+    let top_level_field = top_level::find(name).filter(|field| field.words.contains(&name));
     let workload = WORKLOAD.iter().find(|parameter| parameter.0 == name);
-    let mut own = parameters(spec).map(|(section, parameter)| (section, parameter.name));
-    match (top, workload) {
+    let mut system_fields = parameters(spec).map(|(section, parameter)| (section, parameter.name));
+    match (top_level_field, workload) {
         (Some(field), _) => Some(("", field.name)),
         (_, Some((_, key))) => {
-            own.find(|field| field.1 == *key)
+            // `gap` and `requests` exist only if the system declares them, whereas the other
+            // workload parameters always map to their field.
+            system_fields
+                .find(|field| field.1 == *key)
                 .or((!matches!(name, "gap" | "requests")).then_some(("workload", key)))
         }
-        _ => own
+        _ => system_fields
             .find(|field| is_meant(field.1))
             .or(role.map(|role| ("cast", role.plural))),
     }
@@ -466,13 +472,13 @@ fn preset(document: &mut Value, text: &str) -> Result<(), String> {
 }
 
 /// Appends an action to the script.
-fn order(document: &mut Value, order: Value) {
+fn order(document: &mut Value, action: Value) {
     let script = &mut document["script"];
     if script.is_null() {
         *script = json!([]);
     }
-    if let Some(orders) = script.as_array_mut() {
-        orders.push(order);
+    if let Some(actions) = script.as_array_mut() {
+        actions.push(action);
     }
 }
 
@@ -487,9 +493,9 @@ fn loss(document: &mut Value, text: &str) -> Result<(), String> {
     };
     values::numbers::check_comma(text, "")?;
     let per_cent = number(text, "").ok().and_then(|number| number.as_f64());
-    let exact = per_cent.ok_or_else(refuse)? * 10.0;
-    let per_mille = libm::round(exact);
-    if !(0.0..=1000.0).contains(&per_mille) || (exact - per_mille).abs() > 1e-9 {
+    let unrounded = per_cent.ok_or_else(refuse)? * 10.0;
+    let per_mille = libm::round(unrounded);
+    if !(0.0..=1000.0).contains(&per_mille) || (unrounded - per_mille).abs() > 1e-9 {
         return Err(refuse());
     }
     order(document, object!({ "do": "omit", "per_mille": per_mille }));
@@ -500,10 +506,10 @@ fn loss(document: &mut Value, text: &str) -> Result<(), String> {
 fn corruptible(scenario: &Scenario) -> Result<(Vec<NodeId>, &'static str), String> {
     let nodes = scenario.membership.matching(NodeFilter::Serving).collect();
     let spec = scenario.spec;
-    let first = spec
+    let default_behaviour = spec
         .behaviour("silent")
         .or(spec.behaviours.first().copied());
-    let name = first
+    let name = default_behaviour
         .ok_or_else(|| t!("does not apply to this system, which has no Byzantine nodes"))?
         .name;
     Ok((nodes, name))
@@ -527,11 +533,11 @@ pub(crate) fn make_room(document: &mut Value, count: usize) -> Result<(), String
     let scenario = read(document)?;
     let is_initial = |action: &FaultInjection| is_initial_corruption(action, &scenario.membership);
     let is_extra = |action: &FaultInjection| {
-        let mut first = scenario
+        let mut first_servers = scenario
             .membership
             .matching(NodeFilter::Serving)
             .take(count);
-        is_initial(action) && !first.any(|node| action.corrupts(node).is_some())
+        is_initial(action) && !first_servers.any(|node| action.corrupts(node).is_some())
     };
     if scenario.script.iter().any(is_extra)
         && let Some(script) = document["script"].as_array_mut()
@@ -562,13 +568,13 @@ fn behaviour(document: &mut Value, text: &str) -> Result<(), String> {
     let (nodes, _) = corruptible(&scenario)?;
     let text = known_behaviour(text, scenario.spec).unwrap_or(text);
     let traitor = |node: &Value| object!({ "do": "corrupt", "node": node, "behaviour": text });
-    let mut found = false;
+    let mut has_traitor = false;
     let script = document["script"].as_array_mut().into_iter().flatten();
     for entry in script.filter(|entry| entry["do"] == "corrupt") {
         *entry = traitor(&entry["node"]);
-        found = true;
+        has_traitor = true;
     }
-    if !found {
+    if !has_traitor {
         order(document, traitor(&json!(nodes.first())));
     }
     Ok(())
@@ -582,7 +588,7 @@ pub(super) fn required_systems(pairs: &[(String, String)]) -> Vec<Absent> {
             .rfind(|pair| names::parameter(&pair.0, systems::first()) == Some(name));
         pair.map(|(_, text)| text.as_str())
     };
-    let of_preset = last("preset")
+    let preset_system = last("preset")
         .and_then(|preset| {
             LISTED
                 .iter()
@@ -590,13 +596,13 @@ pub(super) fn required_systems(pairs: &[(String, String)]) -> Vec<Absent> {
         })
         .map(|listed| listed.name);
     let mut required = Vec::new();
-    if let Some(name) = of_preset {
+    if let Some(name) = preset_system {
         required.push(Absent::Whole(name));
     }
     // Loading a system's presets also loads the system.
     if let Some(name) =
         last("protocol").and_then(|text| super::listed_name(protocols::read(text).0))
-        && of_preset != Some(name)
+        && preset_system != Some(name)
     {
         // Only the default system's attacks are there from the start.
         required.push(if last(ATTACK).is_some() && name != systems::first().name {

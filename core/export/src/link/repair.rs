@@ -52,6 +52,8 @@ pub fn needs_repair(address: &str) -> bool {
     let student = student_in(address).unwrap_or_default();
     let fragment = fragment[..fragment.len() - student.len()].trim_end_matches('&');
     let of_course = fragment.strip_prefix("l=").or(fragment.strip_prefix("r="));
+    // A code is damaged if it does not decode. A readable link is suspect if it has a fragment,
+    // trailing punctuation or percent-encoded delimiters.
     let is_damaged = match find_in(address).or(of_course) {
         Some(code) => read_packed(code).is_err(),
         None => {
@@ -96,6 +98,7 @@ pub fn repair(text: &str) -> Result<Option<String>, Problem> {
             text = text.replace(entity, "&");
         }
     }
+    // Look for a link with a payload first, undoing one layer of percent-encoding at a time.
     let mut plain = text.clone();
     for _ in 0..MAX_ENCODINGS {
         if let Some(link) = only(&encoded_links(&plain))? {
@@ -104,6 +107,7 @@ pub fn repair(text: &str) -> Result<Option<String>, Problem> {
         plain = decoded(&plain);
     }
     for _ in 0..MAX_ENCODINGS {
+        // Otherwise look for a readable link, after unwrapping any redirects.
         text = text.split_inclusive(is_end).map(unwrapped).collect();
     }
     if is_bare_query(&text) {
@@ -123,8 +127,8 @@ fn unwrapped(piece: &str) -> String {
 fn redirect_target(address: &str) -> Option<String> {
     let (_, query) = address.split_once('?')?;
     let is_target = |name: &str| REDIRECT_TARGETS.contains(&name);
-    let first = query.split('=').next()?;
-    if is_parameter(first) && !is_target(first) {
+    let first_name = query.split('=').next()?;
+    if is_parameter(first_name) && !is_target(first_name) {
         return None;
     }
     let mut starts = query
@@ -151,20 +155,22 @@ fn is_bare_query(text: &str) -> bool {
         .is_some_and(|(_, end)| end.starts_with(char::is_alphabetic) && !end.contains('='));
     text.split_once('=')
         .is_some_and(|(name, _)| is_parameter(name))
-        && !text.contains(|sign| is_end(sign) || matches!(sign, '?' | '/' | '\\'))
+        && !text.contains(|character| is_end(character) || matches!(character, '?' | '/' | '\\'))
         && !has_extension
 }
 
 /// Returns the single link that `links` agree on, or fails if they differ. A link that is a prefix
 /// of another counts as its shortened label.
 fn only(links: &[String]) -> Result<Option<String>, Problem> {
+    // Links with a payload are compared by their fragments alone.
     let run = |link: &str| link.find('#').map_or(link, |at| &link[at..]).to_owned();
     let longest = links
         .iter()
         .max_by_key(|link| (run(link).len(), link.len()));
     let is_same = |link: &String| {
-        longest.is_some_and(|full| {
-            full == link || full.contains('#') && run(full).starts_with(&run(link))
+        longest.is_some_and(|longest_link| {
+            longest_link == link
+                || longest_link.contains('#') && run(longest_link).starts_with(&run(link))
         })
     };
     if links.iter().all(is_same) {
@@ -179,6 +185,8 @@ fn only(links: &[String]) -> Result<Option<String>, Problem> {
 
 /// Undoes one percent-encoding.
 fn decoded(text: &str) -> String {
+    // The parser of forms gives `&`, `=` and `+` a meaning, so they are escaped to pass through
+    // unchanged.
     let escaped = text
         .replace('&', "%26")
         .replace('=', "%3D")
@@ -204,14 +212,17 @@ fn encoded_links(text: &str) -> Vec<String> {
         let mut rest = rest.to_owned();
         let mut query = query_before(&text[..at]).to_owned();
         let word = rest.split(is_end).next().unwrap_or_default();
-        if let Some((_, more)) = word.split_once('&').filter(|_| sign != "#") {
+        // If the payload was itself a query parameter, the parameters after it are moved into the
+        // query.
+        if let Some((_, later_parameters)) = word.split_once('&').filter(|_| sign != "#") {
             query = [
                 query.as_str(),
                 if query.is_empty() { "?" } else { "&" },
-                more,
+                later_parameters,
             ]
             .concat();
         }
+        // A personal link to lessons names its student after the payload.
         let student = word.find("&student").filter(|_| kind == 'l');
         let student = student.map_or("", |at| &word[at..]).to_owned();
         for _ in 0..MAX_ENCODINGS {
@@ -263,12 +274,12 @@ fn code(text: &str, kind: char) -> Option<String> {
     let mut rest = after_gap(text).chars();
     let version = rest.next().filter(char::is_ascii_digit)?;
     let rest = after_gap(rest.as_str()).strip_prefix('.')?;
-    let first = || {
+    let first_piece = || {
         rest.split(|c| !is_code_character(c))
             .next()
             .map(String::from)
     };
-    let payload = whole(rest, kind).or_else(first)?;
+    let payload = whole(rest, kind).or_else(first_piece)?;
     Some(format!("{version}.{payload}"))
 }
 
@@ -289,11 +300,11 @@ fn whole(text: &str, kind: char) -> Option<String> {
 /// Finds the queries that name a run by its parameters. They have no checksum, so nothing is
 /// guessed.
 fn readable_links(text: &str) -> Result<Vec<String>, Problem> {
-    let first = text.split(char::is_whitespace).next().unwrap_or_default();
-    let is_address = first
+    let first_word = text.split(char::is_whitespace).next().unwrap_or_default();
+    let is_address = first_word
         .trim_start_matches(char::is_alphabetic)
         .starts_with("://");
-    let is_alone = first.starts_with('?') || is_address && first.contains('?');
+    let is_alone = first_word.starts_with('?') || is_address && first_word.contains('?');
     if is_alone && !text.contains(['\n', '\r']) {
         return Ok(Vec::from_iter(text.find('?').map(|at| alone(&text[at..]))));
     }
@@ -377,17 +388,17 @@ fn ends_in_free_text(query: &str) -> bool {
 /// Returns the query at the start of `text`, if markup shows where it ends. `before` is the
 /// preceding text, which ends with the link's address.
 fn enclosed<'a>(before: &str, text: &'a str) -> Option<&'a str> {
-    let before = before.trim_end_matches(|sign| !is_end(sign));
+    let before = before.trim_end_matches(|character| !is_end(character));
     let mut enclosures = ENCLOSURES.iter();
     let (_, closing) = enclosures.find(|(opening, _)| before.ends_with(opening))?;
     let word = text.split(char::is_whitespace).next()?;
     // Markdown allows parentheses in pairs.
     let mut depth = 0_usize;
-    for (at, sign) in word.char_indices() {
-        match sign {
+    for (at, character) in word.char_indices() {
+        match character {
             '(' => depth += 1,
             ')' if depth > 0 => depth -= 1,
-            _ if sign == *closing => return Some(&word[..at]),
+            _ if character == *closing => return Some(&word[..at]),
             _ => {}
         }
     }
@@ -414,6 +425,8 @@ fn in_prose(mut text: &str) -> (String, bool) {
         text = after_gap(rest);
         let gap = &rest[..rest.len() - text.len()];
         let next = text.split(is_end).next().unwrap_or_default();
+        // The query continues on the next line only if one line break follows, and the text around
+        // it looks like parameters.
         let is_wrapped = gap.starts_with(char::is_whitespace) && gap.matches('\n').count() == 1;
         let continues =
             query.ends_with(['&', '=']) || next.contains(['&', '=']) && !next.contains('?');
@@ -425,6 +438,8 @@ fn in_prose(mut text: &str) -> (String, bool) {
                 query.trim_end_matches(']')
             };
             let bare = without_punctuation(query);
+            // The end is uncertain if the next line could be the rest of a value, because it does
+            // not begin with a capital.
             let may_go_on = next.starts_with(|c: char| !c.is_uppercase() && !c.is_whitespace());
             return (bare.replace('\\', ""), !(is_wrapped && may_go_on));
         }

@@ -76,6 +76,7 @@ pub(crate) fn apply(
     let role = &before.spec.roles[index];
     let count = Field::new(&count, "").whole(role.bounds.0.into(), role.bounds.1.into());
     let count = count.map_err(|problem| problem.message.clone())? as u16;
+    // Write the size where the document already has it, or else in its usual place.
     let path = match top_level::find(word) {
         _ if document["cast"].get(role.plural).is_some() => ["cast.", role.plural].concat(),
         Some(field) => top_level::written_path(field.name, spec),

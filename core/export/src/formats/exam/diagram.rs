@@ -88,9 +88,9 @@ impl ExamDiagram {
             (names::long(world, node), y)
         };
         let processes = Vec::from_iter((0..world.nodes() as u16).map(NodeId).map(process));
-        let widths = (processes.iter()).map(|(name, _)| text::width(name, SIZE + 1.0));
+        let name_widths = (processes.iter()).map(|(name, _)| text::width(name, SIZE + 1.0));
         let mut diagram = Self {
-            left: left + widths.fold(0.0, f64::max) + 10.0,
+            left: left + name_widths.fold(0.0, f64::max) + 10.0,
             right: left + width,
             processes,
             stops: Vec::new(),
@@ -113,6 +113,7 @@ impl ExamDiagram {
     /// Returns the y coordinate at which an arrow from `other` ends if it does not reach the line
     /// of `node`.
     fn short_of(&self, node: NodeId, other: NodeId) -> f64 {
+        // The arrow stops at 35% of the gap between lines, on the side that faces `other`.
         self.y(node) + (self.y(other) - self.y(node)).signum() * GAP * 0.35
     }
 
@@ -126,7 +127,9 @@ impl ExamDiagram {
     ) {
         let (y, label, transit, stroke) = match entry.item {
             Item::Event(event, transit) => {
-                let named = names.iter().find(|(_, own)| own.trigger == event.trigger);
+                let named = names
+                    .iter()
+                    .find(|(_, named_event)| named_event.trigger == event.trigger);
                 let name = named.map(|(name, _)| name.clone()).unwrap_or_default();
                 let label = [
                     name,
@@ -167,16 +170,18 @@ impl ExamDiagram {
                 continue;
             };
             for to in recipients {
-                let heights = [self.y(*to), self.short_of(*to, event.node)];
-                let ended = self.messages.iter().any(|message| match message.ends {
+                // An existing arrow to this recipient ends on its line or, if the message is lost,
+                // short of it.
+                let end_heights = [self.y(*to), self.short_of(*to, event.node)];
+                let has_arrow = self.messages.iter().any(|message| match message.ends {
                     [End::At(from), End::At(to)] => {
-                        from == index && heights.contains(&self.stops[to].y)
+                        from == index && end_heights.contains(&self.stops[to].y)
                     }
                     _ => false,
                 });
-                if !ended {
+                if !has_arrow {
                     self.messages.push(ExamMessage {
-                        ends: [End::At(index), End::Edge(heights[1])],
+                        ends: [End::At(index), End::Edge(end_heights[1])],
                         stroke: Stroke::InFlight,
                         name: message_name(event),
                     });
@@ -193,10 +198,12 @@ impl ExamDiagram {
             if index > 0 && entries[index].at > entries[index - 1].at {
                 x += STEP;
             }
-            let mut before = self.stops[..index].iter().zip(&self.xs);
-            let before = before.rfind(|(other, _)| other.y == stop.y);
-            let free = before.map_or(0.0, |(other, x)| x + other.width / 2.0);
-            x = x.max(free + APART + stop.width / 2.0);
+            // Leave room for the label of the previous stop at the same height.
+            let mut same_line = self.stops[..index].iter().zip(&self.xs);
+            let same_line = same_line.rfind(|(other, _)| other.y == stop.y);
+            let previous_right = same_line.map_or(0.0, |(other, x)| x + other.width / 2.0);
+            x = x.max(previous_right + APART + stop.width / 2.0);
+            // An arrow that ends here needs a minimum slant.
             let mut ends = self.messages.iter().map(|message| message.ends);
             match ends.find(|ends| ends[1] == End::At(index)) {
                 Some([End::At(start), _]) => x = x.max(self.xs[start] + SLANT),
@@ -205,6 +212,7 @@ impl ExamDiagram {
             }
             self.xs.push(x);
         }
+        // Stretch the positions to fill the width, but never compress them.
         let room = self.right - self.left - self.tail();
         let scale = (room / x.max(1.0)).max(1.0);
         for x in &mut self.xs {
@@ -220,23 +228,23 @@ impl ExamDiagram {
 
     /// Shifts each `ExamStop`, and all later ones, to the right if that reduces overlaps.
     fn untangle(&mut self) {
-        let mut least = self.place(&self.xs).overlaps;
+        let mut fewest_overlaps = self.place(&self.xs).overlaps;
         for _ in 0..PASSES {
-            let before = least;
+            let before_pass = fewest_overlaps;
             for index in 0..self.xs.len() {
                 for nudge in NUDGES {
-                    if least == 0 {
+                    if fewest_overlaps == 0 {
                         return;
                     }
                     let mut xs = self.xs.clone();
                     xs[index..].iter_mut().for_each(|x| *x += nudge);
                     let overlaps = self.place(&xs).overlaps;
-                    if overlaps < least {
-                        (self.xs, least) = (xs, overlaps);
+                    if overlaps < fewest_overlaps {
+                        (self.xs, fewest_overlaps) = (xs, overlaps);
                     }
                 }
             }
-            if least == before {
+            if fewest_overlaps == before_pass {
                 return;
             }
         }
@@ -293,6 +301,8 @@ impl ExamDiagram {
     pub(super) fn shapes(&self, solved: bool) -> Vec<ExamShape> {
         let placed = self.place(&self.xs);
         let mut shapes = Vec::new();
+        // Draw from back to front: the process lines, the arrows, the messages' names, and the
+        // events.
         for (name, y) in &self.processes {
             let start = (self.left, *y);
             let at = (self.left - 10.0, y + 4.0);

@@ -50,6 +50,7 @@ pub(super) fn draw_sheet(
         parts: Vec::new(),
     };
     let is_slide = size == Some(Size::Slide);
+    // On a slide, the heading spans both the diagram and the table.
     page.measure *= if is_slide { 2.0 } else { 1.0 };
     page.paragraph("title", &scenario.title(), Face::Title);
     page.paragraph("description", &scenario.description(), Face::Plain);
@@ -74,7 +75,13 @@ pub(super) fn draw_sheet(
         let texts = Vec::from_iter(notes.iter().map(|note| note.text.as_str()));
         page.paragraph("notes", &texts.join("\n"), Face::Plain);
     }
-    let or = |own: &str, other: String| if own.is_empty() { other } else { own.into() };
+    let or = |preferred: &str, fallback: String| {
+        if preferred.is_empty() {
+            fallback
+        } else {
+            preferred.into()
+        }
+    };
     let counts = format!("{} nodes, {} events.", world.nodes(), events.len());
     Ok(ExamDrawing {
         title: or(&scenario.title(), names::title(world)),
@@ -85,14 +92,14 @@ pub(super) fn draw_sheet(
 }
 
 /// Returns the text that explains how to read the diagram and the vector clocks.
-fn key(world: &dyn World, losses: bool) -> String {
+fn key(world: &dyn World, has_losses: bool) -> String {
     let order = names::order(world).into_iter();
     let nodes = Vec::from_iter(order.map(|node| names::long(world, node))).join(", ");
     let key = t!(
         "Time runs to the right. The entries of a vector clock are in this order: {nodes}.",
         nodes
     );
-    if losses {
+    if has_losses {
         format!("{key}\n{}", t!("A cross marks a lost message."))
     } else {
         key
@@ -152,6 +159,8 @@ impl Page {
                 format_vector(&event.vector),
             ]
         }));
+        // Each column is as wide as its widest cell, and the last column extends to the minimum
+        // width.
         let mut edges = vec![self.left];
         for column in 0..head.len() {
             let widths = rows.iter().map(|row| text::width(&row[column], SIZE + 1.0));
@@ -168,6 +177,8 @@ impl Page {
             let y = top + ROW * (row + 1) as f64;
             shapes.push(rule((self.left, y), (right, y)));
             for (column, cell) in cells.into_iter().enumerate() {
+                // Row 0 is the heading. Column 0 holds the event's name, and the columns from 3 on
+                // hold the timestamps.
                 let face = match (row, column) {
                     (0, _) => Face::Bold,
                     (_, 0) => Face::Italic,

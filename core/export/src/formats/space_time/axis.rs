@@ -70,29 +70,34 @@ impl Axis {
         let to = diagram.stretch.to;
         let room = width - 2.0 * MARGIN;
         let is_tight = typical * room < COMFORTABLE * to.since(from).0 as f64;
+        // Collect the periods in which something happens, ending with the end of the range.
         let arrows = diagram.messages.iter().map(|message| &message.arrow);
         let mut busy =
             Vec::from_iter(arrows.map(|arrow| (arrow.transit.sent, arrow.ended.min(to))));
         busy.extend(diagram.marks.iter().map(|mark| (mark.at, mark.at)));
         busy.push((to, to));
         busy.sort_unstable();
+        // Shorten each long pause between those periods. Positions are in microseconds until they
+        // are scaled below.
         let mut axis = Self::default();
-        let mut end = from;
-        let mut saved = 0.0;
+        let mut busy_until = from;
+        let mut time_removed = 0.0;
         axis.stops.push((from, 0.0));
         for (start, until) in busy {
-            let pause = start.since(end.min(start)).0 as f64;
+            let pause = start.since(busy_until.min(start)).0 as f64;
             if is_tight && pause > IDLE * typical {
-                let x = end.since(from).0 as f64 - saved;
+                let x = busy_until.since(from).0 as f64 - time_removed;
                 let left = IDLE_LEFT * typical;
-                axis.stops.extend([(end, x), (start, x + left)]);
+                axis.stops.extend([(busy_until, x), (start, x + left)]);
+                // The band that marks the pause covers the middle of what remains of it.
                 axis.idle.push((x + 0.3 * left, x + 0.7 * left));
-                saved += pause - left;
+                time_removed += pause - left;
             }
-            end = end.max(until);
+            busy_until = busy_until.max(until);
         }
-        let length = to.since(from).0 as f64 - saved;
+        let length = to.since(from).0 as f64 - time_removed;
         axis.stops.push((to, length));
+        // Convert all positions from microseconds to the units of the picture.
         let scale = room / length.max(1.0);
         let place = |x: &mut f64| *x = MARGIN + *x * scale;
         axis.stops.iter_mut().for_each(|stop| place(&mut stop.1));
@@ -116,11 +121,15 @@ impl Axis {
     ) -> Self {
         let mut axis = Self::default();
         let mut x = MARGIN;
-        let mut free: BTreeMap<Option<NodeId>, [f64; 2]> = BTreeMap::new();
-        let mut symbols: BTreeMap<NodeId, f64> = BTreeMap::new();
+        // For each node, this holds the first free x coordinate above its line (row 0) and below it
+        // (row 1).
+        let mut next_free_x: BTreeMap<Option<NodeId>, [f64; 2]> = BTreeMap::new();
+        let mut last_symbol_x: BTreeMap<NodeId, f64> = BTreeMap::new();
         let mut right = 0.0_f64;
-        let mut owners = Vec::new();
+        let mut placements = Vec::new();
         for (event, stop) in stops(diagram, labels) {
+            // Move right until the event is far enough from the previous instant, from its
+            // message's start and from the previous symbol on its line.
             if axis.stops.last().is_some_and(|last| last.0 < stop.at) {
                 x += STEP;
             }
@@ -128,44 +137,47 @@ impl Axis {
                 let sent = sent.and_then(|event| axis.events.get(&event));
                 x = x.max(sent.unwrap_or(&0.0) + SLANT);
             }
-            if let Some(before) = stop.symbol.and_then(|node| symbols.get(&node)) {
-                x = x.max(before + SYMBOL);
+            if let Some(previous_x) = stop.symbol.and_then(|node| last_symbol_x.get(&node)) {
+                x = x.max(previous_x + SYMBOL);
             }
             for (order, index) in stop.labels.into_iter().enumerate() {
                 let label = &labels[index];
-                let free = free.entry(label.node).or_default();
+                let next_free_x = next_free_x.entry(label.node).or_default();
                 let half = label.size.0 / 2.0;
-                let wanted = usize::from(label.prefers_below);
+                let preferred_row = usize::from(label.prefers_below);
+                // A label takes its preferred row if it fits there or names a scripted event, and
+                // otherwise the row that is free first.
                 let row = if rows != 2 || label.node.is_none() {
                     0
                 } else if (diagram.timeline.is_some() && label.copies.is_empty())
-                    || free[wanted] + half <= x
+                    || next_free_x[preferred_row] + half <= x
                 {
-                    wanted
+                    preferred_row
                 } else {
-                    usize::from(free[1] < free[0])
+                    usize::from(next_free_x[1] < next_free_x[0])
                 };
                 // An event moves right to make room for its first label. Further labels move
                 // instead of the event.
                 if order == 0 {
-                    x = x.max(free[row] + half);
+                    x = x.max(next_free_x[row] + half);
                 }
-                let left = free[row].max(x - half);
-                free[row] = left + label.size.0 + APART;
-                right = right.max(free[row]);
-                owners.push((index, event, left - x, row == 1));
+                let left = next_free_x[row].max(x - half);
+                next_free_x[row] = left + label.size.0 + APART;
+                right = right.max(next_free_x[row]);
+                placements.push((index, event, left - x, row == 1));
             }
-            symbols.extend(stop.symbol.map(|node| (node, x)));
+            last_symbol_x.extend(stop.symbol.map(|node| (node, x)));
             axis.events.insert(event, x);
             axis.stops.push((stop.at, x));
         }
-        let is_open = diagram.messages.iter().any(|message| message.end.is_none());
-        let needed = right.max(x + if is_open { SLANT } else { MARGIN });
+        // Stretch everything to the minimum width, and record the place of each label.
+        let has_open_message = diagram.messages.iter().any(|message| message.end.is_none());
+        let needed = right.max(x + if has_open_message { SLANT } else { MARGIN });
         let scale = (width / needed).max(1.0);
         axis.width = width.max(needed);
         axis.events.values_mut().for_each(|x| *x *= scale);
         axis.stops.iter_mut().for_each(|stop| stop.1 *= scale);
-        for (index, event, offset, is_below) in owners {
+        for (index, event, offset, is_below) in placements {
             let half = labels[index].size.0 / 2.0;
             let middle = axis.events[&event] + (offset + half) * scale;
             axis.kept.insert(index, (middle - half, is_below));
@@ -182,9 +194,9 @@ impl Axis {
         let (before, after) = (self.stops).split_at(self.stops.partition_point(|stop| stop.0 < at));
         match (before.last(), after.first()) {
             (_, Some(next)) if next.0 == at => next.1,
-            (Some(last), Some(next)) => {
-                let share = at.since(last.0).0 as f64 / next.0.since(last.0).0 as f64;
-                last.1 + (next.1 - last.1) * share
+            (Some(previous), Some(next)) => {
+                let share = at.since(previous.0).0 as f64 / next.0.since(previous.0).0 as f64;
+                previous.1 + (next.1 - previous.1) * share
             }
             (None, _) => 0.0,
             (_, None) => self.width,
@@ -200,10 +212,12 @@ impl Axis {
             return stops;
         }
         let mut ticks = Vec::new();
+        // On a scaled axis, the stops come in pairs: the start and the end of each period that is
+        // drawn to scale.
         for busy in self.stops.as_chunks::<2>().0 {
             let (from, left) = busy[0];
             let (to, right) = busy[1];
-            let count = ticks.len();
+            let ticks_before = ticks.len();
             let grid = Grid {
                 from: from.0 as f64,
                 span: to.since(from).0 as f64,
@@ -216,7 +230,8 @@ impl Axis {
             if from < to {
                 ticks.extend(grid.ticks(50.0).1.map(|at| (at, grid.x(at))));
             }
-            if ticks.len() == count {
+            // A period without a round time gets a tick at its start.
+            if ticks.len() == ticks_before {
                 ticks.push(busy[0]);
             }
         }

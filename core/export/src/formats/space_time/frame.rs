@@ -64,6 +64,7 @@ pub(super) fn heading(subject: &Subject<'_>, width: f64) -> (Vec<Shape>, f64) {
     let mut shapes = Vec::new();
     let mut y = MARGIN - 4.0;
     let mut paragraph = |words: &str, font: Font| {
+        // Bold text is measured as 8% wider.
         let size = font.size * if font.face == Face::Bold { 1.08 } else { 1.0 };
         for line in text::wrap(words, size, MEASURE.min(width - 2.0 * MARGIN)) {
             y += font.size + 3.0;
@@ -103,6 +104,7 @@ pub(super) fn keys(subject: &Subject<'_>) -> Vec<(Key, String)> {
     if messages().any(|message| diagram.loss(message).is_some()) {
         symbols.push((Symbol::Lost, "lost".into()));
     }
+    // Kinds of mark that share a symbol share one entry.
     for kind in BTreeSet::from_iter(diagram.marks.iter().map(|mark| mark.kind)) {
         let symbol = Symbol::of(kind);
         let name = symbols::name(kind);
@@ -156,6 +158,7 @@ pub(super) fn foot(
     let mut shapes = Vec::new();
     let mut x = MARGIN;
     let mut y = top + ROW / 2.0;
+    // The entries flow from left to right, and wrap into rows.
     for (key, name) in keys {
         let indent = if matches!(key, Key::None) { 0.0 } else { 17.0 };
         let needed = indent + text::width(name, SMALL);
@@ -172,6 +175,7 @@ pub(super) fn foot(
         x += needed + 9.0;
     }
     y += ROW / 2.0;
+    // The notes follow, with their numbers in a column on the left.
     let measure = MEASURE.min(width - 2.0 * MARGIN) - 18.0;
     for (number, line) in notes::list(&diagram.notes, NORMAL, measure) {
         y += NORMAL + 3.0;

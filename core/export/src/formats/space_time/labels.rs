@@ -98,26 +98,28 @@ pub(super) fn of_marks(diagram: &Diagram<'_>, with_timestamps: bool) -> Vec<Labe
     let mut joined: Vec<Option<(&Mark, String)>> = Vec::new();
     // The indices of the present instant's labels that have room for more. Only these are searched,
     // because thousands of faults may end at one instant.
-    let mut open: Vec<usize> = Vec::new();
+    let mut joinable: Vec<usize> = Vec::new();
     let marks = &diagram.marks;
     for (index, mark) in marks.iter().enumerate() {
         if index > 0 && marks[index - 1].at != mark.at {
-            open.clear();
+            joinable.clear();
         }
-        let is_plain = mark.timestamps.is_none() && !mark.label.is_empty();
+        let can_join = mark.timestamps.is_none() && !mark.label.is_empty();
         let is_alike = |other: &Mark| (other.node, group(other)) == (mark.node, group(mark));
-        let same = open
+        let partner = joinable
             .iter()
-            .position(|earlier| is_plain && is_alike(&marks[*earlier]));
-        let text = match same.and_then(|place| joined[open.remove(place)].take()) {
+            .position(|earlier| can_join && is_alike(&marks[*earlier]));
+        let text = match partner.and_then(|position| joined[joinable.remove(position)].take()) {
             Some((_, earlier)) => earlier + ", " + &mark.label,
             None => mark.label.clone(),
         };
-        if is_plain && text.len() < 24 {
-            open.push(index);
+        // A label takes further marks only while it is shorter than 24 bytes.
+        if can_join && text.len() < 24 {
+            joinable.push(index);
         }
         joined.push(Some((mark, text)));
     }
+    // Turn each joined text into a label, with the timestamps on further lines.
     let label = |(mark, text): (&Mark, String)| {
         let font = match mark.kind {
             MarkKind::Sign(MarkerKind::Action | MarkerKind::Violated) => Font::PLAIN.coloured(RED),
@@ -148,7 +150,7 @@ pub(super) fn of_marks(diagram: &Diagram<'_>, with_timestamps: bool) -> Vec<Labe
 /// label.
 pub(super) fn of_messages(diagram: &Diagram<'_>, detail: Detail) -> Vec<Label> {
     let mut labels = Vec::<Label>::new();
-    let mut known = BTreeMap::new();
+    let mut label_indices = BTreeMap::new();
     for (index, message) in diagram.messages.iter().enumerate() {
         let text = &message.label[usize::from(detail != Detail::Full)];
         if text.is_empty() || message.is_routine {
@@ -156,12 +158,12 @@ pub(super) fn of_messages(diagram: &Diagram<'_>, detail: Detail) -> Vec<Label> {
         }
         let transit = &message.arrow.transit;
         let key = (transit.from, transit.sent, transit.kind, text);
-        let place = *known.entry(key).or_insert(labels.len());
-        if place == labels.len() {
+        let label_index = *label_indices.entry(key).or_insert(labels.len());
+        if label_index == labels.len() {
             let lines = vec![(text.clone(), Font::PLAIN.coloured(BLUE))];
             labels.push(Label::new(message.start, Some(transit.from), lines));
         }
-        labels[place].copies.push(index);
+        labels[label_index].copies.push(index);
     }
     labels
 }
@@ -194,11 +196,15 @@ impl Space {
     /// Returns whether an area lies within the bounds and overlaps no occupied area.
     pub(super) fn is_free(&self, area: Area) -> bool {
         let [left, top, right, bottom] = area;
-        let all = self.bounds;
+        let bounds = self.bounds;
         let meets =
             |area: &Area| left < area[2] && area[0] < right && top < area[3] && area[1] < bottom;
         let mut near = self.strips.range(strips(area)).flat_map(|strip| strip.1);
-        left >= all[0] && top >= all[1] && right <= all[2] && bottom <= all[3] && !near.any(meets)
+        left >= bounds[0]
+            && top >= bounds[1]
+            && right <= bounds[2]
+            && bottom <= bounds[3]
+            && !near.any(meets)
     }
 }
 

@@ -59,19 +59,22 @@ impl<'a> Subject<'a> {
             busy.extend(diagram.bars.iter().map(|bar| bar.node));
             lanes.retain(|node| busy.contains(node));
         }
-        let due =
+        let finite =
             arrows().filter(|arrow| arrow.ended < Time::NEVER && arrow.ended > arrow.transit.sent);
         let mut latencies =
-            Vec::from_iter(due.map(|arrow| arrow.ended.since(arrow.transit.sent).0));
+            Vec::from_iter(finite.map(|arrow| arrow.ended.since(arrow.transit.sent).0));
         latencies.sort_unstable();
-        let tenth = diagram.stretch.to.since(diagram.stretch.from).0 / 10;
+        // Without any latencies, a tenth of the time range serves as the typical latency.
+        let tenth_of_range = diagram.stretch.to.since(diagram.stretch.from).0 / 10;
         Self {
             diagram,
             size,
             has_timestamps: timestamps
                 && diagram.marks.iter().any(|mark| mark.timestamps.is_some()),
             lanes: lanes.into_iter().zip(0..).collect(),
-            typical: *latencies.get(latencies.len() / 2).unwrap_or(&tenth.max(1)) as f64,
+            typical: *latencies
+                .get(latencies.len() / 2)
+                .unwrap_or(&tenth_of_range.max(1)) as f64,
         }
     }
 
@@ -136,11 +139,12 @@ impl Plot<'_> {
 pub(super) fn draw(subject: &Subject<'_>, layout: Layout) -> Option<Picture> {
     let diagram = subject.diagram;
     let mut labels = labels::of_marks(diagram, subject.has_timestamps);
-    let marks = labels.len();
+    let mark_label_count = labels.len();
     labels.extend(labels::of_messages(diagram, layout.detail));
     let left = subject.left();
     let room = subject.room();
     let width = room.map_or(layout.width, |target| target.0 - left - MARGIN);
+    // The legend depends on the axis and the level of detail.
     let mut keys = frame::keys(subject);
     let mut axis = Axis::default();
     if layout.is_to_scale {
@@ -153,25 +157,28 @@ pub(super) fn draw(subject: &Subject<'_>, layout: Layout) -> Option<Picture> {
     if layout.detail == Detail::Some {
         keys.push((Key::None, t!("not every message is labelled").into()));
     }
-    let (mut shapes, heading) = frame::heading(subject, left + width + MARGIN);
+    // Measure the heading and the foot, and give the remaining height to the lanes.
+    let (mut shapes, heading_bottom) = frame::heading(subject, left + width + MARGIN);
     let foot = frame::foot(diagram, &keys, AXIS, left + width + MARGIN).1;
     let (mut plot, rows) = lanes(
         subject,
         &labels,
-        heading,
+        heading_bottom,
         room.map(|target| target.1 - foot),
     )?;
     if !layout.is_to_scale {
-        let kept = match layout.detail {
-            Detail::Some => &labels[..marks],
+        let reserved_labels = match layout.detail {
+            Detail::Some => &labels[..mark_label_count],
             _ => &labels,
         };
-        axis = Axis::in_order(diagram, kept, rows, width);
+        axis = Axis::in_order(diagram, reserved_labels, rows, width);
     }
-    let crowd = diagram.messages.len() as f64 * AREA_PER_MESSAGE;
-    if room.is_some() && (axis.width > width || crowd > width * (plot.bottom - plot.top)) {
+    // At a target size, give up if the plot is too wide or too crowded.
+    let needed_area = diagram.messages.len() as f64 * AREA_PER_MESSAGE;
+    if room.is_some() && (axis.width > width || needed_area > width * (plot.bottom - plot.top)) {
         return None;
     }
+    // Draw the plot, and then the foot for the plot's final width.
     plot.axis = axis;
     lines::draw(&plot, &mut shapes);
     let unlabelled = placement::draw(&plot, &labels, layout.detail, &mut shapes)?;
@@ -199,24 +206,35 @@ fn lanes<'a>(
 ) -> Option<(Plot<'a>, usize)> {
     let diagram = subject.diagram;
     let row = |is_used: bool| if is_used { ROW } else { 0.0 };
+    // Up to three rows stand above the lanes: for notes, for phases, and for labels that concern
+    // all nodes.
     let rows = [top, top + row(!diagram.notes.is_empty())];
     let top = rows[1] + row(diagram.timeline.is_none());
-    let top = top + row(labels.iter().any(|label| label.node.is_none()));
-    let label = CLEAR + labels.iter().map(|label| label.size.1).fold(LINE, f64::max);
-    let least = label + CLEAR;
-    let roomy = 2.0 * label + 34.0;
-    let count = subject.lanes.len().max(2) as f64;
-    let mut gap = if label > CLEAR + LINE {
+    let top = top
+        + row(labels
+            .iter()
+            .any(|label_height| label_height.node.is_none()));
+    let label_height = CLEAR
+        + labels
+            .iter()
+            .map(|label_height| label_height.size.1)
+            .fold(LINE, f64::max);
+    let min_gap = label_height + CLEAR;
+    let roomy = 2.0 * label_height + 34.0;
+    let lane_count = subject.lanes.len().max(2) as f64;
+    // Labels of several lines always get the roomy gap. Otherwise the lanes share a height of about
+    // 900 units.
+    let mut gap = if label_height > CLEAR + LINE {
         roomy
     } else {
-        (900.0 / count).clamp(least, roomy)
+        (900.0 / lane_count).clamp(min_gap, roomy)
     };
     if let Some(end) = end {
-        let widest = match subject.size {
+        let max_gap = match subject.size {
             Some(Size::Slide) => 4.0 * roomy,
             _ => roomy,
         };
-        gap = widest.min((end - top - 2.0 * label) / (count - 1.0));
+        gap = max_gap.min((end - top - 2.0 * label_height) / (lane_count - 1.0));
     }
     let plot = Plot {
         subject,
@@ -224,11 +242,11 @@ fn lanes<'a>(
         left: subject.left(),
         rows,
         top,
-        bottom: top + 2.0 * label + gap * (count - 1.0),
-        first: top + label,
+        bottom: top + 2.0 * label_height + gap * (lane_count - 1.0),
+        first: top + label_height,
         gap,
     };
-    (gap >= least).then_some((plot, if gap >= 2.0 * label { 2 } else { 1 }))
+    (gap >= min_gap).then_some((plot, if gap >= 2.0 * label_height { 2 } else { 1 }))
 }
 
 /// Returns the title and the description for a screen reader.

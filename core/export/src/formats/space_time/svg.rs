@@ -13,11 +13,12 @@ use std::fmt::Write;
 pub(super) fn write(picture: &Picture, zoom: f64) -> String {
     let (width, height) = picture.size;
     let mut symbols = BTreeSet::new();
-    let mut heads = BTreeSet::new();
+    let mut head_colours = BTreeSet::new();
+    // Collect the symbols and the colours of arrowheads, each of which is defined once.
     for shape in &picture.shapes {
         match shape {
             Shape::Symbol(_, symbol, _) => symbols.insert(*symbol),
-            Shape::Arrow(_, pen, true, _) => heads.insert(pen.colour),
+            Shape::Arrow(_, pen, true, _) => head_colours.insert(pen.colour),
             _ => false,
         };
     }
@@ -31,7 +32,7 @@ pub(super) fn write(picture: &Picture, zoom: f64) -> String {
         escape(&picture.title),
         escape(&picture.description),
     );
-    for colour in heads {
+    for colour in head_colours {
         let _ = writeln!(
             svg,
             "<marker id=\"head-{colour:06x}\" viewBox=\"0 0 8 8\" refX=\"8\" refY=\"4\" \
@@ -107,7 +108,7 @@ fn definition(symbol: Symbol) -> String {
     let outline = match outline {
         Outline::Circle(radius) => format!("<circle r=\"{radius}\" {paint}/>"),
         Outline::Polygon(corners) => format!("<polygon points=\"{}\" {paint}/>", points(&corners)),
-        Outline::Strokes(all) => all.iter().map(line).collect(),
+        Outline::Strokes(strokes) => strokes.iter().map(line).collect(),
     };
     match symbol {
         Symbol::Message(_, letter) => {
@@ -131,10 +132,10 @@ fn titled(tag: &str, attributes: &str, title: &str) -> String {
 
 fn element(shape: &Shape) -> String {
     match shape {
-        Shape::Line(all, pen, role) => {
-            let all = points(all);
+        Shape::Line(vertices, pen, role) => {
+            let vertices = points(vertices);
             let paint = paint(None, Some(*pen));
-            format!("<polyline class=\"{role}\" points=\"{all}\" {paint}/>")
+            format!("<polyline class=\"{role}\" points=\"{vertices}\" {paint}/>")
         }
         Shape::Arrow(ends, pen, has_head, title) => {
             let ends = points(ends);

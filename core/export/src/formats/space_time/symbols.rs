@@ -116,6 +116,7 @@ impl Symbol {
                 hollow(Outline::Polygon(glass), INK)
             }
             MarkerKind::Action => {
+                // A lightning bolt is symmetric about its centre, so half of its corners suffice.
                 let half = [(1.5, -7.0), (-4.5, 1.5), (-0.5, 1.5)];
                 let bolt = half.into_iter().chain(half.map(|(x, y): Point| (-x, -y)));
                 solid(Outline::Polygon(bolt.collect()), RED)

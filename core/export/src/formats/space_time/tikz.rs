@@ -111,8 +111,8 @@ impl TikzWriter {
         let outline = match outline {
             Outline::Circle(radius) => format!("({x:.1},{y:.1}) circle ({radius})"),
             Outline::Polygon(corners) => path(&corners, (x, y)) + " -- cycle",
-            Outline::Strokes(all) => {
-                Vec::from_iter(all.iter().map(|stroke| path(stroke, (x, y)))).join(" ")
+            Outline::Strokes(strokes) => {
+                Vec::from_iter(strokes.iter().map(|stroke| path(stroke, (x, y)))).join(" ")
             }
         };
         let _ = writeln!(self.body, "  \\path[{}] {outline};", options.join(","));

@@ -48,15 +48,18 @@ impl LabelArea {
 
     /// Returns whether a line segment passes through this area.
     fn is_cut_by(&self, [(x1, y1), (x2, y2)]: &[Point; 2]) -> bool {
-        let outside = x1.max(*x2) < self.left
+        let is_outside_bounds = x1.max(*x2) < self.left
             || x1.min(*x2) > self.right
             || y1.max(*y2) < self.top
             || y1.min(*y2) > self.bottom;
         let (x, y) = self.centre();
         let dx = x2 - x1;
         let dy = y2 - y1;
+        // The line crosses the rectangle if its distance from the centre is at most the rectangle's
+        // extent along the line's normal. Both sides of the comparison are scaled by the segment's
+        // length.
         let reach = (self.right - x) * dy.abs() + (self.bottom - y) * dx.abs();
-        !outside && ((x - x1) * dy - (y - y1) * dx).abs() <= reach
+        !is_outside_bounds && ((x - x1) * dy - (y - y1) * dx).abs() <= reach
     }
 }
 
@@ -92,15 +95,15 @@ impl Labels {
 
     /// Places the label of an event above or below its dot: centred if possible, else to one side.
     pub(super) fn event(&mut self, (x, y): Point, width: f64) -> (LabelArea, Anchor) {
-        let aside = width / 2.0 + DOT;
-        let away = CLEAR + HEIGHT / 2.0;
+        let sideways = width / 2.0 + DOT;
+        let vertical = CLEAR + HEIGHT / 2.0;
         let spots = [
-            (0.0, -away, Anchor::Middle),
-            (0.0, away, Anchor::Middle),
-            (-aside, -away, Anchor::End),
-            (aside, -away, Anchor::Start),
-            (-aside, away, Anchor::End),
-            (aside, away, Anchor::Start),
+            (0.0, -vertical, Anchor::Middle),
+            (0.0, vertical, Anchor::Middle),
+            (-sideways, -vertical, Anchor::End),
+            (sideways, -vertical, Anchor::Start),
+            (-sideways, vertical, Anchor::End),
+            (sideways, vertical, Anchor::Start),
         ];
         let areas = spots.map(|(dx, dy, _)| LabelArea::around((x + dx, y + dy), width, HEIGHT));
         let best = self.take(&areas);
@@ -113,13 +116,16 @@ impl Labels {
         let (dx, dy) = (x2 - x1, y2 - y1);
         let length = libm::hypot(dx, dy).max(1.0);
         let normal = (dy / length, -dx / length);
-        let away = (normal.0.abs() * width + normal.1.abs() * LINE) / 2.0 + 1.5;
+        // The label's centre must be this far from the arrow for its rectangle to clear the arrow.
+        let offset = (normal.0.abs() * width + normal.1.abs() * LINE) / 2.0 + 1.5;
         let beside = |share: f64| {
-            [away, -away].map(|away| {
-                let x = x1 + dx * share + normal.0 * away;
-                LabelArea::around((x, y1 + dy * share + normal.1 * away), width, LINE)
+            [offset, -offset].map(|offset| {
+                let x = x1 + dx * share + normal.0 * offset;
+                LabelArea::around((x, y1 + dy * share + normal.1 * offset), width, LINE)
             })
         };
+        // The numbers are fractions of the arrow's length, best first. Each gives a position on
+        // either side.
         let mut areas = [0.5, 0.4, 0.3, 0.6, 0.7, 0.2, 0.8, 0.12, 0.88].map(beside);
         let areas = areas.as_flattened_mut();
         // Prefer positions away from other arrows, so that it is clear which arrow is labelled.
@@ -133,6 +139,7 @@ impl Labels {
 
     /// Takes the first of the areas with the fewest overlaps, and returns its index.
     fn take(&mut self, areas: &[LabelArea]) -> usize {
+        // The pair holds the lowest cost so far and the index of its area.
         let mut best = (usize::MAX, 0);
         for (index, area) in areas.iter().enumerate() {
             let lines = self.lines.iter().filter(|line| area.is_cut_by(line));

@@ -32,6 +32,7 @@ pub(super) fn draw(plot: &Plot<'_>, shapes: &mut Vec<Shape>) {
         let font = Font::PLAIN.sized(NORMAL).anchored(Anchor::End);
         shapes.push(Shape::Text((plot.left - 6.0, y + 3.5), name, font));
     }
+    // Each note gets a dashed vertical line with its number.
     let instants = diagram
         .notes
         .iter()
@@ -44,6 +45,7 @@ pub(super) fn draw(plot: &Plot<'_>, shapes: &mut Vec<Shape>) {
     for (x, number) in notes::markers(&places, APART) {
         shapes.push(frame::note_number((x, plot.rows[1] - 2.0), number));
     }
+    // A mark that concerns all nodes is a vertical line too.
     for mark in diagram.marks.iter().filter(|mark| mark.node.is_none()) {
         let x = plot.x(Some(mark.event), mark.at);
         let pen = Pen::new(RED, 1.0);
@@ -77,13 +79,13 @@ fn axis(plot: &Plot<'_>, shapes: &mut Vec<Shape>) {
         };
         shapes.push(upright(plot, x, plot.top, pen, "idle"));
     }
-    let mut free = 0.0;
+    let mut next_free_x = 0.0;
     for (at, x) in plot.axis.ticks(plot.subject.diagram) {
         let x = plot.left + x;
         let time = at.to_string();
         let half = text::width(&time, SMALL) / 2.0;
-        if x - half >= free && x + half <= plot.right() + MARGIN {
-            free = x + half + 10.0;
+        if x - half >= next_free_x && x + half <= plot.right() + MARGIN {
+            next_free_x = x + half + 10.0;
             let tick = vec![(x, plot.bottom), (x, plot.bottom + 4.0)];
             shapes.push(Shape::Line(tick, Pen::new(0x9a_9a9a, 1.0), "tick"));
             let font = Font::PLAIN.coloured(MUTED).anchored(Anchor::Middle);
@@ -94,19 +96,21 @@ fn axis(plot: &Plot<'_>, shapes: &mut Vec<Shape>) {
 
 /// Marks where a phase begins, as on the page: at the first message of a kind, view and slot.
 fn phases(plot: &Plot<'_>, shapes: &mut Vec<Shape>) {
-    let all = plot.subject.diagram.messages.iter();
-    let mut all =
-        Vec::from_iter(all.filter(|message| message.start.is_some() && !message.kind.is_empty()));
-    all.sort_by_key(|message| message.start);
-    let mut begun = BTreeSet::new();
-    let mut free = 0.0;
-    for message in all.into_iter().filter(|message| !message.is_routine) {
+    let messages = plot.subject.diagram.messages.iter();
+    let mut messages = Vec::from_iter(
+        messages.filter(|message| message.start.is_some() && !message.kind.is_empty()),
+    );
+    messages.sort_by_key(|message| message.start);
+    let mut begun_phases = BTreeSet::new();
+    let mut next_free_x = 0.0;
+    for message in messages.into_iter().filter(|message| !message.is_routine) {
         let transit = &message.arrow.transit;
         let x = plot.x(message.start, transit.sent);
         let end = x + 2.0 + text::width(message.kind, SMALL);
-        let is_new = begun.insert((transit.kind, transit.label.view, transit.label.sequence));
-        if is_new && x >= free && end <= plot.right() + MARGIN {
-            free = (end + 3.0).max(x + APART);
+        let is_new =
+            begun_phases.insert((transit.kind, transit.label.view, transit.label.sequence));
+        if is_new && x >= next_free_x && end <= plot.right() + MARGIN {
+            next_free_x = (end + 3.0).max(x + APART);
             let top = plot.rows[1];
             let font = Font::PLAIN.coloured(MUTED);
             shapes.push(upright(plot, x, top, Pen::new(0xe0_e0e0, 1.0), "phase"));

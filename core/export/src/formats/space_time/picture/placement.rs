@@ -44,6 +44,7 @@ pub(super) fn draw(
         let description = mark.description.clone();
         shapes.push(Shape::Symbol(at, Symbol::of(mark.kind), description));
     }
+    // Occupy the places that the axis has reserved, so that no other label takes them.
     let kept = |index: usize| {
         let (left, is_below) = plot.axis.kept.get(&index)?;
         let label = &labels[index];
@@ -52,11 +53,11 @@ pub(super) fn draw(
     (0..labels.len())
         .filter_map(kept)
         .for_each(|area| space.take(area));
-    let mut glyphs = vec![None; diagram.messages.len()];
+    let mut glyph_positions = vec![None; diagram.messages.len()];
     let mut unlabelled = 0;
     let mut texts = Vec::new();
     for (index, label) in labels.iter().enumerate() {
-        let area = on_arrow(plot, label, &mut space, &mut glyphs)
+        let area = on_arrow(plot, label, &mut space, &mut glyph_positions)
             .or_else(|| kept(index))
             .or_else(|| at_event(plot, label, &space));
         match area {
@@ -71,7 +72,9 @@ pub(super) fn draw(
             None => unlabelled += 1,
         }
     }
-    for (message, place) in diagram.messages.iter().zip(glyphs) {
+    // Each message's symbol goes beside its label, or else to the first free place on its arrow.
+    // The labels are drawn last, on top.
+    for (message, place) in diagram.messages.iter().zip(glyph_positions) {
         let Some(glyph) = plot.subject.glyph(message) else {
             continue;
         };
@@ -104,6 +107,7 @@ fn on_arrow(
             let message = &plot.subject.diagram.messages[copy];
             let (x, y) = along(ends(plot, message), share);
             let glyph = plot.subject.glyph(message).map(|_| around((x, y), GLYPH));
+            // The label must not straddle a node's line.
             let is_between_lines = lane(y - height / 2.0 - 1.0) == lane(y + height / 2.0 + 1.0);
             if !is_between_lines || glyph.is_some_and(|glyph| !space.is_free(glyph)) {
                 continue;
@@ -132,6 +136,7 @@ fn at_event(plot: &Plot<'_>, label: &Label, space: &Space) -> Option<Area> {
     let x = plot.x(Some(event), at);
     let y = plot.y(label.node);
     let width = label.size.0;
+    // A label that concerns all nodes can only go above its row.
     let sides = match label.node {
         Some(_) => [label.prefers_below, !label.prefers_below],
         None => [false; 2],
