@@ -162,13 +162,14 @@ pub fn scenario(text: &str) -> Result<Scenario, SourceError> {
 /// An error in the syntax or in the name of the system hides the others.
 #[must_use]
 pub fn errors(text: &str) -> Vec<SourceError> {
-    let Err(first) = scenario(text) else {
+    let Err(first_error) = scenario(text) else {
         return Vec::new();
     };
-    let is_field = first.position.is_some() && !first.problem.path.starts_with("scenario");
-    match is_field.then(|| detect::parse(&with_line_feeds(text))) {
+    let is_field_error =
+        first_error.position.is_some() && !first_error.problem.path.starts_with("scenario");
+    match is_field_error.then(|| detect::parse(&with_line_feeds(text))) {
         Some(Ok(root)) => recovery::errors(root),
-        _ => vec![first],
+        _ => vec![first_error],
     }
 }
 
@@ -231,10 +232,10 @@ pub(super) fn document(text: &str) -> Result<(Scenario, Option<Value>), SourceEr
         .into());
     }
     let mut root = detect::parse(text)?;
-    let Some(own) = root.get_mut("scenario") else {
+    let Some(embedded) = root.get_mut("scenario") else {
         return Ok((validated(&mut root)?, None));
     };
-    let scenario = validated(own).map_err(|mut error| {
+    let scenario = validated(embedded).map_err(|mut error| {
         let path = format!("scenario.{}", error.problem.path);
         error.problem.path = path.trim_end_matches('.').into();
         error
@@ -248,6 +249,7 @@ pub(super) fn document(text: &str) -> Result<(Scenario, Option<Value>), SourceEr
 ///
 /// A report names no version, but it lists every parameter that its version had.
 pub(super) fn as_recorded(scenario: Scenario, recording: &Value) -> Scenario {
+    // A recording that names no version is treated as coming from the first.
     let oldest = recording.get("trace_hash").map(|_| "0.1.0");
     let version = recording["engine"].as_str().or(oldest);
     scenario.with_defaults_of(version.unwrap_or(link::ENGINE), &recording["scenario"])

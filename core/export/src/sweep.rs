@@ -28,19 +28,19 @@ pub fn usual_metric(sweep: &Sweep) -> &'static Metric {
     let system = sweep.scenario().spec.name;
     let mut failover = registry::system(system).names_meaning(Meaning::FailoverTimeout);
     let is_fault = path.starts_with("script") || failover.any(|name| path.contains(name));
-    let first: &[&str] = match path {
+    let preferred: &[&str] = match path {
         "nodes" => &["messages_per_answer", "messages"],
         "f" | "behaviour" => return &VIOLATIONS,
         _ if is_fault && sweep.scenario().spec.decision.is_some() => &["availability"],
         _ => &[],
     };
-    let main = registry::system(system)
+    let main_metric = registry::system(system)
         .names_meaning(Meaning::MainMetric)
         .next();
     let named = |name: &&str| sweep.metrics().iter().find(|metric| metric.name == *name);
-    let found = first
+    let found = preferred
         .iter()
-        .chain(&main)
+        .chain(&main_metric)
         .chain(&["latency_mean_ms"])
         .find_map(named);
     found

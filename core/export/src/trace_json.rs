@@ -14,15 +14,16 @@ pub fn event(event: &Event, spec: &Spec) -> Value {
     let cause = (event.cause != NO_CAUSE).then_some(event.cause);
     let mut line = json!({ "event": event.id, "at_ms": event.at.ms(), "node": event.node,
         "cause": cause });
-    if let (Value::Object(line), Value::Object(more)) = (&mut line, what(&event.kind, spec)) {
-        line.extend(more);
+    if let (Value::Object(line), Value::Object(kind_fields)) = (&mut line, what(&event.kind, spec))
+    {
+        line.extend(kind_fields);
     }
     line
 }
 
-/// Returns the fields that depend on the kind of event, including `what` itself.
-fn what(what: &EventKind, spec: &Spec) -> Value {
-    match what {
+/// Returns the fields that depend on the kind of event, including `event_kind` itself.
+fn what(event_kind: &EventKind, spec: &Spec) -> Value {
+    match event_kind {
         EventKind::Sent {
             message,
             kind,
@@ -131,11 +132,11 @@ fn claim(claim: &Claim, spec: &Spec) -> Value {
     }
 }
 
-/// Adds the event's name and the fields of its label to the object `more`.
-fn about(name: &str, label: Label, mut more: Value) -> Value {
-    more["what"] = name.into();
-    more["view"] = label.view.into();
-    more["sequence"] = label.sequence.into();
-    more["digest"] = format!("{:016x}", label.digest).into();
-    more
+/// Adds the event's name and the fields of its label to the object `fields`.
+fn about(name: &str, label: Label, mut fields: Value) -> Value {
+    fields["what"] = name.into();
+    fields["view"] = label.view.into();
+    fields["sequence"] = label.sequence.into();
+    fields["digest"] = format!("{:016x}", label.digest).into();
+    fields
 }

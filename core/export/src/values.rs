@@ -75,21 +75,26 @@ pub(crate) fn flag(text: &str) -> Option<bool> {
 
 /// Reads a list whose items are separated by commas. `9,10|9|` is three lists, the last one empty.
 pub(crate) fn list(
-    takes: ParameterType,
+    value_type: ParameterType,
     field: &str,
     is_weights: bool,
     text: &str,
 ) -> Result<Value, String> {
-    let is_numeric = matches!(takes, ParameterType::Numbers { .. });
-    let is_nested = matches!(takes, ParameterType::Groups | ParameterType::Paths)
-        || takes == ParameterType::SEQUENCES && text.contains('|');
+    let is_numeric = matches!(value_type, ParameterType::Numbers { .. });
+    let is_nested = matches!(value_type, ParameterType::Groups | ParameterType::Paths)
+        || value_type == ParameterType::SEQUENCES && text.contains('|');
     let mut lists = Vec::new();
+    // Only a nested list is split at `|`.
     for list in text.splitn(if is_nested { usize::MAX } else { 1 }, '|') {
-        let inner = list
+        let in_brackets = list
             .trim()
             .strip_prefix('[')
             .and_then(|rest| rest.strip_suffix(']'));
-        let mut texts: Vec<&str> = inner.unwrap_or(list).split(',').map(str::trim).collect();
+        let mut texts: Vec<&str> = in_brackets
+            .unwrap_or(list)
+            .split(',')
+            .map(str::trim)
+            .collect();
         texts.retain(|item| !(is_nested && is_numeric && item.is_empty()));
         let mut items = Vec::new();
         for item in &texts {
@@ -113,15 +118,17 @@ pub(crate) fn list(
 pub(crate) fn latency(text: &str) -> Result<Value, String> {
     let constant = number(text, "ms");
     let mut ranges = ["...", "..", "-", "–", " to "].iter();
-    let range = ranges.find_map(|between| text.split_once(between));
+    let range = ranges.find_map(|separator| text.split_once(separator));
+    // A text that reads as one number, such as `1e-3`, is not a range.
     let Some((min, max)) = range.filter(|_| constant.is_err()) else {
         return Ok(object!({ "model": "constant", "ms": constant? }));
     };
     let min = min.trim();
     let max = max.trim();
-    let unit = if min.ends_with(|sign: char| sign.is_ascii_digit()) {
+    // A lower bound without a unit takes that of the upper bound.
+    let unit = if min.ends_with(|character: char| character.is_ascii_digit()) {
         &max[max
-            .trim_end_matches(|sign: char| sign.is_ascii_alphabetic())
+            .trim_end_matches(|character: char| character.is_ascii_alphabetic())
             .len()..]
     } else {
         ""
@@ -136,5 +143,5 @@ pub(crate) fn latency(text: &str) -> Result<Value, String> {
 pub(crate) fn node_count(spec: &Spec, length: &dyn Fn(&str) -> Option<usize>) -> Option<usize> {
     registry::system(spec.name)
         .per_node_settings()
-        .find_map(|(name, least)| length(name).filter(|count| *count >= least))
+        .find_map(|(name, min_length)| length(name).filter(|count| *count >= min_length))
 }

@@ -87,16 +87,16 @@ impl Writing {
     /// # Errors
     /// Fails if the format cannot hold the time range.
     pub fn go_on(&mut self, steps: u64) -> Result<Piece, Problem> {
-        let over = self.world.run_until(self.stretch.to, steps.min(MAX_STEPS));
+        let is_range_over = self.world.run_until(self.stretch.to, steps.min(MAX_STEPS));
         let Way::Lines(head, _) = self.format.write else {
-            return Ok(if over && self.ends(steps) {
+            return Ok(if is_range_over && self.ends(steps) {
                 Piece::Last(self.whole()?, String::new())
             } else {
                 Piece::More(String::new())
             });
         };
         let lines = self.lines.more(self.world.as_ref(), self.stretch);
-        Ok(if over {
+        Ok(if is_range_over {
             Piece::Last(lines, head(self.world.as_ref()))
         } else {
             Piece::More(lines)

@@ -38,6 +38,7 @@ pub fn write(scenario: &Scenario) -> String {
         .filter(|(name, _)| *name != "version")
         .map(|(name, value)| field(name, value))
         .collect();
+    // Suggest an example action as a comment, if it is valid for this system.
     if scenario.script.is_empty() && source::scenario(&format!("{text}{EXAMPLE}")).is_ok() {
         text += &commented(EXAMPLE);
     }
@@ -60,6 +61,7 @@ pub fn update(previous: &str, scenario: &Scenario) -> String {
                 text = replace(&text, name, after.get(name));
             }
         }
+        // The edited text is used only if it reads back as exactly this scenario.
         if source::scenario(&text).is_ok_and(|read| read == *scenario) {
             return text;
         }
@@ -85,12 +87,13 @@ fn commented(text: &str) -> String {
 /// Sets or removes a top-level field. The comments among its old lines move above it.
 fn replace(text: &str, name: &str, value: Option<&Value>) -> String {
     let lines: Vec<&str> = text.lines().collect();
+    // A missing field is inserted after the nearest field that precedes it in the usual order.
     let (start, end) = lines_of(&lines, name).unwrap_or_else(|| {
         let earlier = TOP_LEVEL_FIELDS.iter().take_while(|other| **other != name);
-        let after = earlier.filter_map(|other| lines_of(&lines, other)).last();
-        let first = lines.iter().position(|line| key_of(line).is_some());
-        let place = after.map_or(first.unwrap_or(0), |(_, end)| end);
-        (place, place)
+        let previous_field = earlier.filter_map(|other| lines_of(&lines, other)).last();
+        let first_field_line = lines.iter().position(|line| key_of(line).is_some());
+        let insert_at = previous_field.map_or(first_field_line.unwrap_or(0), |(_, end)| end);
+        (insert_at, insert_at)
     });
     let comments = lines[start..end].iter().filter_map(|line| comment(line));
     let above = lines[..start].iter().copied().chain(comments);
@@ -111,6 +114,8 @@ fn lines_of(lines: &[&str], name: &str) -> Option<(usize, usize)> {
     let begins = |line: &&str| key_of(line).is_some_and(|key| key.eq_ignore_ascii_case(name));
     let start = lines.iter().position(begins)?;
     let mut end = start + 1;
+    // The field extends over indented lines, list items and closing brackets. Blank lines and
+    // comments belong to it only if more of it follows.
     for (index, line) in lines.iter().enumerate().skip(end) {
         if line.trim().is_empty() || line.starts_with('#') {
             continue;
@@ -126,15 +131,15 @@ fn lines_of(lines: &[&str], name: &str) -> Option<(usize, usize)> {
 /// Returns the comment that ends a line. A comment starts at a `#` that follows a space and is not
 /// in double quotes.
 fn comment(line: &str) -> Option<&str> {
-    let mut quoted = false;
-    let mut before = ' ';
-    for (at, sign) in line.char_indices() {
-        match sign {
-            '"' if before != '\\' => quoted = !quoted,
-            '#' if !quoted && before.is_whitespace() => return Some(&line[at..]),
+    let mut in_quotes = false;
+    let mut previous = ' ';
+    for (at, character) in line.char_indices() {
+        match character {
+            '"' if previous != '\\' => in_quotes = !in_quotes,
+            '#' if !in_quotes && previous.is_whitespace() => return Some(&line[at..]),
             _ => {}
         }
-        before = sign;
+        previous = character;
     }
     None
 }
@@ -187,15 +192,16 @@ fn field(name: &str, value: &Value) -> String {
 /// Writes a program, with each file as a literal block if that keeps its text exactly.
 fn code(name: &str, value: &Value, indent: &str) -> String {
     let key = scalar(name);
-    let inner = format!("{indent}  ");
+    let inner_indent = format!("{indent}  ");
     if let Value::Object(fields) = value {
         let fields = ordered(fields, &["main"]).into_iter();
         let fields: String = fields
-            .map(|(name, value)| code(name, value, &inner))
+            .map(|(name, value)| code(name, value, &inner_indent))
             .collect();
         return format!("{indent}{key}:\n{fields}");
     }
     let text = value.as_str().unwrap_or_default();
+    // The style `|` keeps the final line feed, and `|-` drops it.
     let (body, style) = text
         .strip_suffix('\n')
         .map_or((text, "|-"), |body| (body, "|"));
@@ -206,7 +212,7 @@ fn code(name: &str, value: &Value, indent: &str) -> String {
     }
     let lines = body
         .lines()
-        .flat_map(|line| [if line.is_empty() { "" } else { &inner }, line, "\n"]);
+        .flat_map(|line| [if line.is_empty() { "" } else { &inner_indent }, line, "\n"]);
     format!("{indent}{key}: {style}\n{}", lines.collect::<String>())
 }
 
@@ -240,11 +246,11 @@ fn scalar(text: &str) -> String {
         return text.into();
     }
     let mut quoted = String::new();
-    for sign in Value::from(text).to_string().chars() {
-        if is_printable(sign) {
-            quoted.push(sign);
+    for character in Value::from(text).to_string().chars() {
+        if is_printable(character) {
+            quoted.push(character);
         } else {
-            let _ = write!(quoted, "\\u{:04x}", u32::from(sign));
+            let _ = write!(quoted, "\\u{:04x}", u32::from(character));
         }
     }
     quoted
@@ -253,24 +259,26 @@ fn scalar(text: &str) -> String {
 /// Whether a text needs no YAML quotes; `also` lists further characters that are safe in its
 /// context.
 fn is_plain(text: &str, also: &str) -> bool {
-    let safe = |sign: char| sign.is_alphanumeric() || "_-./".contains(sign);
+    let safe = |character: char| character.is_alphanumeric() || "_-./".contains(character);
     text.starts_with(char::is_alphabetic)
         && !text.ends_with(' ')
-        && text.chars().all(|sign| safe(sign) || also.contains(sign))
+        && text
+            .chars()
+            .all(|character| safe(character) || also.contains(character))
         && !RESERVED.iter().any(|word| word.eq_ignore_ascii_case(text))
 }
 
 /// Whether a text has several lines, and a literal block keeps all of them exactly.
 fn fits_block(text: &str) -> bool {
     // A line that begins with a backtick or a tilde could be taken for a Markdown fence.
-    let kept = |line: &str| {
+    let is_kept_exactly = |line: &str| {
         line == line.trim() && !line.starts_with(['`', '~']) && line.chars().all(is_printable)
     };
-    text.contains('\n') && text == text.trim() && text.split('\n').all(kept)
+    text.contains('\n') && text == text.trim() && text.split('\n').all(is_kept_exactly)
 }
 
 /// Whether a character may stand in YAML as it is, and is neither a line break nor an unusual space.
-fn is_printable(sign: char) -> bool {
-    let unusual = sign.is_control() || sign.is_whitespace();
-    sign == ' ' || !unusual && !matches!(sign, '\u{feff}' | '\u{fffe}' | '\u{ffff}')
+fn is_printable(character: char) -> bool {
+    let is_unusual = character.is_control() || character.is_whitespace();
+    character == ' ' || !is_unusual && !matches!(character, '\u{feff}' | '\u{fffe}' | '\u{ffff}')
 }

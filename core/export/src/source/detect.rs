@@ -31,15 +31,16 @@ pub(super) fn parse(text: &str) -> Result<Node, SourceError> {
     let is_fenced = text.lines().any(|line| fence(line).is_some());
     if !is_object && (is_fenced || syntax(text) != Some(Syntax::Yaml)) {
         let blocks = code_blocks(text).into_iter().take(MAX_BLOCKS);
-        let mut found = blocks.filter(|(_, block)| !matches!(whole(block), Ok(None)));
-        match (found.next(), found.next()) {
-            (Some((first, _)), Some((line, _))) => {
+        let mut scenario_blocks = blocks.filter(|(_, block)| !matches!(whole(block), Ok(None)));
+        match (scenario_blocks.next(), scenario_blocks.next()) {
+            (Some((first_line, _)), Some((line, _))) => {
                 return Err(Position { line, column: 1 }.refuse(t!(
                     "a second code block with a scenario begins here, after that on line {first}: keep one",
-                    first
+                    first = first_line
                 )));
             }
             (Some((line, block)), None) => {
+                // Leading line feeds keep the line numbers of errors equal to those in the file.
                 let in_place = "\n".repeat(line) + block;
                 return whole(&in_place)?.ok_or_else(|| refusal(text).into());
             }
@@ -63,10 +64,10 @@ fn may_be_document(text: &str) -> bool {
     let text = text.trim_start();
     let is_object = |line: &str| line.starts_with('{') && line.trim_end().ends_with('}');
     let mut lines = text.lines().filter(|line| !line.trim().is_empty());
-    let in_lines = lines.next().is_some_and(is_object) && lines.next().is_some_and(is_object);
+    let is_json_lines = lines.next().is_some_and(is_object) && lines.next().is_some_and(is_object);
     let list = text.strip_prefix('[');
     let list = list.is_some_and(|rest| !rest.starts_with(char::is_alphabetic));
-    (text.starts_with('{') || list) && !in_lines
+    (text.starts_with('{') || list) && !is_json_lines
 }
 
 /// Parses a whole text; `None` if it is some other kind of file.
@@ -96,15 +97,19 @@ pub(super) fn syntax(text: &str) -> Option<Syntax> {
         .lines()
         .map(|line| line.strip_prefix("--- ").unwrap_or(line));
     let mut lines = lines.filter(|line| !skipped(line.trim())).peekable();
-    let first = *lines.peek()?;
-    if first.trim_start().starts_with('{') {
+    let first_line = *lines.peek()?;
+    if first_line.trim_start().starts_with('{') {
         // An object in flow style, after YAML's comments or document marker.
         let is_yaml = text.trim_start().starts_with(['#', '-', '%']);
         return is_yaml.then_some(Syntax::Yaml);
     }
-    let indent = |line: &str| line.chars().take_while(|sign| sign.is_whitespace()).count();
-    let top = lines.filter(|line| indent(line) <= indent(first));
-    let fields = top.map(|line| line.split_once(':').unwrap_or_default());
+    let indent = |line: &str| {
+        line.chars()
+            .take_while(|character| character.is_whitespace())
+            .count()
+    };
+    let top_level_lines = lines.filter(|line| indent(line) <= indent(first_line));
+    let fields = top_level_lines.map(|line| line.split_once(':').unwrap_or_default());
     let fields = fields.map(|(key, value)| (key.trim().trim_matches(['"', '\'']), value));
     (resembles(fields) && !text.contains('\0')).then_some(Syntax::Yaml)
 }
@@ -162,19 +167,22 @@ fn fence(line: &str) -> Option<&str> {
 fn code_blocks(text: &str) -> Vec<(usize, &str)> {
     let mut blocks = Vec::new();
     let mut offset = 0;
-    let mut open: Option<(usize, usize, &str)> = None;
+    // An open block is recorded as the line of its fence, the offset of its content, and the fence
+    // itself.
+    let mut open_block: Option<(usize, usize, &str)> = None;
     for (number, line) in (1..).zip(text.split_inclusive('\n')) {
         let end = offset + line.len();
-        match (open, fence(line.trim_start())) {
-            (None, Some(mark)) => open = Some((number, end, mark)),
-            (Some((first, start, opening)), Some(mark)) if mark.starts_with(opening) => {
-                blocks.push((first, &text[start..offset]));
-                open = None;
+        match (open_block, fence(line.trim_start())) {
+            (None, Some(mark)) => open_block = Some((number, end, mark)),
+            (Some((fence_line, start, opening)), Some(mark)) if mark.starts_with(opening) => {
+                blocks.push((fence_line, &text[start..offset]));
+                open_block = None;
             }
             _ => {}
         }
         offset = end;
     }
-    blocks.extend(open.map(|(first, start, _)| (first, &text[start..])));
+    // A block that is never closed extends to the end of the text.
+    blocks.extend(open_block.map(|(fence_line, start, _)| (fence_line, &text[start..])));
     blocks
 }

@@ -39,6 +39,7 @@ pub fn with_encoding<T>(encoding: Rc<dyn NamedEncoding>, read: impl FnOnce() -> 
 /// # Errors
 /// Rejects a binary file, and any other bytes, naming the line.
 pub fn decode(bytes: &[u8]) -> Result<String, Problem> {
+    // The byte order marks are those of UTF-32, UTF-8, and little-endian and big-endian UTF-16.
     let decoded = match bytes {
         [0xff, 0xfe, 0, 0, ..] | [0, 0, 0xfe, 0xff, ..] => {
             let message = t!("is encoded in UTF-32: save it as UTF-8");
@@ -98,8 +99,10 @@ fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<String, (&'static str
 /// Decodes bytes that are not UTF-8 with the user's encoding, or explains how to name one. `intact`
 /// is their valid beginning.
 fn in_named_encoding(bytes: &[u8], intact: &str) -> Result<String, Problem> {
-    let named = NAMED.with_borrow(Clone::clone);
-    let text = named.as_ref().and_then(|named| named.decode(bytes));
+    let encoding = NAMED.with_borrow(Clone::clone);
+    let text = encoding
+        .as_ref()
+        .and_then(|encoding| encoding.decode(bytes));
     if let Some(text) = text.filter(|text| !has_control_characters(text)) {
         return Ok(text);
     }
@@ -110,10 +113,10 @@ fn in_named_encoding(bytes: &[u8], intact: &str) -> Result<String, Problem> {
         "line {number} is not UTF-8: save the file as UTF-8 (in Excel, as \"CSV UTF-8\")",
         number = end_of(intact).line.to_string()
     );
-    if let Some(named) = named {
+    if let Some(encoding) = encoding {
         let rest = &bytes[intact.rfind(['\r', '\n']).map_or(0, |end| end + 1)..];
         let line = rest.split(|byte| b"\r\n".contains(byte)).next();
-        message = named.ask(message, line.unwrap_or_default());
+        message = encoding.ask(message, line.unwrap_or_default());
     }
     Err(Problem::new("", message))
 }

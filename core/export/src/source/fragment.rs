@@ -22,6 +22,7 @@ impl Fragment {
         if lines.all(|line| line.is_empty() || line.starts_with('#')) {
             return Ok(Self(Node::of(&Value::Object(serde_json::Map::new()), at)));
         }
+        // Leading line feeds make the parser count lines as the enclosing file does.
         let in_place = "\n".repeat(line - 1) + text;
         let root = if jsonc::after_comments(text).starts_with('{') {
             jsonc::parse(&in_place).or_else(|_| yaml::parse(&in_place))?
@@ -114,7 +115,7 @@ impl Fragment {
         at: Position,
         overlays: &[Rc<Self>],
     ) -> Result<Scenario, SourceError> {
-        let all = Vec::from_iter(
+        let overlay_entries = Vec::from_iter(
             overlays
                 .iter()
                 .flat_map(|overlay| overlay.0.entries())
@@ -122,7 +123,7 @@ impl Fragment {
         );
         let read = |is_retry| {
             let mut document = document.clone();
-            overlay::resize(&mut document, &all, is_retry);
+            overlay::resize(&mut document, &overlay_entries, is_retry);
             let mut root = Node::of(&document, at);
             for fields in overlays {
                 overlay::lay(&mut root, fields.0.entries())?;

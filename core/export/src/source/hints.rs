@@ -98,6 +98,7 @@ pub(super) fn missing(
     }
     let fields = root.locate("script").1?.value.item(action)?.0.entries();
     let mut stray = Vec::from_iter(fields.iter().filter(|field| field.expected.is_some()));
+    // If a time is missing, only the stray keys that look like times are candidates.
     if stray.len() > 1 && name.ends_with("_ms") {
         stray.retain(|field| field.key.ends_with("_ms"));
     }
@@ -138,13 +139,13 @@ fn meant(spec: &Spec, path: &str, key: &str, expected: &[&'static str]) -> Vec<S
 /// Returns the message for an unknown top-level key, which may be a misspelt setting or link
 /// parameter.
 fn misspelt_word(spec: &Spec, key: &str) -> Option<String> {
-    let own = spec
+    let parameter_names = spec
         .parameters
         .iter()
         .chain(spec.workload)
         .map(|parameter| parameter.name)
         .filter(|name| !TOP_LEVEL_FIELDS.contains(name));
-    let mut words = Vec::from_iter(TOP_LEVEL_FIELDS.iter().copied().chain(own));
+    let mut words = Vec::from_iter(TOP_LEVEL_FIELDS.iter().copied().chain(parameter_names));
     words.extend(["attack", "behaviour", "loss", "preset", "traitors"]);
     (!key.contains('.')).then(|| unknown(text!("field"), key, &words))
 }
@@ -189,10 +190,10 @@ fn misused(spec: &'static Spec, path: &str, entry: &Entry) -> Option<String> {
 /// Returns the message for an action whose name resembles no known action. The message lists only
 /// this system's actions.
 fn unknown_action(spec: &'static Spec, name: &str) -> Option<String> {
-    let own = Vec::from_iter(actions::accepted_by(spec).map(|action| action.name));
-    let is_foreign =
-        !own.contains(&name) && closest(name, &Vec::from_iter(actions::names())).is_none();
-    is_foreign.then(|| unknown(text!("action"), name, &own))
+    let accepted = Vec::from_iter(actions::accepted_by(spec).map(|action| action.name));
+    let resembles_none =
+        !accepted.contains(&name) && closest(name, &Vec::from_iter(actions::names())).is_none();
+    resembles_none.then(|| unknown(text!("action"), name, &accepted))
 }
 
 /// Returns the message for a number given to a choice setting that has the name of a role, where

@@ -59,26 +59,27 @@ pub(super) fn parse(text: &str) -> Result<Node, SourceError> {
 /// A quoted first key or a `//` comment means JSON, whose mistakes YAML would accept as texts.
 fn may_be_yaml(text: &str) -> bool {
     let fields = text.trim_start().strip_prefix('{').unwrap_or_default();
-    let commented = text.replace("://", "").contains("//") || text.contains("/*");
-    fields.trim_start().starts_with(char::is_alphabetic) && fields.contains(':') && !commented
+    let has_comment = text.replace("://", "").contains("//") || text.contains("/*");
+    fields.trim_start().starts_with(char::is_alphabetic) && fields.contains(':') && !has_comment
 }
 
 /// Restores straight quotes around keys and values if a word processor has made all quotes curly.
 fn straightened(text: &str) -> Cow<'_, str> {
-    let first = text.find(|sign| is_curly(sign) || sign == '\'');
-    let first_is_double = first.is_some_and(|at| text[at..].starts_with(CURLY_DOUBLE));
+    let first_quote = text.find(|character| is_curly(character) || character == '\'');
+    let first_is_double = first_quote.is_some_and(|at| text[at..].starts_with(CURLY_DOUBLE));
     if text.contains('"') || !first_is_double {
         return text.into();
     }
-    let mut inside = false;
-    let restore = |(at, sign): (usize, char)| {
-        if !CURLY_DOUBLE.contains(&sign) {
-            return sign;
+    let mut in_string = false;
+    let restore = |(at, character): (usize, char)| {
+        if !CURLY_DOUBLE.contains(&character) {
+            return character;
         }
-        let after = text[at + sign.len_utf8()..].trim_start();
-        let delimits = !inside || after.starts_with([':', ',', '}', ']', '/']);
-        inside ^= delimits;
-        if delimits { '"' } else { sign }
+        let after = text[at + character.len_utf8()..].trim_start();
+        // Inside a string, a curly quote closes it only if JSON punctuation follows.
+        let is_delimiter = !in_string || after.starts_with([':', ',', '}', ']', '/']);
+        in_string ^= is_delimiter;
+        if is_delimiter { '"' } else { character }
     };
     text.char_indices().map(restore).collect::<String>().into()
 }
@@ -87,25 +88,27 @@ fn straightened(text: &str) -> Cow<'_, str> {
 fn explained(text: &str, error: &ParseError) -> (usize, String) {
     let offset = error.range().start;
     let (before, rest) = text.split_at(offset);
-    if let Some((start, curly)) = unclosed_string(text, offset) {
-        let cause = if curly {
+    if let Some((start, has_curly_quote)) = unclosed_string(text, offset) {
+        let cause = if has_curly_quote {
             curly_quotes()
         } else {
             t!("the closing quote of this text is missing")
         };
         return (start, cause.into());
     }
-    let digit = |sign: char| sign.is_ascii_digit();
-    let digits = before.trim_end();
-    let comma = digits.trim_end_matches(digit).strip_suffix(',');
-    let in_number = digits.ends_with(digit) && comma.is_some_and(|start| start.ends_with(digit));
+    let is_digit = |character: char| character.is_ascii_digit();
+    // In a number such as `1,000`, the parser takes the digits after the comma for the next key.
+    let trimmed = before.trim_end();
+    let before_comma = trimmed.trim_end_matches(is_digit).strip_suffix(',');
+    let in_number =
+        trimmed.ends_with(is_digit) && before_comma.is_some_and(|start| start.ends_with(is_digit));
     let cause = match error.kind() {
         _ if rest.starts_with(is_curly) => curly_quotes(),
         ParseErrorKind::ExpectedColonAfterObjectKey if in_number => {
-            return (digits.len() - 1, numbers::split_by_comma().into());
+            return (trimmed.len() - 1, numbers::split_by_comma().into());
         }
         ParseErrorKind::ExpectedColonAfterObjectKey => t!("a colon must follow the field's name"),
-        _ if before.ends_with(digit) && rest.starts_with(char::is_alphanumeric) => {
+        _ if before.ends_with(is_digit) && rest.starts_with(char::is_alphanumeric) => {
             t!("write a plain number such as 2000, or put the value in quotes")
         }
         ParseErrorKind::ExpectedComma => t!("a comma is missing after this value"),
@@ -134,18 +137,18 @@ fn explained(text: &str, error: &ParseError) -> (usize, String) {
 /// The parser reads such a string up to the next quote, and fails only after it.
 fn unclosed_string(text: &str, end: usize) -> Option<(usize, bool)> {
     let mut scanner = Scanner::new(text, &ScannerOptions::default());
-    let mut last = None;
+    let mut last_string = None;
     while let Ok(Some(token)) = scanner.scan()
         && scanner.token_start() < end
     {
-        last =
+        last_string =
             matches!(token, Token::String(_)).then(|| scanner.token_start()..scanner.token_end());
     }
-    let range = last?;
+    let range = last_string?;
     let string = &text[range.clone()];
     let after = &text[range.end..];
-    let overran = string.contains(['\n', ',', ':']) && after.starts_with(char::is_alphanumeric);
-    overran.then(|| (range.start, string.contains(CURLY_DOUBLE)))
+    let has_overrun = string.contains(['\n', ',', ':']) && after.starts_with(char::is_alphanumeric);
+    has_overrun.then(|| (range.start, string.contains(CURLY_DOUBLE)))
 }
 
 /// Converts ascending byte offsets to positions in one pass over the text.

@@ -54,12 +54,14 @@ pub(super) struct Faults {
 /// Moves each link parameter to its field, and removes and returns the parameters that stand for
 /// actions.
 pub(super) fn place(root: &mut Node, spec: &'static Spec) -> Result<Faults, SourceError> {
+    // Take out every entry that is not a top-level field. An entry that fits nowhere else is put
+    // back.
     let is_other = |entry: &mut Entry| spelling::find(&entry.key, TOP_LEVEL_FIELDS).is_none();
-    let others = root
+    let other_entries = root
         .entries_mut()
         .map(|all| Vec::from_iter(all.extract_if(.., is_other)));
     let mut fields = Vec::new();
-    for mut entry in others.unwrap_or_default() {
+    for mut entry in other_entries.unwrap_or_default() {
         let word = spelling::bare(&entry.key).to_owned();
         let name = names::parameter(&word, spec);
         if let Some(name) = name.filter(|name| FAULTS.contains(name)) {
@@ -80,6 +82,7 @@ pub(super) fn place(root: &mut Node, spec: &'static Spec) -> Result<Faults, Sour
     }
     check_unique(&fields)?;
     drop_replaced_sizes(root, spec);
+    // Record which part of the script comes from a preset, and which from the author.
     let mut entries = root.entries().iter();
     let script = entries.find(|entry| same(&entry.key, "script"));
     let preset_actions = match script.map(|entry| &entry.value.content) {
@@ -140,7 +143,9 @@ impl Faults {
         mut scenario: Scenario,
         mut document: Value,
     ) -> Result<Scenario, SourceError> {
-        let own = self
+        // The author's script is taken out, so that the parameters cannot change it. Their actions
+        // are appended to it for each validation.
+        let authors_script = self
             .has_own_script
             .then(|| std::mem::replace(&mut document["script"], json!([])));
         let field = |name: &str| self.fields.iter().find(|field| field.key == name);
@@ -150,10 +155,10 @@ impl Faults {
                 _ => field.value.text().map_or("[…]", spelling::bare),
             })
         };
-        let mut of_preset = scenario.clone();
-        of_preset.script.truncate(self.preset_actions);
+        let mut preset_part = scenario.clone();
+        preset_part.script.truncate(self.preset_actions);
         let is_count = field("f").is_some_and(|entry| entry.value.text().is_some());
-        let is_recount = is_count && query::recounts(&of_preset, &given);
+        let is_recount = is_count && query::recounts(&preset_part, &given);
         for entry in FAULTS.into_iter().filter_map(field) {
             if is_recount && entry.key == "f" || query::is_void(&entry.key, &given, &document) {
                 continue;
@@ -164,18 +169,18 @@ impl Faults {
                     .with(Problem::new(&entry.key, &problem.message).lacking(problem.absent))
             };
             apply(&mut document, entry).map_err(refuse)?;
-            let mut whole = document.clone();
-            let scripts = own
+            let mut combined = document.clone();
+            let scripts = authors_script
                 .iter()
                 .chain([&document["script"]])
                 .filter_map(Value::as_array);
-            whole["script"] = scripts.flatten().cloned().collect();
-            scenario = Scenario::from_value(&whole).map_err(refuse)?;
+            combined["script"] = scripts.flatten().cloned().collect();
+            scenario = Scenario::from_value(&combined).map_err(refuse)?;
         }
         let changed = if is_recount {
             // The author's own actions are set aside and restored, so that the traitors they add
             // are kept.
-            let added = scenario.script.split_off(of_preset.script.len());
+            let added = scenario.script.split_off(preset_part.script.len());
             query::recounted(&scenario, &given).map(|mut changed| {
                 changed.script.extend(added);
                 changed
@@ -199,6 +204,7 @@ fn apply(document: &mut Value, Entry { key, value, .. }: &Entry) -> Result<(), P
         );
         return query::apply(document, key, spelling::bare(&text));
     };
+    // Add as many traitors as the list has, and then put the listed nodes into those last actions.
     query::apply(document, key, &nodes.len().to_string())?;
     let script = document
         .get_mut("script")

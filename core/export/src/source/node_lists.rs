@@ -38,6 +38,7 @@ pub(super) fn expand(root: &mut Node, spec: &'static Spec) -> Result<Vec<usize>,
     let mut origins = Vec::new();
     for (index, (action, lists)) in planned.into_iter().enumerate() {
         script.extend(copies(action, &lists, &groups));
+        // All copies that were just added come from the action at `index`.
         origins.resize(script.len(), index);
     }
     super::outages::expand(script, &mut origins)?;
@@ -72,9 +73,11 @@ fn remaining(mut budget: usize, action: &Node, lists: &[NodeList]) -> Option<usi
     let mut bytes = size(action);
     for (_, nodes) in lists {
         // Each node replaces the empty list that `take_lists` has left, in every copy so far.
-        let around = bytes - count * "[]".len();
+        let bytes_without_list = bytes - count * "[]".len();
         let inserted = count.checked_mul(nodes.iter().map(size).sum())?;
-        bytes = around.checked_mul(nodes.len())?.checked_add(inserted)?;
+        bytes = bytes_without_list
+            .checked_mul(nodes.len())?
+            .checked_add(inserted)?;
         budget = budget.checked_sub(bytes)?;
         count *= nodes.len();
     }
@@ -96,15 +99,15 @@ fn copies(action: Node, lists: &[NodeList], groups: &Groups) -> Vec<Node> {
         }
     }
     // Drop the combinations that would connect a node to itself, unless no others remain.
-    let is_link = |copy: &Node| {
+    let has_distinct_ends = |copy: &Node| {
         let fields = copy.to_value();
         let ends = [("from", "to"), ("node", "peer")];
         !ends
             .iter()
-            .any(|(one, other)| groups.are_same(&fields[one], &fields[other]))
+            .any(|(from_field, to_field)| groups.are_same(&fields[from_field], &fields[to_field]))
     };
-    if copies.len() > 1 && copies.iter().any(is_link) {
-        copies.retain(is_link);
+    if copies.len() > 1 && copies.iter().any(has_distinct_ends) {
+        copies.retain(has_distinct_ends);
     }
     copies
 }
@@ -151,8 +154,8 @@ fn list_members(value: &mut Node, groups: &Groups) {
             names.map(|name| Node::of(&name.into(), item.at)),
         ))
     };
-    if let Some(all) = members(value) {
-        value.content = Content::List(all);
+    if let Some(group_members) = members(value) {
+        value.content = Content::List(group_members);
     } else if let Content::List(items) = &mut value.content {
         for item in std::mem::take(items) {
             // A longer list exceeds the budget anyway, since each copy takes more than ten bytes.

@@ -29,13 +29,13 @@ pub(super) fn scenario(
     if root.is_object() {
         link_words::flatten(root);
     }
-    let top = fields::top();
+    let top_level_fields = fields::top();
     if let Content::Object(entries) = &mut root.content {
         // Drop empty sections and text fields, such as those whose lines are all commented out.
         entries.retain(|entry| {
-            let mut optional = top
+            let mut optional = top_level_fields
                 .iter()
-                .filter(|(_, of)| matches!(of, Type::Section | Type::Text));
+                .filter(|(_, field_type)| matches!(field_type, Type::Section | Type::Text));
             !entry.value.is_null() || !optional.any(|(name, _)| spelling::same(name, &entry.key))
         });
     }
@@ -47,6 +47,7 @@ pub(super) fn scenario(
         Some(name) => name.text().and_then(registry::find),
         None => Some(registry::first()),
     };
+    // For an unknown system, keep only the fields that the parser needs to report that error.
     let Some(spec) = spec else {
         if let Some(entries) = root.entries_mut() {
             entries.retain(|entry| matches!(&*entry.key, "version" | "protocol"));
@@ -54,7 +55,7 @@ pub(super) fn scenario(
         return Ok((None, Faults::default()));
     };
     let faults = link_words::place(root, spec)?;
-    object(root, &top, "")?;
+    object(root, &top_level_fields, "")?;
     if let Content::Object(entries) = &mut root.content {
         for entry in entries {
             section(&entry.key, &mut entry.value, spec)?;
@@ -116,7 +117,8 @@ fn action_fields(action: &Node, spec: &Spec) -> Fields {
         fields.extend(fields::parameters(fault.parameters, spec));
     }
     if let Some(name) = given("behaviour")
-        && let Some(behaviour) = (spec.behaviours.iter()).find(|own| spelling::same(name, own.name))
+        && let Some(behaviour) =
+            (spec.behaviours.iter()).find(|candidate| spelling::same(name, candidate.name))
     {
         fields.extend(fields::parameters(behaviour.parameters, spec));
     }
@@ -128,7 +130,8 @@ fn latency(node: &mut Node) -> Result<(), SourceError> {
     if let Content::Scalar(text, style) = &node.content {
         let at = node.at;
         // An ambiguous number gets the message that it gets in any other field.
-        numbers::read(text, *style, "ms").map_err(|why| at.with(Problem::new("latency", why)))?;
+        numbers::read(text, *style, "ms")
+            .map_err(|reason| at.with(Problem::new("latency", reason)))?;
         if let Ok(model) = values::latency(text) {
             node.content = Content::Typed(model);
         }
@@ -161,36 +164,44 @@ fn object(node: &mut Node, fields: &Fields, path: &str) -> Result<(), SourceErro
     let names: Rc<[&'static str]> = fields.iter().map(|(name, _)| *name).collect();
     for entry in entries.iter_mut() {
         let name = spelling::find(&entry.key, &names).or_else(|| shorthands::time(entry, &names));
-        let Some((name, of)) = fields.iter().find(|(known, _)| Some(*known) == name) else {
+        let Some((name, field_type)) = fields.iter().find(|(known, _)| Some(*known) == name) else {
             entry.expected = Some(Rc::clone(&names));
             continue;
         };
         (entry.key, entry.expected) = ((*name).into(), None);
         let path = format!("{path}.{name}");
-        value(&mut entry.value, of, path.trim_start_matches('.'))?;
+        value(&mut entry.value, field_type, path.trim_start_matches('.'))?;
     }
     check_unique(entries)
 }
 
-/// Gives a scalar, or each scalar in a list, the type `of`.
-fn value(node: &mut Node, of: &Type, path: &str) -> Result<(), SourceError> {
+/// Gives a scalar, or each scalar in a list, the type `field_type`.
+fn value(node: &mut Node, field_type: &Type, path: &str) -> Result<(), SourceError> {
     if node.is_null() {
         return Ok(());
     }
     let at = node.at;
-    let refuse = |why| at.with(Problem::new(path, why));
-    match (&mut node.content, of) {
+    let refuse = |reason| at.with(Problem::new(path, reason));
+    match (&mut node.content, field_type) {
         (Content::List(items), Type::List(ParameterType::Numbers { .. }, is_weights)) => {
             amounts(items, *is_weights, path, &refuse)?;
         }
         (Content::List(items), _) => {
-            let is_nodes = matches!(of, Type::List(..));
+            let is_nodes = matches!(field_type, Type::List(..));
             for item in items {
-                value(item, if is_nodes { &Type::NumberOrText } else { of }, path)?;
+                value(
+                    item,
+                    if is_nodes {
+                        &Type::NumberOrText
+                    } else {
+                        field_type
+                    },
+                    path,
+                )?;
             }
         }
         (Content::Scalar(text, style), _) => {
-            if let Some(typed) = scalar(text, *style, of, path).map_err(refuse)? {
+            if let Some(typed) = scalar(text, *style, field_type, path).map_err(refuse)? {
                 node.content = Content::Typed(typed);
             }
         }
@@ -208,19 +219,20 @@ fn amounts(
 ) -> Result<(), SourceError> {
     let field = field_of(path);
     let mut texts = Vec::new();
-    let mut read = Vec::new();
+    let mut parsed = Vec::new();
     for item in &*items {
         if let Content::Scalar(text, style) = &item.content {
             let number = numbers::read(text, *style, shares::unit_field(field, is_weights));
             texts.push(text.as_str());
-            read.extend(number.ok().flatten());
+            parsed.extend(number.ok().flatten());
         }
     }
-    if read.len() < items.len() {
+    // If some item is not a number, convert the items one by one.
+    if parsed.len() < items.len() {
         return (items.iter_mut()).try_for_each(|item| value(item, &Type::Number, path));
     }
-    shares::all(&texts, &mut read, field, is_weights).map_err(refuse)?;
-    for (item, number) in items.iter_mut().zip(read) {
+    shares::all(&texts, &mut parsed, field, is_weights).map_err(refuse)?;
+    for (item, number) in items.iter_mut().zip(parsed) {
         item.content = Content::Typed(number);
     }
     Ok(())
@@ -240,12 +252,17 @@ fn may_be_one_number(text: &str) -> bool {
 }
 
 /// Converts a scalar to the type of its field. Returns `None` to leave it unchanged.
-fn scalar(text: &str, style: Quoting, of: &Type, path: &str) -> Result<Option<Value>, String> {
-    if style == Quoting::Plain && *of != Type::Text {
+fn scalar(
+    text: &str,
+    style: Quoting,
+    field_type: &Type,
+    path: &str,
+) -> Result<Option<Value>, String> {
+    if style == Quoting::Plain && *field_type != Type::Text {
         check_nothing_follows(text)?;
     }
     let field = field_of(path);
-    Ok(match of {
+    Ok(match field_type {
         Type::Text => Some(text.into()),
         Type::Name(names) => spelling::find(text, names).map(Value::from),
         Type::List(ParameterType::Numbers { .. }, _) if may_be_one_number(text) => {
@@ -255,17 +272,19 @@ fn scalar(text: &str, style: Quoting, of: &Type, path: &str) -> Result<Option<Va
                 list = format!("[{}]", clipped(text))
             ));
         }
-        Type::List(takes @ ParameterType::Numbers { .. }, is_weights)
+        Type::List(value_type @ ParameterType::Numbers { .. }, is_weights)
             if !text.contains([',', '|']) =>
         {
             // A single number that is not valid is left for the scenario parser to reject.
             match numbers::read(text, style, shares::unit_field(field, *is_weights))? {
                 Some(whole) if whole.is_i64() => Some(whole),
-                Some(_) => Some(values::list(*takes, field, *is_weights, text)?),
+                Some(_) => Some(values::list(*value_type, field, *is_weights, text)?),
                 None => None,
             }
         }
-        Type::List(takes, is_weights) => Some(values::list(*takes, field, *is_weights, text)?),
+        Type::List(value_type, is_weights) => {
+            Some(values::list(*value_type, field, *is_weights, text)?)
+        }
         Type::Number => {
             numbers::read(text, style, field)?.map(|number| shares::one(text, number, field))
         }
@@ -279,6 +298,8 @@ fn scalar(text: &str, style: Quoting, of: &Type, path: &str) -> Result<Option<Va
             if text.starts_with(is_curly) {
                 return Err(curly_quotes().into());
             }
+            // The text becomes a number only if writing that number gives the same digits, so `007`
+            // stays a text.
             let digits = text.trim().trim_end_matches(".0");
             let whole = digits.parse::<i64>().ok();
             let whole = whole.filter(|whole| whole.to_string() == digits);

@@ -24,18 +24,20 @@ pub(super) fn expand(script: &mut Vec<Node>, origins: &mut Vec<usize>) -> Result
         .filter_map(|(action, origin)| {
             Some((start(action)?, is_member(action).then_some(*origin)))
         });
-    let mut starts = Vec::from_iter(crashes);
-    starts.dedup_by(|one, other| one.1.is_some() && one.1 == other.1);
+    let mut crash_times = Vec::from_iter(crashes);
+    crash_times.dedup_by(|one, other| one.1.is_some() && one.1 == other.1);
+    // Go backwards, so that inserting a restart does not shift the actions that are still to come.
     for (index, action) in actions.iter().enumerate().rev() {
-        let Some((at, end)) =
+        let Some((at, until_entry)) =
             start(action).and_then(|at| Some((at, script[index].take("until_ms")?)))
         else {
             continue;
         };
         let origin = origins[index];
-        let refuse = |why: String| {
-            end.at
-                .with(Problem::new(format!("script[{origin}].until_ms"), why))
+        let refuse = |reason: String| {
+            until_entry
+                .at
+                .with(Problem::new(format!("script[{origin}].until_ms"), reason))
         };
         let until = action["until_ms"].as_f64().filter(|number| *number > at);
         let until =
@@ -46,7 +48,7 @@ pub(super) fn expand(script: &mut Vec<Node>, origins: &mut Vec<usize>) -> Result
         }
         // By the time of the restart, a word such as `leader` would mean another node.
         if is_member(action) || action["node"].as_str().is_some_and(is_reference) {
-            if starts
+            if crash_times
                 .iter()
                 .filter(|start| (at..until).contains(&start.0))
                 .count()
@@ -56,7 +58,7 @@ pub(super) fn expand(script: &mut Vec<Node>, origins: &mut Vec<usize>) -> Result
             }
             restart["node"] = NodeReference::Crashed.words()[0].into();
         }
-        script.insert(index + 1, Node::of(&restart, end.at));
+        script.insert(index + 1, Node::of(&restart, until_entry.at));
         origins.insert(index, origin);
     }
     Ok(())

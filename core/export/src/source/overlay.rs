@@ -48,11 +48,11 @@ pub(super) fn resolve(root: &mut Node, is_retry: bool) -> Result<(), SourceError
     let system = document["protocol"]
         .as_str()
         .unwrap_or(registry::first().name);
-    let named = root
+    let protocol_entry = root
         .entries()
         .iter()
         .find(|entry| spelling::same(&entry.key, "protocol"));
-    if named
+    if protocol_entry
         .and_then(|entry| entry.value.text())
         .is_some_and(|text| !spelling::same(protocols::read(text).0, system))
     {
@@ -64,8 +64,8 @@ pub(super) fn resolve(root: &mut Node, is_retry: bool) -> Result<(), SourceError
     }
     resize(&mut document, root.entries(), is_retry);
     yield_traitors(&mut document, root.entries());
-    let own = std::mem::replace(root, Node::of(&document, preset.at));
-    lay(root, own.entries())
+    let file_fields = std::mem::replace(root, Node::of(&document, preset.at));
+    lay(root, file_fields.entries())
 }
 
 /// Removes a preset's traitors if the file replaces them, by giving `f` with a `behaviour` or as a
@@ -80,6 +80,7 @@ fn yield_traitors(preset: &mut Value, fields: &[Entry]) -> Option<()> {
         return None;
     }
     let f = field("f")?;
+    // A number without a behaviour only recounts the preset's traitors, so they stay.
     if f.value.text().is_some() && field("behaviour").is_none() {
         return None;
     }
@@ -100,18 +101,19 @@ pub(super) fn resize(preset: &mut Value, fields: &[Entry], is_retry: bool) -> Op
     let spec = preset["protocol"]
         .as_str()
         .map_or(Some(registry::first()), registry::find)?;
+    // Find the sizes that the fields give, either at the top level or under `cast`.
     let casts = fields
         .iter()
         .filter(|field| spelling::same(&field.key, "cast"));
     let in_cast = Vec::from_iter(casts.flat_map(|membership| membership.value.entries()));
-    let named = Vec::from_iter(
+    let by_parameter = Vec::from_iter(
         fields
             .iter()
             .chain(in_cast.iter().copied())
             .map(|field| (names::parameter(spelling::bare(&field.key), spec), field)),
     );
     let text = |word| {
-        named
+        by_parameter
             .iter()
             .rfind(|pair| pair.0 == Some(word))?
             .1
@@ -121,9 +123,9 @@ pub(super) fn resize(preset: &mut Value, fields: &[Entry], is_retry: bool) -> Op
     let mut words = sizes::words(spec);
     words.retain(|word| text(word.0).is_some());
     let renumbers = |&(word, role): &(&'static str, usize)| {
-        let (least, most) = spec.roles[role].bounds;
+        let (min, max) = spec.roles[role].bounds;
         let count = text(word).and_then(|count| spelling::bare(count).parse().ok());
-        let count = count.filter(|count| (least..=most).contains(count));
+        let count = count.filter(|count| (min..=max).contains(count));
         let change = Scenario::from_value(preset).ok().zip(count);
         sizes::shifts_roles(word, spec)
             || change.is_some_and(|(before, count)| sizes::misplaces_nodes(&before, role, count))
@@ -147,6 +149,7 @@ pub(super) fn resize(preset: &mut Value, fields: &[Entry], is_retry: bool) -> Op
 
 /// Lays these fields over a scenario's tree.
 pub(super) fn lay(root: &mut Node, fields: &[Entry]) -> Result<(), SourceError> {
+    // `n` and `nodes` mean the same, so a new value of either replaces both.
     let is_size = |entry: &Entry| spelling::find(&entry.key, &["n", "nodes"]).is_some();
     if let Some(earlier) = root.entries_mut().filter(|_| fields.iter().any(is_size)) {
         earlier.retain(|entry| !is_size(entry));

@@ -23,14 +23,14 @@ const MEMBERSHIP: [&str; 4] = ["nodes", "clients", "cast", "names"];
 
 /// Returns the errors of a scenario, in the order in which they appear in its text.
 pub(super) fn errors(mut root: Node) -> Vec<SourceError> {
-    let mut found = Vec::new();
+    let mut errors = Vec::new();
     let mut damaged = Vec::new();
     let mut knows_nodes = true;
     let mut overflow = None;
     // Some rounds only clear away what an earlier removal has broken, and report nothing.
     for _ in 0..2 * MAX_ERRORS {
-        let next = overflow.and_then(|at| next_overflow(root.clone(), at));
-        let Some(error) = next.or_else(|| validated(&mut root.clone()).err()) else {
+        let overflow_error = overflow.and_then(|at| next_overflow(root.clone(), at));
+        let Some(error) = overflow_error.or_else(|| validated(&mut root.clone()).err()) else {
             break;
         };
         overflow = error.position.filter(|_| is_overflow(&error));
@@ -46,8 +46,8 @@ pub(super) fn errors(mut root: Node) -> Vec<SourceError> {
         // Once the number of nodes was removed, a valid node may seem not to exist.
         let is_consequence =
             cause != Some(Cause::Own) || (!knows_nodes && depends_on_nodes(mistake.field));
-        if found.is_empty() || !is_consequence {
-            found.push(error);
+        if errors.is_empty() || !is_consequence {
+            errors.push(error);
         }
         if MEMBERSHIP.iter().any(|field| path.starts_with(field)) {
             knows_nodes = false;
@@ -57,10 +57,10 @@ pub(super) fn errors(mut root: Node) -> Vec<SourceError> {
             break;
         }
     }
-    found.sort_by_key(|error| error.position.map(|at| (at.line, at.column)));
-    found.dedup_by_key(|error| error.position);
-    found.truncate(MAX_ERRORS);
-    found
+    errors.sort_by_key(|error| error.position.map(|at| (at.line, at.column)));
+    errors.dedup_by_key(|error| error.position);
+    errors.truncate(MAX_ERRORS);
+    errors
 }
 
 /// Whether an error says that the script's lists of nodes expand to too many actions.

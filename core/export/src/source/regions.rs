@@ -44,6 +44,8 @@ pub(super) fn complete(table: &mut Node) -> Option<()> {
         let is_empty = cell.is_null() || matches!(cell.text(), Some("" | "-" | "–" | "—"));
         (!is_empty).then(|| cell.clone())
     };
+    // Build the full square. Each cell comes from the table, from its mirror image, or is a zero on
+    // the diagonal.
     let at = table.at;
     let mut square = Vec::new();
     for row in 0..size {
@@ -71,5 +73,6 @@ pub(super) fn is_padded(latency: &Latency) -> bool {
     };
     let is_zero = |cells: &[Span]| cells.iter().all(|cell| *cell == Span::ZERO);
     let rows = || regions.round_trip.iter().enumerate();
-    rows().all(|(at, row)| is_zero(&row[..at])) != rows().all(|(at, row)| is_zero(&row[at + 1..]))
+    rows().all(|(diagonal, row)| is_zero(&row[..diagonal]))
+        != rows().all(|(diagonal, row)| is_zero(&row[diagonal + 1..]))
 }

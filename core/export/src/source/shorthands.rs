@@ -110,6 +110,7 @@ pub(super) fn latency(latency: &mut Node) -> Option<()> {
             entry.key = (*name).into();
         }
     }
+    // The model can be inferred only if the fields are exactly those of one model.
     let models = [
         ("constant", &["ms"][..]),
         ("uniform", &["min_ms", "max_ms"]),
@@ -131,31 +132,32 @@ pub(super) fn action(action: &mut Node, spec: &'static Spec) -> Option<()> {
     };
     rename(entries, "action", "do");
     let find = |name: &str| actions::accepted_by(spec).find(|fault| same(fault.name, name));
-    let what = &mut entries
+    let do_value = &mut entries
         .iter_mut()
         .find(|entry| same(&entry.key, "do"))?
         .value;
-    let word = what.text()?;
+    let word = do_value.text()?;
     let meant = || find(ACTIONS.iter().find(|synonym| same(synonym.0, word))?.1);
     let fault = find(word).or_else(meant)?;
-    what.content = Content::Typed(fault.name.into());
+    do_value.content = Content::Typed(fault.name.into());
     let has = |name: &str| {
         fault
             .parameters
             .iter()
             .any(|parameter| parameter.name == name)
     };
-    let of_behaviours = spec
+    let behaviour_parameters = spec
         .behaviours
         .iter()
         .filter(|_| has("behaviour"))
         .flat_map(|behaviour| behaviour.parameters);
-    let parameters = Vec::from_iter(fault.parameters.iter().chain(of_behaviours));
+    let parameters = Vec::from_iter(fault.parameters.iter().chain(behaviour_parameters));
     let parameter = |key: &str| {
         parameters
             .iter()
             .find(|parameter| same(parameter.name, key) || is_without_unit(key, parameter.name))
     };
+    // Rename each synonym that is not itself a field of this action.
     for Entry { key, value, .. } in entries.iter_mut() {
         let meant = FIELDS
             .iter()
@@ -169,6 +171,8 @@ pub(super) fn action(action: &mut Node, spec: &'static Spec) -> Option<()> {
             value.content = Content::List(vec![value.clone()]);
         }
     }
+    // `from` and `to` may stand for the fields by which this action names its sender and its
+    // recipient.
     if has("node") && has("to") && !has("from") {
         rename(entries, "from", "node");
     } else if has("peer") && !entries.iter().any(|entry| same(&entry.key, "direction")) {

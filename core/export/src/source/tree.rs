@@ -201,6 +201,7 @@ impl Node {
             let rest = path.strip_prefix(&clipped(&entry.key))?;
             (rest.is_empty() || rest.starts_with(['.', '['])).then_some((entry, rest))
         });
+        // The longest matching key wins.
         found.min_by_key(|(_, rest)| rest.len())
     }
 }

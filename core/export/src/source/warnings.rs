@@ -21,10 +21,10 @@ const MOST: usize = 10;
 /// effect, a half-empty latency table, or a node number that looks like another node's name.
 #[must_use]
 pub fn warnings(text: &str) -> Vec<SourceError> {
-    let mut all = yaml_warnings(text);
-    all.extend(scenario_warnings(&with_line_feeds(text)).unwrap_or_default());
-    all.truncate(MOST);
-    all
+    let mut found = yaml_warnings(text);
+    found.extend(scenario_warnings(&with_line_feeds(text)).unwrap_or_default());
+    found.truncate(MOST);
+    found
 }
 
 /// Returns the warnings that need the file's scenario, or `None` if the file is not a valid
@@ -45,19 +45,19 @@ fn scenario_warnings(text: &str) -> Option<Vec<SourceError>> {
     let scenario = validated(&mut root).ok()?;
     let overruled = names::overruled(&pairs, scenario.spec, &|| scenario.clients());
     let found = overruled.into_iter().chain(names::unmet(&pairs, &scenario));
-    let mut all = Vec::from_iter(
-        found.map(|(at, message)| positions[at].refuse(message.trim_end_matches('.'))),
+    let mut warnings = Vec::from_iter(
+        found.map(|(index, message)| positions[index].refuse(message.trim_end_matches('.'))),
     );
     if regions::is_padded(&scenario.latency) {
         let message = t!(
             "half of this table is 0, so messages in that direction take no time: write null there to mirror the other half"
         );
-        all.push(root.locate("latency.round_trip_ms").0.refuse(message));
+        warnings.push(root.locate("latency.round_trip_ms").0.refuse(message));
     }
     if !is_generated {
-        all.extend(node_numbers::warnings(&root, &scenario));
+        warnings.extend(node_numbers::warnings(&root, &scenario));
     }
-    Some(all)
+    Some(warnings)
 }
 
 /// Returns the first few warnings that apply to any YAML text. This function does not try to read a
@@ -84,14 +84,14 @@ pub fn yaml_warnings(text: &str) -> Vec<SourceError> {
 /// Warns if `#` cuts off an unquoted text. A `#` followed by a space counts as a deliberate
 /// comment.
 fn cut_text(value: &str) -> Option<String> {
-    let lost = value
+    let cut_off = value
         .strip_prefix('#')
         .or_else(|| Some(value.split_once(" #")?.1))?;
-    let is_cut = !value.starts_with(['"', '\'', '|', '>']) && !lost.starts_with([' ', '#']);
+    let is_cut = !value.starts_with(['"', '\'', '|', '>']) && !cut_off.starts_with([' ', '#']);
     is_cut.then(|| {
         t!(
             "{lost} is a comment in YAML: put the text in quotes to keep it",
-            lost = quoted(&clipped(&format!("#{lost}")))
+            lost = quoted(&clipped(&format!("#{cut_off}")))
         )
     })
 }

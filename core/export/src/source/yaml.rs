@@ -32,8 +32,8 @@ pub(super) fn parse(text: &str) -> Result<Node, SourceError> {
         match event {
             Event::StreamEnd => break,
             Event::DocumentStart(_) => {
-                let first = reader.next()?;
-                let node = reader.node(first, 0)?;
+                let first_event = reader.next()?;
+                let node = reader.node(first_event, 0)?;
                 match root {
                     _ if node.is_null() => {}
                     None => root = Some(node),
@@ -86,8 +86,8 @@ impl<'a> Reader<'a> {
         check_depth(depth, at)?;
         let (content, anchor) = match event {
             Event::Scalar(text, style, anchor, tag) => {
-                let plain = !is_string_tag(tag.as_deref(), at)? && style == ScalarStyle::Plain;
-                let style = if plain {
+                let is_plain = !is_string_tag(tag.as_deref(), at)? && style == ScalarStyle::Plain;
+                let style = if is_plain {
                     Quoting::Plain
                 } else {
                     Quoting::Quoted
@@ -106,6 +106,7 @@ impl<'a> Reader<'a> {
             _ => return Err(at.refuse(t!("a value is missing"))),
         };
         let node = Node { at, content };
+        // The parser uses 0 for a value without an anchor.
         if anchor != 0 {
             charge(&mut self.copied, &node, depth, at)?;
             self.anchors.insert(anchor, node.clone());

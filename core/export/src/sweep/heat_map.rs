@@ -18,6 +18,8 @@ pub(super) fn draw(figure: &Figure<'_>, second: &Varied, canvas: &mut Canvas) ->
     let range = values.clone().reduce(f64::min).zip(values.reduce(f64::max));
     figure.heading(canvas);
     legend(figure, canvas, range);
+    // Lay out the grid. The row labels take the left, and the horizontal axis takes the bottom 42
+    // pixels.
     let first = &figure.sweep.varied()[0];
     let names = labels(second);
     let left = names.iter().map(|name| width_of(name)).fold(0.0, f64::max) + 10.0;
@@ -28,8 +30,9 @@ pub(super) fn draw(figure: &Figure<'_>, second: &Varied, canvas: &mut Canvas) ->
     let x = |column: usize| left + (column as f64 + 0.5) * width;
     let y = |row: usize| bottom - (row as f64 + 0.5) * height;
     canvas.text((0.0, top - 8.0), "", INK, &second.field.label());
-    let every = libm::ceil(14.0 / height).max(1.0) as usize;
-    for (row, name) in names.iter().enumerate().step_by(every) {
+    // A label needs 14 pixels of height, so low rows are labelled only at intervals.
+    let label_stride = libm::ceil(14.0 / height).max(1.0) as usize;
+    for (row, name) in names.iter().enumerate().step_by(label_stride) {
         canvas.text(
             (left - 6.0, y(row) + 4.0),
             r#"text-anchor="end""#,
@@ -41,10 +44,11 @@ pub(super) fn draw(figure: &Figure<'_>, second: &Varied, canvas: &mut Canvas) ->
     canvas.x_axis(first, &xs, bottom);
     let place = |cell: usize| (x(cell / names.len()), y(cell % names.len()));
     let places: Vec<(f64, f64)> = (0..figure.points.len()).map(place).collect();
-    let (least, most) = range.unwrap_or_default();
+    // Shade the cells. Their numbers are written only if every number fits into its cell.
+    let (min, max) = range.unwrap_or_default();
     let number = |value: f64| {
         let value = value * figure.factor();
-        let is_whole = most * figure.factor() >= 100.0 || value == libm::trunc(value);
+        let is_whole = max * figure.factor() >= 100.0 || value == libm::trunc(value);
         decimal(value, usize::from(!is_whole))
     };
     let numbers = figure
@@ -57,12 +61,12 @@ pub(super) fn draw(figure: &Figure<'_>, second: &Varied, canvas: &mut Canvas) ->
             .all(|needed| needed + 4.0 <= width);
     for (point, at) in figure.points.iter().zip(&places) {
         if let Some(value) = point.value {
-            let part = if most > least {
-                (value - least) / (most - least)
+            let share = if max > min {
+                (value - min) / (max - min)
             } else {
                 0.0
             };
-            shade(canvas, *at, (width - 1.0, height - 1.0), part);
+            shade(canvas, *at, (width - 1.0, height - 1.0), share);
         }
         let text = point.value.filter(|_| has_room).map(number);
         annotate(canvas, point, *at, (width, height), text.as_deref());
@@ -105,14 +109,10 @@ fn annotate(
 }
 
 fn legend(figure: &Figure<'_>, canvas: &mut Canvas, range: Option<(f64, f64)>) {
-    if let Some((least, most)) = range {
-        let parts: &[f64] = if most > least {
-            &[0.0, 0.5, 1.0]
-        } else {
-            &[0.0]
-        };
+    if let Some((min, max)) = range {
+        let parts: &[f64] = if max > min { &[0.0, 0.5, 1.0] } else { &[0.0] };
         for part in parts {
-            let at = canvas.key(&shown(figure.metric.unit, least + part * (most - least)));
+            let at = canvas.key(&shown(figure.metric.unit, min + part * (max - min)));
             shade(canvas, at, (18.0, 12.0), *part);
         }
     }

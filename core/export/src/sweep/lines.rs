@@ -49,8 +49,8 @@ struct Frame {
 
 impl Frame {
     fn y(&self, value: f64) -> f64 {
-        let (least, most) = self.range;
-        self.bottom - (value - least) / (most - least) * (self.bottom - self.top)
+        let (min, max) = self.range;
+        self.bottom - (value - min) / (max - min) * (self.bottom - self.top)
     }
 
     /// Returns the y coordinate of a point. A point without a value lies on the axis.
@@ -81,9 +81,18 @@ pub(super) fn draw(figure: &Figure<'_>, canvas: &mut Canvas) -> Vec<(f64, f64)> 
     figure.heading(canvas);
     legend(figure, canvas);
     let frame = axes(figure, canvas);
-    let count = figure.second().map_or(1, |second| second.values.len());
-    let series = |index| figure.points.iter().skip(index).step_by(count).collect();
-    let series: Vec<Vec<&Point>> = (0..count).map(series).collect();
+    let series_count = figure.second().map_or(1, |second| second.values.len());
+    // The points are ordered by the first field, so each series takes every `series_count`th point.
+    let series = |index| {
+        figure
+            .points
+            .iter()
+            .skip(index)
+            .step_by(series_count)
+            .collect()
+    };
+    let series: Vec<Vec<&Point>> = (0..series_count).map(series).collect();
+    // Draw from back to front: the bands, the predictions and the measured lines.
     for (points, (ink, _)) in series.iter().zip(SERIES) {
         band(canvas, &frame, points, ink);
     }
@@ -98,14 +107,14 @@ pub(super) fn draw(figure: &Figure<'_>, canvas: &mut Canvas) -> Vec<(f64, f64)> 
     for (points, (ink, marker)) in series.iter().zip(SERIES) {
         line(canvas, &frame, points, ink, marker);
     }
-    let place = |(cell, point)| (frame.xs[cell / count], frame.height(point));
+    let place = |(cell, point)| (frame.xs[cell / series_count], frame.height(point));
     figure.points.iter().enumerate().map(place).collect()
 }
 
 fn legend(figure: &Figure<'_>, canvas: &mut Canvas) {
     let seeds = figure.sweep.seeds();
     let is_share = figure.metric.name == VIOLATIONS.name;
-    let what = if is_share {
+    let description = if is_share {
         t!("of {seeds:# seed|# seeds}", seeds)
     } else {
         t!("median of {seeds:# seed|# seeds}", seeds)
@@ -115,7 +124,7 @@ fn legend(figure: &Figure<'_>, canvas: &mut Canvas) {
             canvas.caption(&format!("{}:", second.field.label()));
             labels(second)
         }
-        None => vec![what.clone()],
+        None => vec![description.clone()],
     };
     for (name, (ink, marker)) in names.iter().zip(SERIES) {
         let (x, y) = canvas.key(name);
@@ -123,7 +132,7 @@ fn legend(figure: &Figure<'_>, canvas: &mut Canvas) {
         canvas.fill(&format!("M{x} {y}{marker}"), ink, 1.0);
     }
     if figure.second().is_some() {
-        canvas.caption(&what);
+        canvas.caption(&description);
     }
     if !is_share && seeds > 1 {
         let (x, y) = canvas.key(t!("10th to 90th percentile"));
@@ -152,13 +161,15 @@ fn axes(figure: &Figure<'_>, canvas: &mut Canvas) -> Frame {
         let second = point.second_theory.map(|(value, _)| value);
         band.chain(point.value).chain(point.theory).chain(second)
     });
-    let (least, most) = values.fold((0.0, 0.0), |(a, b), value| (value.min(a), value.max(b)));
-    let most = if most > 0.0 || least < 0.0 { most } else { 1.0 };
+    // The range always includes 0, and ends at 1 if all values are 0.
+    let (min, max) = values.fold((0.0, 0.0), |(a, b), value| (value.min(a), value.max(b)));
+    let max = if max > 0.0 || min < 0.0 { max } else { 1.0 };
     let factor = figure.factor();
     let top = canvas.top();
     let bottom = figure.size.1 - 42.0;
-    let count = ((bottom - top) / 40.0).clamp(2.0, 7.0);
-    let ticks = ticks(least * factor, most * factor, count);
+    // Aim for a tick about every 40 pixels.
+    let max_ticks = ((bottom - top) / 40.0).clamp(2.0, 7.0);
+    let ticks = ticks(min * factor, max * factor, max_ticks);
     let left = ticks
         .iter()
         .map(|tick| width_of(&tick.1))
@@ -181,6 +192,7 @@ fn axes(figure: &Figure<'_>, canvas: &mut Canvas) -> Frame {
         canvas.stroke(&format!("M{left:.1} {y:.1}H{right:.1}"), ink, "");
         canvas.text((left - 6.0, y + 4.0), r#"text-anchor="end""#, MUTED, label);
     }
+    // Mark the value that the base scenario has, except at a target size.
     if let Some(x) = positions.own.filter(|_| figure.target.is_none()).map(x) {
         let name = t!("this scenario");
         let path = format!("M{x:.1} {top:.1}V{bottom:.1}");
@@ -224,6 +236,7 @@ fn line(canvas: &mut Canvas, frame: &Frame, points: &[&Point], ink: Ink, marker:
         let medians = frame.path(points.iter().map(|point| point.value));
         canvas.stroke(&medians, ink, r#"stroke-width="2""#);
     }
+    // A line with more than 60 points gets no markers.
     let is_sparse = frame.xs.len() <= 60 || !frame.is_numeric;
     for (x, point) in frame.xs.iter().zip(points) {
         let y = frame.height(point);

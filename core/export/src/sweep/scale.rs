@@ -36,10 +36,11 @@ pub(super) fn positions(varied: &Varied) -> Positions {
             is_numeric: false,
         };
     }
-    let least = numbers[0];
-    let most = numbers[count - 1];
-    let is_uneven = most - numbers[count - 2] > 4.0 * (numbers[1] - least);
-    let is_logarithmic = least > 0.0 && most >= least * WIDE && is_uneven;
+    let min = numbers[0];
+    let max = numbers[count - 1];
+    // The values count as uneven if the last step is more than four times the first.
+    let is_uneven = max - numbers[count - 2] > 4.0 * (numbers[1] - min);
+    let is_logarithmic = min > 0.0 && max >= min * WIDE && is_uneven;
     let scaled = |value: f64| {
         if is_logarithmic {
             libm::log(value)
@@ -47,13 +48,13 @@ pub(super) fn positions(varied: &Varied) -> Positions {
             value
         }
     };
-    let at =
-        |value: f64| 0.02 + 0.96 * (scaled(value) - scaled(least)) / (scaled(most) - scaled(least));
+    // Leave a margin of 2% at each end of the axis.
+    let at = |value: f64| 0.02 + 0.96 * (scaled(value) - scaled(min)) / (scaled(max) - scaled(min));
     Positions {
         own: varied
             .field
             .value
-            .filter(|value| (least..=most).contains(value))
+            .filter(|value| (min..=max).contains(value))
             .map(at),
         of_values: numbers.iter().copied().map(at).collect(),
         is_numeric: true,
@@ -74,10 +75,14 @@ pub(super) fn ticks(least: f64, greatest: f64, most: f64) -> Vec<(f64, String)> 
     let least = least.min(0.0);
     let greatest = greatest.max(0.0);
     let greatest = if greatest > least { greatest } else { 1.0 };
-    let rough = (greatest - least) / most;
-    let power = libm::pow(10.0, libm::floor(libm::log10(rough)));
-    let mut rounds = [1.0, 2.0, 5.0].into_iter().map(|digit| digit * power);
-    let step = rounds.find(|round| *round >= rough).unwrap_or(10.0 * power);
+    // The step is the smallest of 1, 2, 5 or 10 times a power of ten that gives few enough ticks.
+    let min_step = (greatest - least) / most;
+    let power = libm::pow(10.0, libm::floor(libm::log10(min_step)));
+    let mut round_steps = [1.0, 2.0, 5.0].into_iter().map(|digit| digit * power);
+    let step = round_steps
+        .find(|round| *round >= min_step)
+        .unwrap_or(10.0 * power);
+    // The term 1e-9, here and below, absorbs rounding errors.
     let digits = (-libm::floor(libm::log10(step) + 1e-9)).max(0.0) as usize;
     let first = libm::floor(least / step) as i64;
     let last = (libm::ceil(greatest / step - 1e-9) as i64).max(first + 1);

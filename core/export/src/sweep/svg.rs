@@ -114,15 +114,15 @@ impl<'a> Figure<'a> {
             return title.into();
         }
         let metric = self.metric.title;
-        let some = &self.sweep.varied()[0].field.title;
+        let first_field = &self.sweep.varied()[0].field.title;
         let subject = match self.second() {
             Some(second) => t!(
                 "{metric} against {some} and {last}",
                 metric,
-                some,
+                some = first_field,
                 last = second.field.title
             ),
-            None => t!("{metric} against {some}", metric, some),
+            None => t!("{metric} against {some}", metric, some = first_field),
         };
         format!("{}: {subject}", self.systems())
     }
@@ -149,7 +149,7 @@ impl<'a> Figure<'a> {
             None => lines::draw(self, &mut canvas),
         };
         let title = escape(&self.title());
-        let (ground, zoom) = match self.target {
+        let (background, zoom) = match self.target {
             Some(target) => ("#ffffff", target.pixels().0 / (width + 2.0 * MARGIN)),
             None => (SURFACE.1, 1.0),
         };
@@ -160,7 +160,7 @@ impl<'a> Figure<'a> {
             (
                 format!(r#" font-family="{FONT}"><title>{title}</title"#),
                 format!(
-                    r#"<rect x="-{MARGIN}" y="-{MARGIN}" width="{}" height="{}" fill="{ground}"/>{}"#,
+                    r#"<rect x="-{MARGIN}" y="-{MARGIN}" width="{}" height="{}" fill="{background}"/>{}"#,
                     width + 2.0 * MARGIN,
                     height + 2.0 * MARGIN,
                     canvas.svg
@@ -168,11 +168,11 @@ impl<'a> Figure<'a> {
             )
         };
         let margin = if self.themed { 0.0 } else { MARGIN };
-        let from = 0.0 - margin;
+        let origin = 0.0 - margin;
         let width = width + 2.0 * margin;
         let height = height + 2.0 * margin;
         let svg = format!(
-            "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"{from} {from} {width} {height}\" width=\"{}\" \
+            "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"{origin} {origin} {width} {height}\" width=\"{}\" \
              height=\"{}\" role=\"img\" aria-label=\"{title}\" font-size=\"12\"{head}>\n{body}</svg>\n",
             width * zoom,
             height * zoom
@@ -226,11 +226,11 @@ impl<'a> Figure<'a> {
             }
         }
         let valid = self.points.iter().filter(|point| point.rejected.is_none());
-        let all = valid.clone().count() as u64 * self.sweep.seeds();
+        let planned = valid.clone().count() as u64 * self.sweep.seeds();
         let done: u64 = valid.map(|point| point.runs as u64).sum();
         // On the page, a progress bar shows that runs are missing.
-        if done < all && !self.themed {
-            canvas.caption(&t!("incomplete: {done} of {all} runs", done, all));
+        if done < planned && !self.themed {
+            canvas.caption(&t!("incomplete: {done} of {all} runs", done, all = planned));
         }
     }
 }
@@ -294,17 +294,18 @@ impl Canvas {
         }
     }
 
-    pub(super) fn text(&mut self, (x, y): (f64, f64), more: &str, ink: Ink, text: &str) {
+    pub(super) fn text(&mut self, (x, y): (f64, f64), attributes: &str, ink: Ink, text: &str) {
         let fill = self.colour(ink);
         let text = escape(text);
-        self.svg +=
-            &format!("<text x=\"{x:.1}\" y=\"{y:.1}\" fill=\"{fill}\" {more}>{text}</text>\n");
+        self.svg += &format!(
+            "<text x=\"{x:.1}\" y=\"{y:.1}\" fill=\"{fill}\" {attributes}>{text}</text>\n"
+        );
     }
 
-    pub(super) fn stroke(&mut self, path: &str, ink: Ink, more: &str) {
+    pub(super) fn stroke(&mut self, path: &str, ink: Ink, attributes: &str) {
         let ink = self.colour(ink);
         self.svg += &format!(
-            "<path d=\"{path}\" fill=\"none\" stroke=\"{ink}\" stroke-linejoin=\"round\" {more}/>\n"
+            "<path d=\"{path}\" fill=\"none\" stroke=\"{ink}\" stroke-linejoin=\"round\" {attributes}/>\n"
         );
     }
 
@@ -367,14 +368,14 @@ impl Canvas {
             .iter()
             .map(|label| width_of(label))
             .fold(0.0, f64::max);
-        let mut free = f64::NEG_INFINITY;
+        let mut next_free_x = f64::NEG_INFINITY;
         for (label, x) in labels.iter().zip(xs) {
-            if *x >= free {
+            if *x >= next_free_x {
                 self.stroke(&format!("M{x:.1} {bottom:.1}v4"), EDGE, "");
                 // In some fonts, digits are wider than the average character.
-                let inside = x.min(self.width - width_of(label) * 0.6);
-                self.text((inside, bottom + 17.0), MIDDLE, MUTED, label);
-                free = x + widest + 10.0;
+                let label_x = x.min(self.width - width_of(label) * 0.6);
+                self.text((label_x, bottom + 17.0), MIDDLE, MUTED, label);
+                next_free_x = x + widest + 10.0;
             }
         }
         let middle = (xs[0] + xs[xs.len() - 1]) / 2.0;

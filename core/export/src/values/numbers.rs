@@ -38,6 +38,8 @@ pub(crate) fn numeral(text: &str) -> Option<Value> {
     if whole.is_empty() && decimals.is_empty() || !is_plain {
         return None;
     }
+    // Rewrite the number in JSON's syntax: no leading zeros, no plus sign, and digits on both sides
+    // of a point.
     let whole = whole.trim_start_matches('0');
     let point = match (digits.contains('.'), decimals) {
         (false, _) => "",
@@ -62,6 +64,7 @@ pub(super) fn scaled(number: f64, factor: f64) -> f64 {
 /// Returns the factor that converts `unit` to the field's own unit, if the field accepts it. The
 /// end of the field's name gives its own unit.
 fn factor(unit: &str, field: &str) -> Option<f64> {
+    // Strip a plural `s`, except from the units `s` and `ms`.
     let singular = unit.strip_suffix('s').filter(|rest| rest.len() > 1);
     Some(
         match (field.rsplit('_').next()?, singular.unwrap_or(unit)) {
@@ -94,8 +97,8 @@ pub(crate) fn read(text: &str, style: Quoting, field: &str) -> Result<Option<Val
         return Ok(None);
     };
     // A dot is a decimal point in an unquoted YAML 1.234, or before a larger unit such as seconds.
-    let decimal = scales(factor) || style == Quoting::Plain && !digits.ends_with('0');
-    check_separator(digits, unit, decimal, style)?;
+    let is_decimal_point = scales(factor) || style == Quoting::Plain && !digits.ends_with('0');
+    check_separator(digits, unit, is_decimal_point, style)?;
     Ok(with_unit(&text, field))
 }
 
@@ -121,9 +124,9 @@ pub(super) fn with_unit(text: &str, field: &str) -> Option<Value> {
 
 /// Returns the text in lower case, with ASCII digits and minus signs.
 fn plain(text: &str) -> String {
-    let ascii = |sign| match narrow(sign) {
+    let ascii = |character| match narrow(character) {
         '−' | '–' => '-',
-        sign => sign.to_ascii_lowercase(),
+        character => character.to_ascii_lowercase(),
     };
     bare(text).chars().map(ascii).collect()
 }
@@ -144,23 +147,25 @@ fn scales(factor: f64) -> bool {
 
 /// Removes the separators from a number that is written in groups of three, such as `20 000`.
 fn ungrouped(text: &str) -> Option<String> {
-    let mark = text.chars().find(|sign| !sign.is_ascii_digit())?;
-    let groups: Vec<&str> = text.split(mark).collect();
-    let separates = match mark {
+    let separator = text.chars().find(|character| !character.is_ascii_digit())?;
+    let groups: Vec<&str> = text.split(separator).collect();
+    // A single dot or comma may be a decimal sign, so it groups digits only if it occurs more than
+    // once.
+    let groups_digits = match separator {
         '.' | ',' => groups.len() > 2,
-        _ => mark.is_whitespace() || matches!(mark, '_' | '\'' | '’'),
+        _ => separator.is_whitespace() || matches!(separator, '_' | '\'' | '’'),
     };
-    (separates && are_thousands(&groups)).then(|| groups.concat())
+    (groups_digits && are_thousands(&groups)).then(|| groups.concat())
 }
 
 /// Whether these parts of a number are its groups of three digits.
 pub(crate) fn are_thousands(groups: &[&str]) -> bool {
     groups.iter().enumerate().all(|(index, group)| {
-        let sized = match index {
+        let has_valid_length = match index {
             0 => (1..=3).contains(&group.len()) && !group.starts_with('0'),
             _ => group.len() == 3,
         };
-        sized && group.bytes().all(|byte| byte.is_ascii_digit())
+        has_valid_length && group.bytes().all(|byte| byte.is_ascii_digit())
     })
 }
 
@@ -174,11 +179,12 @@ fn check_separator(
     let Some((whole, rest)) = digits.split_once(['.', ',']) else {
         return Ok(());
     };
-    let comma = digits.contains(',');
+    let has_comma = digits.contains(',');
     let fraction = format!("{whole}.{rest}");
-    if !is_numeral(&fraction) || !comma && decimal_point {
+    if !is_numeral(&fraction) || !has_comma && decimal_point {
         return Ok(());
     }
+    // Spell the number in both possible readings, for the error message.
     let value = quoted(&clipped(&format!("{digits}{unit}")));
     let fraction = fraction.trim_end_matches('0').trim_end_matches('.');
     let fraction = clipped(&format!("{fraction}{unit}"));
@@ -199,7 +205,7 @@ fn check_separator(
                 fraction
             ))
         }
-    } else if comma {
+    } else if has_comma {
         Err(t!(
             "{value} has a decimal comma: write {fraction}",
             value,

@@ -32,15 +32,16 @@ fn typed(text: &str) -> Value {
 
 /// Returns the error for an unknown name that resembles an algorithm's name, but no system's.
 pub(crate) fn misspelt(name: &str) -> Option<String> {
-    let mut near = Vec::new();
-    let start = name.to_ascii_lowercase() + "-";
+    let mut similar_aliases = Vec::new();
+    let prefix = name.to_ascii_lowercase() + "-";
     for system in registry::listed_names() {
         for (aliases, _) in registry::system(system).aliases() {
             let resembles =
-                |text: &&str| text.starts_with(&start) || closest(name, &[text]).is_some();
-            near.extend(aliases.split(' ').filter(resembles));
+                |text: &&str| text.starts_with(&prefix) || closest(name, &[text]).is_some();
+            similar_aliases.extend(aliases.split(' ').filter(resembles));
         }
     }
-    let is_better = !near.is_empty() && closest(name, registry::listed_names()).is_none();
-    is_better.then(|| unknown(text!("protocol"), name, &near))
+    let is_better =
+        !similar_aliases.is_empty() && closest(name, registry::listed_names()).is_none();
+    is_better.then(|| unknown(text!("protocol"), name, &similar_aliases))
 }

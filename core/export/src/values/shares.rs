@@ -26,8 +26,8 @@ fn is_fraction(number: &Value) -> bool {
 }
 
 fn scale(number: &mut Value, factor: f64) {
-    if let Some(plain) = number.as_f64() {
-        *number = scaled(plain, factor).into();
+    if let Some(value) = number.as_f64() {
+        *number = scaled(value, factor).into();
     }
 }
 

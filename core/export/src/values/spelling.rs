@@ -6,14 +6,14 @@ use quorumscope_engine::t;
 pub(crate) const CURLY_DOUBLE: [char; 5] = ['“', '”', '„', '«', '»'];
 
 /// Whether a character is a typographic quotation mark, single or double.
-pub(crate) fn is_curly(sign: char) -> bool {
-    CURLY_DOUBLE.contains(&sign) || matches!(sign, '‘' | '’' | '‚')
+pub(crate) fn is_curly(character: char) -> bool {
+    CURLY_DOUBLE.contains(&character) || matches!(character, '‘' | '’' | '‚')
 }
 
 /// Returns whether a character looks like a space but is not one in YAML, such as the no-break
 /// space.
-pub(crate) fn is_odd_space(sign: char) -> bool {
-    sign.is_whitespace() && !sign.is_ascii()
+pub(crate) fn is_odd_space(character: char) -> bool {
+    character.is_whitespace() && !character.is_ascii()
 }
 
 pub(crate) fn curly_quotes() -> &'static str {
@@ -22,27 +22,33 @@ pub(crate) fn curly_quotes() -> &'static str {
 
 /// Returns the text without the white space, zero-width characters and curly quotes around it.
 pub(crate) fn bare(text: &str) -> &str {
-    let invisible = |sign| matches!(sign, '\u{200b}' | '\u{2060}' | '\u{feff}');
-    text.trim_matches(|sign: char| sign.is_whitespace() || invisible(sign) || is_curly(sign))
+    let invisible = |character| matches!(character, '\u{200b}' | '\u{2060}' | '\u{feff}');
+    text.trim_matches(|character: char| {
+        character.is_whitespace() || invisible(character) || is_curly(character)
+    })
 }
 
 /// Returns the ASCII form of a full-width character, as East Asian keyboards type it.
-pub(crate) fn narrow(sign: char) -> char {
-    match sign {
-        '\u{ff01}'..='\u{ff5e}' => char::from_u32(u32::from(sign) - 0xfee0).unwrap_or(sign),
-        _ => sign,
+pub(crate) fn narrow(character: char) -> char {
+    // The full-width forms lie at a fixed offset from ASCII.
+    match character {
+        '\u{ff01}'..='\u{ff5e}' => {
+            char::from_u32(u32::from(character) - 0xfee0).unwrap_or(character)
+        }
+        _ => character,
     }
 }
 
 /// Returns the characters that distinguish a name: in lower case, without separators or a final
 /// full stop.
 pub(crate) fn folded(text: &str) -> impl Iterator<Item = char> {
-    let separates =
-        |sign: &char| sign.is_whitespace() || matches!(sign, '-' | '_' | '\u{2010}'..='\u{2014}');
-    let signs = bare(text).trim_end_matches('.').chars().map(narrow);
-    signs
-        .filter(move |sign| !separates(sign))
-        .map(|sign| sign.to_ascii_lowercase())
+    let separates = |character: &char| {
+        character.is_whitespace() || matches!(character, '-' | '_' | '\u{2010}'..='\u{2014}')
+    };
+    let characters = bare(text).trim_end_matches('.').chars().map(narrow);
+    characters
+        .filter(move |character| !separates(character))
+        .map(|character| character.to_ascii_lowercase())
 }
 
 /// Whether two texts are spellings of the same name.

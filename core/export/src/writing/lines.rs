@@ -23,14 +23,14 @@ pub(crate) struct Lines {
 
 impl Lines {
     pub(crate) fn new(format: &Format, scenario: &Scenario) -> Self {
-        let stamped =
+        let is_events_csv =
             [events_csv::EVENTS_CSV.name, events_csv::EXERCISE.name].contains(&format.name);
         Self {
             way: format.write,
             next: 0,
             is_exercise: format.is_exercise(),
-            timeline: LogicalTimeline::new(scenario).filter(|_| stamped),
-            named: stamped && events_csv::has_names(scenario),
+            timeline: LogicalTimeline::new(scenario).filter(|_| is_events_csv),
+            named: is_events_csv && events_csv::has_names(scenario),
         }
     }
 
@@ -42,6 +42,8 @@ impl Lines {
         };
         let events = &world.event_log().events;
         let scenario = world.scenario();
+        // The timeline needs every event, so it is dropped if some were evicted before they were
+        // read.
         if events.first().is_some_and(|first| first.id > self.next) {
             self.timeline = None;
         }

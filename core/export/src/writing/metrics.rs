@@ -25,10 +25,12 @@ pub(crate) fn rows(world: &dyn World, stretch: Stretch) -> Vec<Row> {
     ];
     counted(world, stretch, &mut rows);
     answered(world, stretch, &mut rows);
-    let whole = registry::system(world.scenario().spec.name)
+    let system_metrics = registry::system(world.scenario().spec.name)
         .metrics()
         .iter();
-    rows.extend(whole.map(|metric| (metric.name, "run".into(), number((metric.measure)(world)))));
+    rows.extend(
+        system_metrics.map(|metric| (metric.name, "run".into(), number((metric.measure)(world)))),
+    );
     annotations(world, &mut rows);
     rows
 }
@@ -97,16 +99,16 @@ fn counted(world: &dyn World, stretch: Stretch, rows: &mut Vec<Row>) {
 /// Adds the latency of each request that was outstanding at some instant of the time range, and a
 /// summary of them.
 fn answered(world: &dyn World, stretch: Stretch, rows: &mut Vec<Row>) {
-    let asked = world.event_log().requests.iter().flatten();
-    let known = |asked: &&RequestRecord| asked.at <= stretch.to;
-    let answer = |asked: &RequestRecord| {
-        asked
+    let record = world.event_log().requests.iter().flatten();
+    let was_issued = |record: &&RequestRecord| record.at <= stretch.to;
+    let answer = |record: &RequestRecord| {
+        record
             .response
             .map(|(at, _)| at)
             .filter(|at| *at <= stretch.to)
     };
     let mut latencies: Vec<Span> = Vec::new();
-    for request in asked.filter(known) {
+    for request in record.filter(was_issued) {
         let answer = answer(request);
         if answer.is_some_and(|at| at < stretch.from) {
             continue;
@@ -122,15 +124,15 @@ fn answered(world: &dyn World, stretch: Stretch, rows: &mut Vec<Row>) {
     let seconds = stretch.to.since(stretch.from).ms() / 1000.0;
     let rate = (seconds > 0.0).then(|| count as f64 / seconds);
     rows.push(("answered_per_second", "all".into(), json!(rate)));
-    if let (Some(least), Some(most)) = (latencies.first(), latencies.last()) {
+    if let (Some(shortest), Some(longest)) = (latencies.first(), latencies.last()) {
         let sum: u64 = latencies.iter().map(|latency| latency.0).sum();
         let of = |name: &str, value: f64| ("latency_summary_ms", name.to_owned(), json!(value));
         let at = |per_cent| rank(&latencies, per_cent).map_or(0.0, Span::ms);
         rows.push(of("mean", Time(sum).ms() / count as f64));
-        rows.push(of("min", least.ms()));
+        rows.push(of("min", shortest.ms()));
         rows.push(of("median", at(50)));
         rows.push(of("p95", at(95)));
         rows.push(of("p99", at(99)));
-        rows.push(of("max", most.ms()));
+        rows.push(of("max", longest.ms()));
     }
 }

@@ -20,13 +20,13 @@ pub(crate) fn markers(places: &[f64], apart: f64) -> Vec<(f64, String)> {
     let mut markers = Vec::new();
     let mut first = 0;
     while let Some(place) = places.get(first) {
-        let near = |other: &&f64| (**other - place).abs() < apart;
-        let last = first + places[first..].iter().take_while(near).count();
-        markers.push(match last - first {
-            1 => (*place, last.to_string()),
-            _ => (*place, format!("{}–{last}", first + 1)),
+        let is_near = |other: &&f64| (**other - place).abs() < apart;
+        let end = first + places[first..].iter().take_while(is_near).count();
+        markers.push(match end - first {
+            1 => (*place, end.to_string()),
+            _ => (*place, format!("{}–{end}", first + 1)),
         });
-        first = last;
+        first = end;
     }
     markers
 }

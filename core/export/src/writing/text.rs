@@ -4,6 +4,7 @@ use quorumscope_engine::text::lines;
 
 /// Returns an upper estimate of a text's width in a sans-serif font of this size.
 pub(crate) fn width(text: &str, size: f64) -> f64 {
+    // Each width is in em, which is a fraction of the font size.
     let em = |letter: char| match letter {
         ' ' | ',' | '.' | ':' | ';' | '!' | '\'' | '[' | ']' | '/' | '\\' | '|' => 0.33,
         'f' | 'i' | 'j' | 'l' | 'r' | 't' | 'I' | '(' | ')' | '-' => 0.37,
@@ -19,8 +20,8 @@ pub(crate) fn width(text: &str, size: f64) -> f64 {
 
 /// Breaks a text into lines of at most this width: at its line breaks, between words, and within a
 /// word that is longer than a line.
-pub(crate) fn wrap(text: &str, size: f64, most: f64) -> Vec<String> {
-    let fits = |line: &str| width(line, size) <= most;
+pub(crate) fn wrap(text: &str, size: f64, max_width: f64) -> Vec<String> {
+    let fits = |line: &str| width(line, size) <= max_width;
     text.lines()
         .flat_map(|paragraph| lines::wrap(paragraph, &fits))
         .collect()

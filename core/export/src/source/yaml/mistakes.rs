@@ -19,18 +19,22 @@ pub(super) fn with_plain_spaces(text: &str) -> String {
     }
     let mut plain = String::with_capacity(text.len());
     // The indentation of the key whose block of text is being copied.
-    let mut block: Option<usize> = None;
+    let mut block_indent: Option<usize> = None;
     for line in text.split_inclusive('\n') {
         let content = line.trim_start();
         let indent = line[..line.len() - content.len()].chars().count();
-        block = block.filter(|outer| content.is_empty() || indent > *outer);
+        block_indent = block_indent.filter(|key_indent| content.is_empty() || indent > *key_indent);
+        // Split the line into its layout and its value. Within a block of text, only the
+        // indentation is layout.
         let mut value = content;
-        if block.is_none() {
-            let item = content.trim_start_matches(|sign: char| sign == '-' || sign.is_whitespace());
+        if block_indent.is_none() {
+            let item = content.trim_start_matches(|character: char| {
+                character == '-' || character.is_whitespace()
+            });
             value = after_key(item).map_or(item, str::trim_start);
             if value.starts_with(['|', '>']) {
                 let dashes = content[..content.len() - item.len()].chars().count();
-                block = Some(indent + if value == item { 0 } else { dashes });
+                block_indent = Some(indent + if value == item { 0 } else { dashes });
             }
         }
         let (layout, value) = line.split_at(line.len() - value.len());
@@ -44,7 +48,7 @@ pub(super) fn with_plain_spaces(text: &str) -> String {
 fn after_key(text: &str) -> Option<&str> {
     let (key, rest) = text.split_once(':')?;
     let key = key.trim_end();
-    let in_key = |sign: char| sign.is_alphanumeric() || "_-$".contains(sign);
+    let in_key = |character: char| character.is_alphanumeric() || "_-$".contains(character);
     let key = key
         .strip_prefix('"')
         .and_then(|key| key.strip_suffix('"'))
@@ -86,12 +90,15 @@ pub(super) fn check_key(entry: &Entry, previous: Option<&Entry>) -> Result<(), S
     if let Some(mistake) = in_field(&entry.key) {
         return Err(invalid(entry.at, mistake));
     }
-    let digit = |sign: char| sign.is_ascii_digit();
-    let continues = previous.is_some_and(|previous| {
-        let number = previous.value.text().filter(|text| text.ends_with(digit));
+    let is_digit = |character: char| character.is_ascii_digit();
+    let follows_number = previous.is_some_and(|previous| {
+        let number = previous
+            .value
+            .text()
+            .filter(|text| text.ends_with(is_digit));
         number.is_some_and(|number| previous.value.at.after(number).after(",") == entry.at)
     });
-    if continues && entry.key.starts_with(digit) && entry.value.is_null() {
+    if follows_number && entry.key.starts_with(is_digit) && entry.value.is_null() {
         Err(entry.at.refuse(numbers::split_by_comma()))
     } else if previous.is_some_and(|previous| continues_text(entry, previous)) {
         Err(entry.at.refuse(t!(
@@ -121,11 +128,12 @@ pub(super) fn explained(text: &str, at: Position, info: &str) -> SourceError {
     {
         return invalid(tab, t!("this line is indented with a tab: use spaces"));
     }
+    // Look for a well-known mistake in the last two lines with content.
     let lines = (1..=at.line).zip(text.lines());
     let lines = lines.filter(|(_, line)| !line.trim().is_empty() && !line.trim().starts_with('#'));
     let lines: Vec<(usize, &str)> = lines.collect();
-    let near = &lines[lines.len().saturating_sub(2)..];
-    for &(number, line) in near {
+    let last_two_lines = &lines[lines.len().saturating_sub(2)..];
+    for &(number, line) in last_two_lines {
         let field = line.trim_start_matches([' ', '-']);
         if let Some(mistake) = in_field(field) {
             let column = line.len() - field.len() + 1;
@@ -133,11 +141,13 @@ pub(super) fn explained(text: &str, at: Position, info: &str) -> SourceError {
             return invalid(Position { line, column }, mistake);
         }
     }
-    let line = near.last().map_or("", |(_, line)| line);
+    // Otherwise guess the cause from the line's value and the parser's wording. The first guess
+    // that applies wins.
+    let line = last_two_lines.last().map_or("", |(_, line)| line);
     let value = line.split_once(": ").map_or("", |(_, value)| value.trim());
     let cause = match () {
         () if value.starts_with(CURLY_DOUBLE) => curly_quotes(),
-        () if near.iter().any(|(_, line)| hides_bracket(line)) => {
+        () if last_two_lines.iter().any(|(_, line)| hides_bracket(line)) => {
             t!("# begins a comment, which hides the closing bracket: put the text in quotes")
         }
         () if info.contains("recursion") => return at.refuse(too_deep()),
@@ -162,8 +172,8 @@ pub(super) fn explained(text: &str, at: Position, info: &str) -> SourceError {
             t!("a text that contains a colon must be in quotes")
         }
         () if info.starts_with("simple key") => {
-            let before = near.iter().rfind(|(_, line)| !line.contains(':'));
-            let at = before.map_or(at, |&(line, _)| Position { line, column: 1 });
+            let line_without_colon = last_two_lines.iter().rfind(|(_, line)| !line.contains(':'));
+            let at = line_without_colon.map_or(at, |&(line, _)| Position { line, column: 1 });
             return invalid(at, t!("a colon must follow the field's name"));
         }
         () if ["mapping", "block", "indentation"]
