@@ -78,8 +78,8 @@ impl Client {
         if u32::from(from.sender().0) >= self.quorums.n {
             return;
         }
-        let by = self.session.count(from, result, false).all.count();
-        if by >= self.quorums.weak()
+        let matching_replies = self.session.count(from, result, false).all.count();
+        if matching_replies >= self.quorums.weak()
             && let Some(op) = self.session.finish(result)
         {
             out.record_rule(S::ACCEPT_REPLY, request_label(op));
@@ -87,7 +87,7 @@ impl Client {
             out.claim(Claim::Answered {
                 op,
                 result,
-                by,
+                by: matching_replies,
                 early: false,
             });
             self.send_next(out);

@@ -65,8 +65,8 @@ pub fn lying_leader(attacks: &Attacks, scenario: &Scenario) -> Option<Scenario> 
 #[must_use]
 pub fn too_many_traitors(attacks: &Attacks, scenario: &Scenario) -> Option<Scenario> {
     let overlap = scenario.votes().overlap().max(1);
-    let leaves_two = overlap + 2 <= i64::from(scenario.servers());
-    (leaves_two && i64::from(byzantine_count(scenario)) < overlap)
+    let leaves_two_honest = overlap + 2 <= i64::from(scenario.servers());
+    (leaves_two_honest && i64::from(byzantine_count(scenario)) < overlap)
         .then(|| with_only_traitors(attacks, scenario, overlap as usize, "two-faced"))
 }
 

@@ -26,6 +26,7 @@ pub fn digest(batch: &[Op]) -> u64 {
 #[inline]
 #[must_use]
 pub const fn op_digest(op: Op) -> u64 {
+    // Pack the client, the request's number and the read flag into separate bits of one word.
     let name = (op.client.0 as u64) << 33 | (op.number as u64) << 1 | op.read as u64;
     let tampering = mix((op.unverified_by as u64) << 8 | op.variant as u64);
     mix((name ^ tampering).wrapping_add(0x5EED)) | 1

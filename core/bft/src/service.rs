@@ -96,11 +96,12 @@ impl Service {
             self.is_unexecuted(*op)
                 && earlier.all(|old| old.session() != op.session() || old.number < op.number)
         };
+        // When every request is new, the batch is shared instead of rebuilt.
         if batch.iter().enumerate().all(is_new) {
             return batch.clone();
         }
-        let each = batch.iter().enumerate().filter(|each| is_new(*each));
-        each.map(|(_, op)| *op).collect()
+        let new_requests = batch.iter().enumerate().filter(|request| is_new(*request));
+        new_requests.map(|(_, op)| *op).collect()
     }
 
     /// Executes one request, stores its reply, and returns its result.
@@ -155,6 +156,7 @@ fn perform(state: &mut u64, store: Option<&mut Store>, op: Op) -> u64 {
         return *state;
     };
     let result = store.execute(op);
+    // A write also mixes the store's contents into the state.
     if !op.read {
         *state = store.digest(*state);
     }
@@ -195,6 +197,7 @@ pub fn enqueue(pending: &mut Vec<Op>, op: Op) -> bool {
         if pending.contains(&op) {
             return false;
         }
+        // Keep the requests of other sessions, and any newer request of this session.
         pending.retain(|old| old.session() != session || old.number > op.number);
     }
     pending.push(op);

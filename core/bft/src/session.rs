@@ -129,8 +129,9 @@ impl Session {
     /// result.
     #[inline]
     pub fn count(&mut self, from: AuthenticatedSender, result: u64, tentative: bool) -> &Replies {
-        let known = self.replies.iter().position(|reply| reply.result == result);
-        let index = known.unwrap_or_else(|| {
+        let known_index = self.replies.iter().position(|reply| reply.result == result);
+        // A result that no server has given yet starts a new group.
+        let index = known_index.unwrap_or_else(|| {
             self.replies.push(Replies {
                 result,
                 committed: Voters::default(),
@@ -149,12 +150,12 @@ impl Session {
     /// Returns the replies to the outstanding request, or else to the last answered request.
     #[must_use]
     pub fn tally(&self) -> Option<Tally> {
-        let open = self.current.map(|op| Tally {
+        let outstanding = self.current.map(|op| Tally {
             op,
             replies: self.replies.clone(),
             accepted: None,
         });
-        open.or_else(|| self.last.as_deref().cloned())
+        outstanding.or_else(|| self.last.as_deref().cloned())
     }
 
     /// Returns the replies that have the most common result for the outstanding request.
@@ -167,13 +168,13 @@ impl Session {
     #[must_use]
     pub fn reply_count(&self) -> Option<ReplyCount> {
         let leading = self.leading_replies();
-        let open = self.current.map(|op| ReplyCount {
+        let outstanding = self.current.map(|op| ReplyCount {
             op,
             result: leading.map_or(0, |replies| replies.result),
             matching: leading.map_or(0, |replies| replies.all.count()),
             is_accepted: false,
         });
-        open.or(self.accepted)
+        outstanding.or(self.accepted)
     }
 
     /// Accepts a result for the outstanding request, and returns that request.
@@ -220,7 +221,7 @@ impl Session {
     /// Returns the summary of a client that needs `needed` matching replies.
     #[must_use]
     pub fn summary(&self, needed: u32) -> NodeSummary {
-        let best = self.leading_replies().map(|reply| reply.all.count());
+        let most_matching = self.leading_replies().map(|reply| reply.all.count());
         NodeSummary {
             phase: match (self.current, self.attempts) {
                 (None, _) => text!("idle"),
@@ -230,7 +231,7 @@ impl Session {
             slot: self.current.map_or(0, |op| op.number.into()),
             votes: Some(Votes {
                 kind: "reply",
-                held: best.unwrap_or(0),
+                held: most_matching.unwrap_or(0),
                 needed,
             }),
             done: self.answered,
@@ -243,6 +244,8 @@ impl Session {
     #[must_use]
     pub fn details(&self, summary: NodeSummary, membership: Membership) -> NodeDetails {
         let waiting = self.current.iter().chain(&self.queue);
+        // A result that identifies a write is described in words. Any other result is shown in
+        // hexadecimal.
         let name = |result| {
             if self.stores_keys && value_of(result) == result {
                 t(&describe_write(write_of(result))).to_owned()
@@ -251,11 +254,11 @@ impl Session {
             }
         };
         let results = self.replies.iter().map(|matching| {
-            let who = Vec::from_iter(matching.all.iter().map(|id| membership.bare_name(id)));
+            let senders = Vec::from_iter(matching.all.iter().map(|id| membership.bare_name(id)));
             t!(
                 "{result} from {replicas}",
                 result = name(matching.result),
-                replicas = who.join(", ")
+                replicas = senders.join(", ")
             )
         });
         NodeDetails {

@@ -77,6 +77,8 @@ pub fn ranked_name(world: &dyn World, digest: u64, empty: &str) -> (u64, Text) {
         None if digest == NULL => &[],
         None => return (INVENTED, Text::from(forged()).or("?")),
     };
+    // Each request has two ranks: an even rank for the original, and the next rank for an altered
+    // variant.
     let rank = batch.first().map_or(INVENTED - 1, |op| {
         2 * Operations::of(world).value(op.client, op.number) + u64::from(op.variant > 0)
     });
@@ -98,6 +100,7 @@ pub fn stated_value(log: &EventLog, digest: u64) -> u64 {
 /// and the value from the witness.
 #[must_use]
 pub fn execution<'a>(log: &'a EventLog, witness: &Witness, index: usize) -> Option<&'a Executed> {
+    // Search only what the node had executed by the time of the violation.
     let executed = log.executed[witness.nodes.get(index)?.index()].iter();
     let mut executed = executed.take_while(|entry| entry.at <= witness.at);
     let value = witness.values.get(index)?;
@@ -137,6 +140,7 @@ pub fn client_card(world: &dyn World, node: NodeId) -> Card {
     if summary.phase == "retrying" {
         card.tag = Text::from(t!("retrying")).toned(Tone::Warn);
     }
+    // The text of the default card's last row becomes the fallback text of the gauge.
     let answered = match card.rows.pop() {
         Some(Row::Line(text, _)) => text,
         _ => Text::default(),
@@ -153,6 +157,8 @@ pub fn client_card(world: &dyn World, node: NodeId) -> Card {
 #[must_use]
 pub fn ranked(world: &dyn World, audit: &Audit<'_>, digest: u64, empty: &str) -> (u64, String) {
     const NULL_RANK: u64 = 1 << 62;
+    // Each request has two ranks, for the original and for an altered variant. An unknown digest is
+    // shifted so that its rank cannot overflow.
     match audit.requests(digest) {
         Some(batch @ [op, ..]) => {
             let number = Operations::of(world).value(op.client, op.number);
@@ -179,14 +185,23 @@ pub fn client_main_value(world: &dyn World, node: NodeId) -> MainValue {
 /// Returns a row that shows the client's outstanding request, or else its last answered request.
 fn latest_request(world: &dyn World, node: NodeId) -> Row {
     let summary = world.summary(node);
-    let waits = summary.slot > 0;
+    let is_waiting = summary.slot > 0;
     let mut cells = Vec::new();
-    let number = if waits { summary.slot } else { summary.done };
+    let number = if is_waiting {
+        summary.slot
+    } else {
+        summary.done
+    };
+    // Requests are numbered from 1, so 0 means that the client has sent none.
     if number > 0 {
         let batch = [Op::plain(node, number as u32, false)];
         let text = batch_name(world, &batch, "");
         let hue = batch_hue(world, &batch);
-        let fill = if waits { Fill::Tentative } else { Fill::Solid };
+        let fill = if is_waiting {
+            Fill::Tentative
+        } else {
+            Fill::Solid
+        };
         cells.push(Cell::new(text, hue, fill, String::new()));
     }
     Row::Cells(Cells {

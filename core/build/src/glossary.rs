@@ -45,8 +45,10 @@ pub fn build() {
 /// # Errors
 /// Reports the first mistake.
 pub fn read(folder: &Path) -> Result<Vec<Topic>, Mistake> {
-    let all = files(folder, "md")?.into_iter();
-    all.map(|(path, source)| parse(&path, &source)).collect()
+    let sources = files(folder, "md")?.into_iter();
+    sources
+        .map(|(path, source)| parse(&path, &source))
+        .collect()
 }
 
 /// Parses the file of one topic, and checks that each term has a definition and the required
@@ -69,6 +71,7 @@ fn parse(path: &Path, source: &str) -> Result<Topic, Mistake> {
             (None, None) => return Err(refuse("a term must begin with ## NAME".into())),
         }
     }
+    // Check that every term is complete.
     for term in &terms {
         let mut required = REQUIRED.into_iter();
         let lacking = required.find(|name| !term.fields.contains_key(*name));
@@ -88,11 +91,13 @@ impl Topic {
     /// Returns the topic's texts that need translation. Citations are left out, because they are
     /// the same in every language.
     pub fn texts(&self) -> impl Iterator<Item = String> {
-        let of_terms = self.terms.iter().flat_map(|term| {
-            let own = [term.name.clone(), term.definition.join(" ")];
-            own.into_iter().chain(term.fields.get("synonyms").cloned())
+        let term_texts = self.terms.iter().flat_map(|term| {
+            let name_and_definition = [term.name.clone(), term.definition.join(" ")];
+            name_and_definition
+                .into_iter()
+                .chain(term.fields.get("synonyms").cloned())
         });
-        std::iter::once(self.title.clone()).chain(of_terms)
+        std::iter::once(self.title.clone()).chain(term_texts)
     }
 
     /// Returns the Rust expression for the pair of the topic's title and its terms.

@@ -48,7 +48,7 @@ impl std::error::Error for Mistake {}
 /// error, since a file that was silently left out would be hard to find.
 fn files(folder: &Path, extension: &str) -> Result<Vec<(PathBuf, String)>, Mistake> {
     let unreadable = |error| Mistake::new(folder, 1, error);
-    let mut all = Vec::new();
+    let mut found = Vec::new();
     for entry in fs::read_dir(folder).map_err(unreadable)? {
         let entry = entry.map_err(unreadable)?;
         let name = entry.file_name();
@@ -58,15 +58,16 @@ fn files(folder: &Path, extension: &str) -> Result<Vec<(PathBuf, String)>, Mista
         if name.starts_with(['.', '#']) || name.ends_with('~') {
             continue;
         }
-        if path.extension().is_none_or(|own| own != extension) {
+        if path.extension().is_none_or(|actual| actual != extension) {
             let message = format!("the name must end in .{extension}");
             return Err(Mistake::new(&path, 1, message));
         }
         let text = fs::read_to_string(&path).map_err(|error| Mistake::new(&path, 1, error))?;
-        all.push((path, text.trim_start_matches('\u{feff}').to_owned()));
+        // Some editors begin a file with a byte order mark, which is not part of the text.
+        found.push((path, text.trim_start_matches('\u{feff}').to_owned()));
     }
-    all.sort();
-    Ok(all)
+    found.sort();
+    Ok(found)
 }
 
 /// Calls `code` on a folder of the package that is being built, and writes the result to

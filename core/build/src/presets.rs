@@ -90,12 +90,12 @@ pub fn build() {
 /// # Errors
 /// Reports the first mistake. Only the system can judge the scenario: see [`PresetFile::mistake`].
 pub fn read(folder: &Path) -> Result<Vec<PresetFile>, Mistake> {
-    let mut all = Vec::new();
+    let mut presets = Vec::new();
     for (path, source) in files(folder, "yaml")? {
-        all.push(with_root(&path, &source, |root| parse(root, &source))?);
+        presets.push(with_root(&path, &source, |root| parse(root, &source))?);
     }
-    all.sort_by_key(|file| file.position);
-    Ok(all)
+    presets.sort_by_key(|file| file.position);
+    Ok(presets)
 }
 
 impl PresetFile {
@@ -141,7 +141,7 @@ fn with_root<T>(
 /// both.
 fn parse(root: Field<'_>, source: &str) -> Result<PresetFile, Mistake> {
     let name = root.file.file_stem().unwrap_or_default().to_string_lossy();
-    if !(name.chars()).all(|sign| matches!(sign, 'a'..='z' | '0'..='9' | '-')) {
+    if !(name.chars()).all(|character| matches!(character, 'a'..='z' | '0'..='9' | '-')) {
         return Err(root.refuse("may have only a to z, digits and hyphens in its name"));
     }
     let mut scenario = root.fields()?;
@@ -152,6 +152,7 @@ fn parse(root: Field<'_>, source: &str) -> Result<PresetFile, Mistake> {
     let chapter = fields.required("chapter")?.choice(CHAPTERS)?;
     let counterpart = fields.optional("counterpart", Field::text)?;
     let expects = expects(fields.required("expects")?)?;
+    // Taking `preset` has removed that field, so only the scenario is left.
     let document = scenario.json()?.to_string();
     let mut texts = Vec::from([title, story, watch].map(String::from));
     let point = point(&name, fields.required("point")?, &mut texts)?;
@@ -226,8 +227,8 @@ fn point(name: &str, field: Field<'_>, texts: &mut Vec<String>) -> Result<String
 /// and `violation` are only allowed together with a `sentence`.
 fn statement(fields: &mut Fields<'_>, texts: &mut Vec<String>) -> Result<String, Mistake> {
     let Some(sentence) = fields.optional("sentence", Field::text)? else {
-        let mut others = ["at_ms", "proof", "violation"].into_iter();
-        return match others.find_map(|name| fields.take(name)) {
+        let mut dependent_fields = ["at_ms", "proof", "violation"].into_iter();
+        return match dependent_fields.find_map(|name| fields.take(name)) {
             Some(field) => Err(field.refuse("needs a sentence")),
             None => Ok("None".into()),
         };
@@ -249,9 +250,10 @@ fn module(files: &[PresetFile]) -> String {
         let preset = &file.preset;
         code += &format!("pub(crate) const {name}: Preset = {preset};\n");
     }
-    let all = Vec::from_iter(files.iter().map(|file| format!("&{}", file.constant()))).join(", ");
+    let references =
+        Vec::from_iter(files.iter().map(|file| format!("&{}", file.constant()))).join(", ");
     let points = Vec::from_iter(files.iter().map(|file| file.point.as_str())).join(",\n");
-    code + &format!("pub(crate) const ALL: &[&Preset] = &[{all}];\n")
+    code + &format!("pub(crate) const ALL: &[&Preset] = &[{references}];\n")
         + &format!("pub(crate) const POINTS: &[PresetPoint] = &[{points}];\n")
 }
 

@@ -80,20 +80,24 @@ impl<'a> Field<'a> {
         let YamlData::Mapping(entries) = &self.node.data else {
             return Err(self.refuse("must have fields"));
         };
-        let mut all = Vec::new();
+        let mut fields = Vec::new();
         for (key, node) in entries {
             let file = self.file;
             let line = key.span.start.line();
-            let unnamed = || Mistake::new(file, line, "a field's name must be a text in quotes");
-            let name = key.data.as_str().ok_or_else(unnamed)?;
-            all.push(Self {
+            let invalid_name =
+                || Mistake::new(file, line, "a field's name must be a text in quotes");
+            let name = key.data.as_str().ok_or_else(invalid_name)?;
+            fields.push(Self {
                 file,
                 name,
                 line,
                 node,
             });
         }
-        Ok(Fields { parent: self, all })
+        Ok(Fields {
+            parent: self,
+            all: fields,
+        })
     }
 
     /// Converts the value and everything inside it to JSON.
@@ -113,10 +117,16 @@ impl<'a> Field<'a> {
     /// exist, returns the line of the nearest enclosing value.
     pub(crate) fn line_of(self, path: &str) -> usize {
         let mut field = self;
-        for step in path.split(['.', '[', ']']).filter(|step| !step.is_empty()) {
-            let inner = match (field.list(Ok), step.parse::<usize>()) {
+        for segment in path
+            .split(['.', '[', ']'])
+            .filter(|segment| !segment.is_empty())
+        {
+            let inner = match (field.list(Ok), segment.parse::<usize>()) {
                 (Ok(items), Ok(index)) => items.get(index).copied(),
-                _ => field.fields().ok().and_then(|mut all| all.take(step)),
+                _ => field
+                    .fields()
+                    .ok()
+                    .and_then(|mut fields| fields.take(segment)),
             };
             let Some(inner) = inner else { break };
             field = inner;

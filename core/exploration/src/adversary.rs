@@ -83,6 +83,7 @@ impl AdversarySearch {
 
     /// Runs to the end, taking the first choice at each intercepted message.
     fn finish(&mut self) {
+        // Step through the run, and save a branch point whenever a message awaits a choice.
         loop {
             if self.world.awaited().is_empty() {
                 if self.world.step() {
@@ -107,6 +108,7 @@ impl AdversarySearch {
     fn choices(&self) -> Vec<&'static str> {
         let mut choices = self.world.awaited().swap_remove(0).choices;
         choices.retain(|choice| self.candidates.contains(choice));
+        // With nothing worth trying, send the message unchanged.
         if choices.is_empty() {
             choices.push("genuine");
         }
@@ -138,13 +140,15 @@ impl AdversarySearch {
         if self.forks.is_empty() {
             return 1.0;
         }
+        // Each branch point divides its share of the tree equally among its choices.
         let mut explored_fraction = 0.0;
-        let mut each = 1.0;
+        let mut subtree_share = 1.0;
         for (depth, fork) in self.forks.iter().enumerate() {
-            each /= fork.choices.len() as f64;
-            let last = depth + 1 == self.forks.len();
-            let behind = if last { fork.next } else { fork.next - 1 };
-            explored_fraction += each * behind as f64;
+            subtree_share /= fork.choices.len() as f64;
+            // Above the deepest branch point, the latest choice is still being explored.
+            let is_deepest = depth + 1 == self.forks.len();
+            let finished_choices = if is_deepest { fork.next } else { fork.next - 1 };
+            explored_fraction += subtree_share * finished_choices as f64;
         }
         explored_fraction
     }

@@ -60,8 +60,13 @@ impl Sweeping {
     /// same.
     pub fn adopt(&mut self, earlier: &Self) {
         let pairs = self.runs.iter().zip(&earlier.runs);
-        let shared = pairs.take_while(|(new, old)| new == old).count();
-        self.measurements = earlier.measurements.iter().take(shared).copied().collect();
+        let shared_count = pairs.take_while(|(new, old)| new == old).count();
+        self.measurements = earlier
+            .measurements
+            .iter()
+            .take(shared_count)
+            .copied()
+            .collect();
     }
 
     /// Returns whether the sweep belongs to this scenario.
@@ -73,12 +78,13 @@ impl Sweeping {
     /// Switches to another scenario if that needs the same runs, and returns whether it does.
     pub fn follow(&mut self, scenario: &Scenario) -> bool {
         let systems = registry::known().len();
-        let is_current = std::mem::replace(&mut self.systems, systems) == systems;
-        let same = is_current && self.is_of(scenario) || (self.sweep.runs)(scenario) == self.runs;
-        if same && !self.is_of(scenario) {
+        let has_same_systems = std::mem::replace(&mut self.systems, systems) == systems;
+        let has_same_runs =
+            has_same_systems && self.is_of(scenario) || (self.sweep.runs)(scenario) == self.runs;
+        if has_same_runs && !self.is_of(scenario) {
             (self.scenario, self.shown) = (scenario.clone(), None);
         }
-        same
+        has_same_runs
     }
 
     /// Returns whether all runs have finished.
@@ -112,6 +118,7 @@ impl Sweeping {
             return;
         }
         let measurement = (self.sweep.measure)(run.world());
+        // A measurement of NaN means that the run has given no value.
         if self.extends_limits && measurement.is_nan() {
             self.current = extended(run.world(), next.until).map(|longer| Execution::new(&longer));
         }

@@ -102,6 +102,8 @@ impl Search {
         };
         let mut properties = self.scenario.spec.properties.iter().copied();
         self.protected = properties.find(|property| property.name == rule.property);
+        // The settings may change what the system tolerates, so a default fault model is derived
+        // again.
         let has_default_faults = self.faults == FaultModel::tolerated(&self.scenario);
         self.setup.extend(setup::apply(&mut self.scenario, rule));
         if has_default_faults {
@@ -166,19 +168,19 @@ impl Search {
     /// # Errors
     /// Rejects an invalid document, and names the field.
     pub fn from_value(document: &Value) -> Result<Self, Problem> {
-        let from = Field::new(document, "").object()?;
-        from.only(&["scenario", "faults", "property", "guaranteed_only"])?;
-        let scenario = from.or("scenario", Scenario::default(), |field| {
+        let object = Field::new(document, "").object()?;
+        object.only(&["scenario", "faults", "property", "guaranteed_only"])?;
+        let scenario = object.or("scenario", Scenario::default(), |field| {
             Scenario::from_value(field.value)
         })?;
         let mut search = Self::new(&scenario);
-        if let Some(faults) = from.get("faults") {
+        if let Some(faults) = object.get("faults") {
             search.faults.read(faults, &scenario)?;
         }
-        if let Some(name) = from.get("property").filter(|field| !field.is_null()) {
+        if let Some(name) = object.get("property").filter(|field| !field.is_null()) {
             search.property = Some(property(&name, &scenario)?);
         }
-        search.guaranteed_only = from.or("guaranteed_only", false, |field| field.flag())?;
+        search.guaranteed_only = object.or("guaranteed_only", false, |field| field.flag())?;
         Ok(search)
     }
 }
@@ -208,8 +210,8 @@ impl Finding {
 
 fn property(name: &Field<'_>, scenario: &Scenario) -> Result<&'static Property, Problem> {
     let all = || scenario.properties();
-    let known = name.name(text!("property"), all().map(|property| property.name))?;
-    let found = all().find(|property| property.name == known);
+    let valid_name = name.name(text!("property"), all().map(|property| property.name))?;
+    let found = all().find(|property| property.name == valid_name);
     found.ok_or_else(|| name.must_be("a text"))
 }
 

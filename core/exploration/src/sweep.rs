@@ -102,28 +102,34 @@ impl Sweep {
     /// # Errors
     /// Rejects an invalid document, and one of which no combination is a valid scenario.
     pub fn new(scenario: &Scenario, document: &Value) -> Result<Self, Problem> {
-        let from = Field::new(document, "").object()?;
-        from.only(&["scenario", "vary", "seeds", "metrics", "heat_map", "title"])?;
+        let object = Field::new(document, "").object()?;
+        object.only(&["scenario", "vary", "seeds", "metrics", "heat_map", "title"])?;
         let scenario = scenario.unannotated();
-        let varied = varied(from.need("vary", "a list")?, &scenario)?;
+        let varied = varied(object.need("vary", "a list")?, &scenario)?;
         let mut base = if varies_traitors(&varied) {
             tolerance::lowered(&scenario).canonical()
         } else {
             scenario.canonical()
         };
+        // The canonical document omits a default latency, but a varied field may need to change a
+        // part of it.
         if base["latency"].is_null() {
             base["latency"] = scenario.to_value()["latency"].take();
         }
         let seeds = |field: Field<'_>| Ok(field.whole(1, MAX_SEEDS as i64)?.unsigned_abs());
         let systems = protocol::systems(&scenario, &varied)?;
-        let mut known = registry::system(systems[0].name).metrics().to_vec();
-        known.retain(|metric| systems.iter().all(|spec| metric_in(spec, metric).is_some()));
+        // Offer only the metrics that all of the systems have.
+        let mut shared_metrics = registry::system(systems[0].name).metrics().to_vec();
+        shared_metrics
+            .retain(|metric| systems.iter().all(|spec| metric_in(spec, metric).is_some()));
         let sweep = Self {
             varied,
             systems,
-            seeds: from.or("seeds", DEFAULT_SEEDS, seeds)?,
-            metrics: from.or("metrics", known.clone(), |field| metrics(field, &known))?,
-            title: from.or("title", String::new(), |field| title(&field))?,
+            seeds: object.or("seeds", DEFAULT_SEEDS, seeds)?,
+            metrics: object.or("metrics", shared_metrics.clone(), |field| {
+                metrics(field, &shared_metrics)
+            })?,
+            title: object.or("title", String::new(), |field| title(&field))?,
             scenario,
             base,
         };
@@ -250,6 +256,8 @@ impl Sweep {
     /// Returns the value of each varied field in a cell.
     #[must_use]
     pub fn values(&self, cell: u64) -> Vec<&Value> {
+        // Read the cell's number as digits, one for each field, with the first field as the most
+        // significant.
         let mut stride = self.cells();
         let mut values = Vec::new();
         for varied in &self.varied {
@@ -273,33 +281,36 @@ impl Sweep {
     pub fn cell(&self, cell: u64) -> Result<Scenario, Problem> {
         let mut document = self.base.clone();
         let mut changes: Vec<_> = self.varied.iter().zip(self.values(cell)).collect();
+        // Ordinary fields sort first, and link parameters follow in the order in which they apply.
         changes.sort_by_key(|(varied, _)| varied.field.parameter);
-        let named = changes
+        // Switch the system first, since the other fields depend on it.
+        let protocol_change = changes
             .extract_if(.., |change| change.0.field.is_protocol())
             .next();
-        let index = named
+        let index = protocol_change
             .and_then(|(varied, value)| varied.values.iter().position(|listed| listed == value));
         let system = self.systems[index.unwrap_or(0)];
-        let mut other = None;
+        let mut other_scenario = None;
         if system != self.scenario.spec {
             protocol::set(&mut document, &self.scenario, system);
-            other = Some(Scenario::from_value(&document)?);
+            other_scenario = Some(Scenario::from_value(&document)?);
         }
         let mut fields = Vec::new();
         for (Varied { field, .. }, value) in changes {
             // A name such as `timeout` stands for another field in another system.
-            let theirs = other
+            let in_other_system = other_scenario
                 .as_ref()
-                .map(|theirs| SweepField::find(theirs, &field.path))
+                .map(|other| SweepField::find(other, &field.path))
                 .transpose();
-            let theirs = theirs.map_err(|why| Problem::new("", why))?;
-            fields.push((theirs.unwrap_or_else(|| field.clone()), value));
+            let in_other_system = in_other_system.map_err(|why| Problem::new("", why))?;
+            fields.push((in_other_system.unwrap_or_else(|| field.clone()), value));
         }
+        // Write the ordinary fields, and then the link parameters.
         let (plain, parameters) =
             fields.split_at(fields.partition_point(|field| field.0.parameter.is_none()));
         sizes::set_all(
             &mut document,
-            other.as_ref().unwrap_or(&self.scenario),
+            other_scenario.as_ref().unwrap_or(&self.scenario),
             plain,
         )?;
         for (field, value) in parameters {
@@ -348,7 +359,7 @@ fn metric_in(spec: &Spec, metric: &Metric) -> Option<&'static Metric> {
         .metrics()
         .iter()
         .copied()
-        .find(|own| own.name == metric.name && own.unit == metric.unit)
+        .find(|declared| declared.name == metric.name && declared.unit == metric.unit)
 }
 
 fn title(field: &Field<'_>) -> Result<String, Problem> {
@@ -367,32 +378,32 @@ fn title(field: &Field<'_>) -> Result<String, Problem> {
 /// Reads the list `vary` of a sweep's document.
 fn varied(list: Field<'_>, scenario: &Scenario) -> Result<Vec<Varied>, Problem> {
     let refuse = |message: String| Problem::new("vary", message);
-    let mut all: Vec<Varied> = Vec::new();
+    let mut entries: Vec<Varied> = Vec::new();
     for entry in list.list(MAX_FIELDS)? {
         let entry = entry.object()?;
         entry.only(&["field", "values"])?;
         let path = entry.need("field", text!("text"))?.text()?;
         let field = SweepField::find(scenario, path).map_err(refuse)?;
-        if all.iter().any(|other| other.field.is_same(&field)) {
+        if entries.iter().any(|other| other.field.is_same(&field)) {
             return Err(refuse(t!("{name} is varied twice", name = quoted(path))));
         }
         let text = entry.or("values", field.suggested.as_str(), |values| values.text())?;
         let values = values::parse(text).map_err(|message| refuse(format!("{path}: {message}")))?;
         let text = text.trim().to_owned();
-        all.push(Varied {
+        entries.push(Varied {
             field,
             text,
             values,
         });
     }
     // The second field gives the lines of a chart, so the protocol goes there.
-    if all.len() == 2 && all[0].field.is_protocol() {
-        all.reverse();
+    if entries.len() == 2 && entries[0].field.is_protocol() {
+        entries.reverse();
     }
-    if all.is_empty() {
+    if entries.is_empty() {
         Err(refuse(t!("needs at least one field").into()))
     } else {
-        Ok(all)
+        Ok(entries)
     }
 }
 

@@ -36,12 +36,14 @@ pub fn read(kind: &str, document: &Value) -> Result<Task, Problem> {
 /// If jobs are requested in order, each continues the one before. Otherwise the earlier jobs are
 /// repeated first.
 pub fn sequence(start: impl Fn() -> Job + 'static) -> Task {
+    // The state is the running job, together with the number of its next result.
     let shared = Rc::new((start, RefCell::new(None::<(u64, Job)>)));
     Box::new(move |number| {
         let shared = Rc::clone(&shared);
         Box::new(move || {
             let start = &shared.0;
             let mut state = shared.1.borrow_mut();
+            // Start again if the requested result has already been passed.
             state.take_if(|(next, _)| *next > number);
             let (next, job) = state.get_or_insert_with(|| (0, start()));
             let result = job()?;

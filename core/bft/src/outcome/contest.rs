@@ -38,10 +38,12 @@ impl Contests {
             return;
         }
         let tally = self.slots.entry(slot).or_default();
+        // The first vote in a slot starts the watch on that slot.
         if tally.0.is_empty() {
             self.order.push_back(slot);
         }
         tally.add(voter, label.digest);
+        // The tally has one entry for each digest, so a second entry means a contest.
         if tally.0.len() > 1 {
             self.first = Some(slot);
         } else if self.order.len() > MAX_SLOTS
@@ -58,24 +60,25 @@ impl Contests {
     pub fn first(&self, named: &dyn Fn(u64) -> (u64, String)) -> Option<((u32, u64), [Side; 2])> {
         let slot = self.first?;
         let tally = self.slots.get(&slot)?;
+        // On a tie, `max_by_key` returns the last candidate, so the reversal favours the earliest.
         let most = |except: Option<u64>| {
-            let others = tally
+            let candidates = tally
                 .0
                 .iter()
                 .rev()
                 .filter(|candidate| Some(candidate.0) != except);
-            others.max_by_key(|candidate| candidate.1.len())
+            candidates.max_by_key(|candidate| candidate.1.len())
         };
         let leading = most(None)?;
-        let mut both = [leading, most(Some(leading.0))?].map(|(digest, voters)| {
+        let mut sides = [leading, most(Some(leading.0))?].map(|(digest, voters)| {
             let (rank, name) = named(*digest);
             let voters = Vec::from_iter(BTreeSet::from_iter(voters.iter().copied()));
             Side { rank, name, voters }
         });
-        if both[1].rank < both[0].rank {
-            both.swap(0, 1);
+        if sides[1].rank < sides[0].rank {
+            sides.swap(0, 1);
         }
-        Some((slot, both))
+        Some((slot, sides))
     }
 }
 
@@ -120,6 +123,7 @@ impl Wording {
 pub fn reason(past: &dyn World, heading: String, both: &[Side; 2], wording: &Wording) -> Reason {
     let sizes = past.scenario().votes();
     let quorum = sizes.quorum as usize;
+    // Build the table, with one row of voters for each value.
     let row = |value: usize| {
         let Side { name, voters, .. } = &both[value];
         let count = voters.len();
@@ -133,9 +137,10 @@ pub fn reason(past: &dyn World, heading: String, both: &[Side; 2], wording: &Wor
     let values = Vec::from_iter(both.iter().map(|side| side.name.clone()));
     let table = VoteCounts::new(past, heading, values, vec![row(0), row(1)]);
     let table = table.marking_overlap(t!("voted for both"));
-    let ahead = usize::from(both[1].voters.len() > both[0].voters.len());
-    let more = &both[ahead];
-    let fewer = &both[1 - ahead];
+    // Choose the sentence by how many of the two values reached a quorum.
+    let leading_index = usize::from(both[1].voters.len() > both[0].voters.len());
+    let more = &both[leading_index];
+    let fewer = &both[1 - leading_index];
     let fact = match (more.voters.len() >= quorum, fewer.voters.len() >= quorum) {
         (true, false) => wording.one,
         (true, true) => wording.both,
@@ -151,11 +156,14 @@ pub fn reason(past: &dyn World, heading: String, both: &[Side; 2], wording: &Wor
         .number("overlap", sizes.overlap().max(0).unsigned_abs());
     // The usual argument says that no correct server votes twice. If a correct server did, the
     // argument is replaced when lost state explains the second vote, and is dropped otherwise.
-    let mut correct = table.marked.clone();
-    correct.retain(|node| !table.traitors.contains(node));
-    let (cause, premise) = if correct.is_empty() {
+    let mut correct_double_voters = table.marked.clone();
+    correct_double_voters.retain(|node| !table.traitors.contains(node));
+    let (cause, premise) = if correct_double_voters.is_empty() {
         (wording.cause, Premise::Overlap)
-    } else if correct.iter().all(|node| past.node_status(*node).stale) {
+    } else if correct_double_voters
+        .iter()
+        .all(|node| past.node_status(*node).stale)
+    {
         (FORGOT, Premise::Rules)
     } else {
         ("", Premise::Rules)
@@ -163,7 +171,7 @@ pub fn reason(past: &dyn World, heading: String, both: &[Side; 2], wording: &Wor
     let reason = argue(
         past,
         (fact, cause, premise),
-        &fields.nodes("peer", &correct),
+        &fields.nodes("peer", &correct_double_voters),
     );
     reason.showing(Figure::Votes(table))
 }

@@ -65,18 +65,19 @@ pub fn explain(world: &dyn World, own: &[Guard]) -> Option<Reason> {
         .iter()
         .chain(COMMON)
         .filter(|guard| guard.3.holds(world));
+    // A guard applies if some traitor that was not silenced has used its behaviour.
     guards.find_map(|(name, fact, cause, _)| {
         let acted = (begun.iter())
             .filter(|begun| begun.has_acted && begun.action.args.name("behaviour") == Some(name));
-        let mut nodes = BTreeSet::new();
-        nodes.extend(acted.filter_map(|begun| begun.action.args.node("node")));
-        nodes.retain(|node| !is_silenced(node));
-        let nodes = Vec::from_iter(nodes);
-        let fields = (fields(world).nodes("who", &nodes))
+        let mut traitors = BTreeSet::new();
+        traitors.extend(acted.filter_map(|begun| begun.action.args.node("node")));
+        traitors.retain(|node| !is_silenced(node));
+        let traitors = Vec::from_iter(traitors);
+        let fields = (fields(world).nodes("who", &traitors))
             .number("weak", sizes.weak())
             .number("quorum", sizes.quorum);
-        (!nodes.is_empty()).then(|| {
-            Reason::new(say(fact, &fields).text, say(cause, &fields).text).about_traitors(nodes)
+        (!traitors.is_empty()).then(|| {
+            Reason::new(say(fact, &fields).text, say(cause, &fields).text).about_traitors(traitors)
         })
     })
 }

@@ -59,6 +59,7 @@ pub fn of_client(world: &dyn World, session: &Session, reply: &'static Kind, nee
         sequence: count.op.number.into(),
         digest: count.result,
     };
+    // Once the result is accepted, the ring is full, however many replies it took.
     let needed = if count.is_accepted {
         count.matching
     } else {
@@ -87,10 +88,11 @@ pub fn with_cells<S: Server>(
     }
     if !rings.has_stored_values {
         rings.cells = log().map(cells_of).unwrap_or_default();
-        let older = rings.cells.len().saturating_sub(Rings::LOG_ENTRIES);
-        rings.cells.drain(..older);
+        let excess_cells = rings.cells.len().saturating_sub(Rings::LOG_ENTRIES);
+        rings.cells.drain(..excess_cells);
         return rings;
     }
+    // The stored values, or a client's replies, are the first row of the node's card.
     let card = stored::card(run, node, Card::default());
     if let Some(Row::Cells(row)) = card.rows.into_iter().next() {
         rings.cells = row.cells;

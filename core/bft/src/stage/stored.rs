@@ -39,6 +39,7 @@ pub fn card<S: Server>(run: &Observer<'_, Node<S>>, node: NodeId, mut card: Card
         card.rows.insert(0, values_row(run, node, service));
         return card;
     }
+    // The node is a client. A warning in its tag, such as "retrying", is kept.
     let tally = run.node(node).session().and_then(Session::tally);
     if let Some(tally) = tally.as_ref().filter(|_| card.tag.tone != Tone::Warn) {
         card.tag = client_tag(Operations::of(run.world), tally);
@@ -100,6 +101,7 @@ pub(super) fn answered(scenario: &Scenario, log: &EventLog, transit: &Transit) -
     if kind.name != REPLY || !scenario.stores_keys() {
         return None;
     }
+    // A reply's label holds the number of the client's request, counted from 1.
     let index = (transit.label.sequence as usize).checked_sub(1)?;
     Some(log.requests.get(transit.to.index())?.get(index)?.op)
 }
@@ -107,6 +109,7 @@ pub(super) fn answered(scenario: &Scenario, log: &EventLog, transit: &Transit) -
 /// Returns a cell that shows a result, in the colour of the write that the result identifies. The
 /// text is the value for a read, and `ok` for a write.
 pub(super) fn result_cell(names: Operations<'_>, op: Op, result: u64) -> Cell {
+    // A genuine result is unchanged by `value_of`.
     let is_invented = value_of(result) != result;
     let text = if op.read {
         names.stored(result)
@@ -126,6 +129,7 @@ pub(super) fn result_cell(names: Operations<'_>, op: Op, result: u64) -> Cell {
 /// anything.
 fn values_row<S: Server>(run: &Observer<'_, Node<S>>, node: NodeId, service: &Service) -> Row {
     let names = Operations::of(run.world);
+    // Each value is drawn like the result of a read of its key.
     let cell = |entry: &Entry| {
         let value = result_cell(names, Op::plain(node, 0, true), entry.write);
         let full = format!("{} = {}", key_name(entry.key), value.text.full);
@@ -164,11 +168,12 @@ fn false_claim<S: Server>(
         .iter()
         .filter_map(|other| other.session()?.tally());
     tallies.filter(|tally| tally.op.read).find_map(|tally| {
-        let own = tally
+        let traitor_replies = tally
             .replies
             .iter()
             .filter(|replies| replies.all.contains(node));
-        own.map(|replies| replies.result)
+        traitor_replies
+            .map(|replies| replies.result)
             .find(|result| *result != service.read(tally.op))
     })
 }
@@ -187,10 +192,10 @@ fn tally_rows(world: &dyn World, node: NodeId, tally: &Tally) -> Vec<Row> {
     // A replica that has caught up and changed its answer counts once.
     let mut counted = Voters::default();
     let cell = |replies: &&Replies| {
-        let before = counted.count();
+        let counted_before = counted.count();
         counted.merge(&replies.all);
         let result = result_cell(Operations::of(world), tally.op, replies.result);
-        let count = counted.count() - before;
+        let count = counted.count() - counted_before;
         let value = result.text.full;
         let full = format!("{count} × {value}");
         let fill = if is_accepted(replies) {
@@ -211,6 +216,7 @@ fn tally_rows(world: &dyn World, node: NodeId, tally: &Tally) -> Vec<Row> {
         .into(),
         ..Cells::default()
     };
+    // The second row shows the progress of the leading result.
     let held = ranked.first().map_or(0, |leading| leading.all.count());
     let needed = world.summary(node).votes.map_or(0, |votes| votes.needed);
     let mark = if tally.accepted.is_some() { " ✓" } else { "" };

@@ -40,7 +40,7 @@ pub(super) struct Aimed {
     attacks: &'static [&'static Behaviour],
     /// The run of each tactic so far; `None` if it did not apply.
     seen: Vec<Option<Seen>>,
-    /// How many of the [`DRAWS`] have been made, after the tactics.
+    /// How many of the [`DRAWS`] further seeds have been tried, after the tactics.
     drawn: u16,
 }
 
@@ -52,8 +52,9 @@ impl Aimed {
         if !(is_due && base.spec.is_programmable() && base.script.is_empty()) {
             return None;
         }
-        let number = trial.div_ceil(4);
-        if number % 2 == 1 {
+        // Count only the aimed trials: trials 0, 2, 6 and 10 get the numbers 0, 1, 2 and 3.
+        let aimed_number = trial.div_ceil(4);
+        if aimed_number % 2 == 1 {
             // On one key, requests race; on several, a wrong value lasts until it is read.
             programs::set_workload(&mut base, KEYS.name, Value::Number(SEVERAL_KEYS));
         }
@@ -65,7 +66,7 @@ impl Aimed {
             busy_ms: ms(programs::busy_period(&base)),
             may_restart: faults.limit(FaultClass::Crashes) > 0,
             has_several_keys: base.workload.number(KEYS.name) > Some(1),
-            choice: (number % u64::from(base.servers())) as u16,
+            choice: (aimed_number % u64::from(base.servers())) as u16,
         };
         let attacks = match faults.limit(FaultClass::Byzantine) {
             0 => &[],
@@ -87,19 +88,21 @@ impl Aimed {
         if let Some(behaviour) = self.attacks.split_off_first() {
             return Some(self.attack(self.scale.choice, behaviour));
         }
+        // Then try the tactics in order. Each gets an entry in `seen`, even if it does not apply.
         while let Some((earlier, build)) = tactics::ALL.get(self.seen.len()) {
-            let none = Seen::default();
-            let earlier = earlier.map_or(Some(&none), |index| self.seen[index].as_ref());
+            let no_run = Seen::default();
+            let earlier = earlier.map_or(Some(&no_run), |index| self.seen[index].as_ref());
             let plan = earlier.and_then(|seen| build(seen, self.scale));
             let scenario = plan.as_ref().and_then(|plan| self.scenario(plan));
             let seen = plan.filter(|_| scenario.is_some());
-            self.seen.push(seen.map(|plan| Seen { plan, ..none }));
+            self.seen.push(seen.map(|plan| Seen { plan, ..no_run }));
             if scenario.is_some() {
                 return scenario;
             }
         }
-        let may_draw = self.drawn < DRAWS && self.faults.limit(FaultClass::Byzantine) > 0;
-        let behaviour = may_draw.then(|| programs::written_traitor(&self.base))??;
+        // Finally, try further seeds with the traitor that the user has written, if there is one.
+        let has_seeds_left = self.drawn < DRAWS && self.faults.limit(FaultClass::Byzantine) > 0;
+        let behaviour = has_seeds_left.then(|| programs::written_traitor(&self.base))??;
         self.drawn += 1;
         let mut scenario = self.attack(self.scale.choice + self.drawn, behaviour);
         // The low bits of the seed count the trials.
@@ -113,8 +116,8 @@ impl Aimed {
         let mut scenario = self.base.clone();
         programs::observe_all(&mut scenario);
         programs::add_traitors(&mut scenario, &self.faults, first, behaviour);
-        let quiet = Time::ZERO + programs::busy_period(&scenario);
-        scenario.until = (quiet + programs::settling_time(&scenario)).max(scenario.until);
+        let quiet_from = Time::ZERO + programs::busy_period(&scenario);
+        scenario.until = (quiet_from + programs::settling_time(&scenario)).max(scenario.until);
         scenario
     }
 
@@ -142,8 +145,8 @@ impl Aimed {
             .script
             .iter()
             .map(|action| action.until.unwrap_or(action.at));
-        let quiet = ends.max().unwrap_or(Time::ZERO);
-        scenario.until = quiet + programs::settling_time(&scenario);
+        let quiet_from = ends.max().unwrap_or(Time::ZERO);
+        scenario.until = quiet_from + programs::settling_time(&scenario);
         self.faults.admits(&scenario).then_some(scenario)
     }
 }

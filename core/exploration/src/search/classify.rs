@@ -46,8 +46,8 @@ impl Claims {
             properties: Vec::new(),
         };
         let fault_free = FaultAssumptions::with_byzantine(scenario, 0);
-        let all = scenario.properties();
-        let claimed = all.filter(|status| claims.basis(status, &fault_free).is_some());
+        let properties = scenario.properties();
+        let claimed = properties.filter(|property| claims.basis(property, &fault_free).is_some());
         claims.properties = claimed.collect();
         claims
     }
@@ -58,13 +58,14 @@ impl Claims {
 
     /// Returns whether the system claims any property, and guarantees all of them under `faults`.
     pub(super) fn all_hold(&self, faults: &FaultAssumptions) -> bool {
-        let mut all = self.properties.iter();
-        !self.properties.is_empty() && all.all(|property| self.basis(property, faults).is_some())
+        let mut claimed = self.properties.iter();
+        !self.properties.is_empty()
+            && claimed.all(|property| self.basis(property, faults).is_some())
     }
 
     pub(super) fn any_holds(&self, faults: &FaultAssumptions) -> bool {
-        let mut all = self.properties.iter();
-        all.any(|property| self.basis(property, faults).is_some())
+        let mut claimed = self.properties.iter();
+        claimed.any(|property| self.basis(property, faults).is_some())
     }
 
     /// Returns the basis on which the correct protocol guarantees a property under `faults`, if it
@@ -73,6 +74,7 @@ impl Claims {
         if (property.guarantee)(faults).is_guaranteed() {
             return Some(Basis::Guaranteed);
         }
+        // Ask again with the default settings and quorums.
         let mut by_default = faults.clone();
         (by_default.settings, by_default.quorums) =
             (self.defaults.settings.clone(), self.defaults.votes());
@@ -104,13 +106,15 @@ pub(super) fn basis(search: &Search, world: &dyn World, property: &Property) -> 
     }
     let scenario = world.scenario();
     let claims = Claims::of(scenario);
+    // Nothing is guaranteed if every message may be corrupted without being detected.
     let voids_guarantees = scenario.spec.delivers_corruption()
         && scenario
             .script
             .iter()
             .any(FaultInjection::corrupts_all_messages);
-    let given = claims.basis(property, &FaultAssumptions::of(world));
-    let basis = given.filter(|_| !voids_guarantees).or_else(|| {
+    let guaranteed_basis = claims.basis(property, &FaultAssumptions::of(world));
+    // Without a guarantee, the violation can count only as `Basis::Requested`.
+    let basis = guaranteed_basis.filter(|_| !voids_guarantees).or_else(|| {
         let is_claimed = claims
             .properties
             .iter()
@@ -126,13 +130,14 @@ pub(super) fn basis(search: &Search, world: &dyn World, property: &Property) -> 
             || is_claimed && is_beyond())
         .then_some(Basis::Requested)
     })?;
+    // A weaker basis is not enough if the run also fails with the removed rule restored.
     let counts = || !search.guaranteed_only && !fails_with_rule(search, scenario, property);
     (basis == Basis::Guaranteed || counts()).then_some(basis)
 }
 
 fn violates(world: &dyn World, property: &Property) -> bool {
-    let mut all = world.properties().iter();
-    all.any(|status| status.promise.name == property.name && !status.holds())
+    let mut statuses = world.properties().iter();
+    statuses.any(|status| status.promise.name == property.name && !status.holds())
 }
 
 /// Returns whether the scenario removes a protocol rule, but violates the property even with the

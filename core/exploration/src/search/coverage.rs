@@ -91,20 +91,25 @@ impl Coverage {
         let faults = faults.map(|(class, runs)| counted(class.noun(), *runs));
         let changes = Some(self.leader_changes).filter(|runs| *runs > 0);
         let changes = changes.map(|runs| counted(t!("leader changes"), runs));
+        // Lists the properties of the search whose count passes `wanted`.
         let properties = |counts: &[u64], wanted: fn(u64) -> bool| {
-            let all = search.scenario.properties().zip(counts);
-            let all = all.filter(|(property, _)| {
-                search.property.is_none_or(|one| one.name == property.name)
+            let selected = search.scenario.properties().zip(counts);
+            let selected = selected.filter(|(property, _)| {
+                search
+                    .property
+                    .is_none_or(|requested| requested.name == property.name)
             });
-            let all = all.filter(|(_, runs)| wanted(**runs));
-            all.map(|(property, runs)| match runs {
-                0 => spec.property_title(property.name),
-                _ => counted(&spec.property_title(property.name), *runs),
-            })
-            .collect::<Vec<_>>()
+            let selected = selected.filter(|(_, runs)| wanted(**runs));
+            selected
+                .map(|(property, runs)| match runs {
+                    0 => spec.property_title(property.name),
+                    _ => counted(&spec.property_title(property.name), *runs),
+                })
+                .collect::<Vec<_>>()
         };
         let unused = spec.rules.iter().zip(&self.rules);
         let unused = unused.filter(|(_, runs)| **runs == 0);
+        // Each list becomes one sentence, unless it is empty.
         let mut lines = Vec::new();
         let mut add_line = |items: Vec<String>, sentence: fn(String) -> String| {
             lines.extend((!items.is_empty()).then(|| sentence(list(&items))));

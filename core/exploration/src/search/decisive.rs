@@ -39,30 +39,35 @@ pub(super) fn omission(
     witness: &Witness,
     violation: Option<&Event>,
 ) -> Option<Omission> {
-    let last = violation.map_or(EventId::MAX, |event| event.id);
-    let all = omissions(run, template, witness.at, last);
-    let counts: Vec<usize> = (0..all.len()).collect();
-    let needed = counts.partition_point(|count| !violates(run, *count, property, witness));
-    let decisive = match needed.checked_sub(1) {
-        Some(index) => &all[index],
-        None => latest_cause(&**run, &all, violation).or(all.last())?,
+    let last_event = violation.map_or(EventId::MAX, |event| event.id);
+    let candidates = omissions(run, template, witness.at, last_event);
+    // Search for the fewest omissions with which the violation occurs. The last of those is the
+    // decisive one.
+    let counts: Vec<usize> = (0..candidates.len()).collect();
+    let needed_count = counts.partition_point(|count| !violates(run, *count, property, witness));
+    let decisive = match needed_count.checked_sub(1) {
+        Some(index) => &candidates[index],
+        None => latest_cause(&**run, &candidates, violation).or(candidates.last())?,
     };
     // A node that blocks progress repeats its omission; the first is the most informative.
-    let first = all.iter().find(|omission| omission.text == decisive.text);
-    let first = first.filter(|_| violation.is_none());
-    Some(first.unwrap_or(decisive).clone())
+    let first_alike = candidates
+        .iter()
+        .find(|omission| omission.text == decisive.text);
+    let first_alike = first_alike.filter(|_| violation.is_none());
+    Some(first_alike.unwrap_or(decisive).clone())
 }
 
 /// Returns the last omission in the causal past of the violation. This is the fallback for a rule
 /// that cannot be restored during a run.
 fn latest_cause<'a>(
     run: &dyn World,
-    all: &'a [Omission],
+    omissions: &'a [Omission],
     violation: Option<&Event>,
 ) -> Option<&'a Omission> {
     let past = cone(&run.event_log().events, violation?.cause, run.nodes())?.past;
-    all.iter().rfind(|omission| {
-        past[omission.node.index()].is_some_and(|(last, _)| omission.event.id <= last)
+    omissions.iter().rfind(|omission| {
+        past[omission.node.index()]
+            .is_some_and(|(last_in_past, _)| omission.event.id <= last_in_past)
     })
 }
 
@@ -76,22 +81,22 @@ fn omissions(
 ) -> Vec<Omission> {
     let (probe, mut replay) = Replay::open(run, usize::MAX, Some(template));
     let events = &run.event_log().events;
-    let mut all = Vec::new();
+    let mut found = Vec::new();
     for _ in 0..MAX_STEPS {
-        let first = replay.events();
-        if first > last || !replay.step() || replay.now() > until {
+        let first_event = replay.events();
+        if first_event > last || !replay.step() || replay.now() > until {
             break;
         }
-        let step = &events[event_index(events, first)..event_index(events, replay.events())];
+        let step = &events[event_index(events, first_event)..event_index(events, replay.events())];
         for (node, text) in probe.sentences.take() {
             let event = step
                 .iter()
                 .find(|event| event.node == node)
                 .or(step.first());
-            all.extend(event.cloned().map(|event| Omission { event, node, text }));
+            found.extend(event.cloned().map(|event| Omission { event, node, text }));
         }
     }
-    all
+    found
 }
 
 /// Returns whether the violation remains if the rule is restored after `count` omissions.
@@ -99,9 +104,10 @@ fn violates(run: &Rc<dyn World>, count: usize, property: &Property, witness: &Wi
     let (_, mut replay) = Replay::open(run, count, None);
     replay.run_until(Time::NEVER, MAX_STEPS);
     let statuses = replay.properties().iter();
-    let own = statuses.filter(|status| status.promise.name == property.name);
-    own.flat_map(|status| status.witnesses.iter())
-        .any(|found| found.sequence == witness.sequence)
+    let of_property = statuses.filter(|status| status.promise.name == property.name);
+    of_property
+        .flat_map(|status| status.witnesses.iter())
+        .any(|replayed| replayed.sequence == witness.sequence)
 }
 
 /// Observes a replay, and restores the removed rule after it has been skipped a given number of
@@ -149,6 +155,7 @@ impl Probe for Replay {
             let text = say(template, &fields).text;
             self.sentences.borrow_mut().push((node, text));
         }
+        // Use up one omission, and skip the rule if one was left.
         self.left.replace(self.left.get().saturating_sub(1)) > 0
     }
 }

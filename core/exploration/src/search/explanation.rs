@@ -125,7 +125,7 @@ pub(super) fn explain_run(
     let steps = violation.map_or(Vec::new(), |(index, witness)| {
         steps(world, index, witness, rule)
     });
-    let given = FaultAssumptions::of(&**world).guarantee(property);
+    let guarantee = FaultAssumptions::of(&**world).guarantee(property);
     let title = match removable::removed(&scenario.settings) {
         Some(_) => t!(
             "Counterexample to {some}, with a rule removed",
@@ -138,22 +138,23 @@ pub(super) fn explain_run(
         property,
         at: violation.map_or(Time::ZERO, |(_, witness)| witness.at),
         steps,
-        reason: given.why_not().map(String::from),
+        reason: guarantee.why_not().map(String::from),
     }
 }
 
 /// Returns the scenario with a title, and with the steps as its notes. If there are too many notes,
 /// the earliest are dropped.
 fn annotated(scenario: &Scenario, title: &str, steps: &[Step]) -> Scenario {
-    let clipped = |text: &str, most| text.chars().take(most).collect::<String>();
+    let clipped =
+        |text: &str, max_characters| text.chars().take(max_characters).collect::<String>();
     let mut notes: Vec<(Time, String, bool)> = Vec::new();
     // Only one note is shown at a time.
-    for together in steps.chunk_by(|one, next| one.at == next.at) {
-        let texts: Vec<&str> = together.iter().map(|step| step.text.as_str()).collect();
+    for simultaneous in steps.chunk_by(|one, next| one.at == next.at) {
+        let texts: Vec<&str> = simultaneous.iter().map(|step| step.text.as_str()).collect();
         notes.push((
-            together[0].at,
+            simultaneous[0].at,
             clipped(&texts.join(" "), Note::MAX_CHARACTERS),
-            together.iter().any(|step| step.skipped_by.is_some()),
+            simultaneous.iter().any(|step| step.skipped_by.is_some()),
         ));
     }
     let mut commentary = Commentary {
@@ -185,6 +186,7 @@ fn steps(
     let violation = world.event_log().events.iter().find(is_violation);
     let mut steps = background(&**world, witness, violation);
     steps.extend(state_changes(&**world, witness));
+    // Add the step at which the removed rule would have acted.
     let template = rule
         .map(|rule| rule.omission)
         .filter(|template| !template.is_empty());
@@ -206,6 +208,7 @@ fn steps(
             ..Step::of(&decisive_step.event, text)
         });
     }
+    // Put the steps in order, and end with the violation.
     steps.sort_by_key(|step| step.event);
     let some = world.scenario().spec.property_title(property.name);
     let by = Operations::of(&**world).witness(witness);
@@ -225,9 +228,9 @@ fn state_changes(world: &dyn World, witness: &Witness) -> Vec<Step> {
     let events = &world.event_log().events;
     let step = |(at, node, text)| {
         let later = &events[events.partition_point(|event| event.at < at)..];
-        let now = later.iter().take_while(|event| event.at == at);
+        let same_instant = later.iter().take_while(|event| event.at == at);
         Some(Step::of(
-            now.filter(|event| event.node == node).last()?,
+            same_instant.filter(|event| event.node == node).last()?,
             text,
         ))
     };
@@ -239,23 +242,24 @@ fn state_changes(world: &dyn World, witness: &Witness) -> Vec<Step> {
 fn background(world: &dyn World, witness: &Witness, violation: Option<&Event>) -> Vec<Step> {
     let log = world.event_log();
     let scenario = world.scenario();
-    let last = violation.map_or(u64::MAX, |event| event.id);
-    let before = log.events.iter();
-    let before = before.take_while(|event| event.at <= witness.at && event.id <= last);
+    let last_event = violation.map_or(u64::MAX, |event| event.id);
+    let earlier_events = log.events.iter();
+    let earlier_events =
+        earlier_events.take_while(|event| event.at <= witness.at && event.id <= last_event);
     // In a system without requests, rounds follow each other by the clock.
-    let elects = scenario.spec.roles.iter().any(|role| role.issues_requests);
+    let has_elections = scenario.spec.roles.iter().any(|role| role.issues_requests);
     let mut entries = Vec::new();
     let mut leaders = Vec::new();
-    for event in before {
-        let action = |index: u32, over| {
+    for event in earlier_events {
+        let action = |index: u32, has_ended| {
             let action = scenario.script.get(index as usize)?;
-            Some(sentence(action, scenario, None, over).text)
+            Some(sentence(action, scenario, None, has_ended).text)
         };
         let text = match event.kind {
             EventKind::ActionStarted(index) => action(index, false),
             EventKind::ActionEnded(index) => action(index, true),
             EventKind::Claimed(Claim::Entered { round, leader })
-                if elects && leader == Some(event.node) =>
+                if has_elections && leader == Some(event.node) =>
             {
                 let fields = Fields::new(&scenario.membership).node("who", event.node);
                 let fields = fields.node("leader", event.node).number("round", round);
@@ -271,6 +275,7 @@ fn background(world: &dyn World, witness: &Witness, violation: Option<&Event>) -
         };
         entries.extend(text.map(|text| (event, text)));
     }
+    // Add the latest changes of leader, and the latest rules in the violation's causal chain.
     entries.extend(leaders.into_iter().rev().take(MAX_LEADERS));
     let causes = violation
         .into_iter()
@@ -315,7 +320,7 @@ fn contradicted<'a>(
                 label,
             )
         };
-        let said = match &event.kind {
+        let sentence = match &event.kind {
             EventKind::Claimed(Claim::Applied { label, ops, .. })
                 if label.sequence == witness.sequence =>
             {
@@ -346,7 +351,7 @@ fn contradicted<'a>(
             }
             _ => return None,
         };
-        Some((event, said.text))
+        Some((event, sentence.text))
     })
 }
 
@@ -357,11 +362,11 @@ fn names(witness: &Witness, op: Op) -> bool {
 }
 
 fn response(world: &dyn World, op: Op, result: u64) -> Option<String> {
-    let names = Operations::of(world);
+    let operations = Operations::of(world);
     let sent = issued_requests(world).find(|request| request.op == op)?.at;
     let client = world.scenario().membership.name(op.client);
-    let some = names.name(op);
-    let text = match names.result(op, result) {
+    let some = operations.name(op);
+    let text = match operations.result(op, result) {
         Some(by) => t!(
             "{client} gets {by} in response to {some}, which it sent at {sent}.",
             client,

@@ -188,10 +188,18 @@ impl FaultModel {
         }
         let claims = Claims::of(scenario);
         let fault_free = FaultAssumptions::with_byzantine(scenario, 0);
-        let lies = scenario.spec.why_no_false_messages.is_empty();
-        let byzantine = (1..FaultClass::Byzantine.max_limit(scenario)).take_while(|liars| {
-            lies && claims.all_hold(&FaultAssumptions::with_byzantine(scenario, (*liars).into()))
-        });
+        // Count up the traitors for as long as all claimed properties stay guaranteed.
+        let can_lie = scenario.spec.why_no_false_messages.is_empty();
+        let byzantine =
+            (1..FaultClass::Byzantine.max_limit(scenario)).take_while(|traitor_count| {
+                can_lie
+                    && claims.all_hold(&FaultAssumptions::with_byzantine(
+                        scenario,
+                        (*traitor_count).into(),
+                    ))
+            });
+        // Count up the crashes, to at most a minority, for as long as any property stays
+        // guaranteed.
         let minority = match claims.default_quorums() {
             Some(quorums) => quorums.f as u16,
             None => (scenario.servers().saturating_sub(1) / 2).max(1),
@@ -203,6 +211,7 @@ impl FaultModel {
         });
         let mut faults = fault_free.clone();
         faults.disturbed = true;
+        // Tests whether any guarantee remains under the effects of a class of faults.
         let mut survives = |class| {
             use FaultEffect::{
                 Delay, Duplication, Loss, LossAmongCorrect, LossWithoutCrash, Ongoing,
@@ -239,12 +248,15 @@ impl FaultModel {
         let mut model = Self::default();
         let mut script: Vec<&FaultInjection> = scenario.script.iter().collect();
         script.sort_by_key(|action| action.at);
+        // The three counted classes come first in `FaultClass`, and each has a set of the nodes
+        // that it affects.
         let mut affected: [BTreeSet<NodeId>; 3] = Default::default();
         for action in script {
             let Some(class) = FaultClass::within(action, scenario) else {
                 continue;
             };
             let node = action.args.node("node");
+            // A counted fault that names no node may strike every server.
             let count = match (class.is_counted(), node) {
                 (false, _) => 1,
                 (true, None) => scenario.servers(),
@@ -254,6 +266,7 @@ impl FaultModel {
                 }
             };
             model.set(class, count.max(model.limit(class)));
+            // A restarted node no longer counts as down.
             if let Some(node) = node.filter(|_| action.fault.name == names::RESTART) {
                 affected[FaultClass::Crashes as usize].remove(&node);
             }
@@ -284,11 +297,14 @@ impl FaultModel {
     #[must_use]
     pub fn admits(&self, scenario: &Scenario) -> bool {
         let mut needed = Self::needed(scenario).limits;
-        // A model that does not draw pauses still covers a written one, as a delay.
+        // A model that does not inject pauses still admits a pause in the script, as a delay.
         if self.limit(FaultClass::Delays) > 0 {
             needed[FaultClass::Pauses as usize] = 0;
         }
-        needed.iter().zip(self.limits).all(|(is, most)| *is <= most)
+        needed
+            .iter()
+            .zip(self.limits)
+            .all(|(needed_limit, limit)| *needed_limit <= limit)
     }
 
     /// Describes the allowed faults as a translated list.
@@ -348,20 +364,20 @@ impl FaultModel {
     /// # Errors
     /// Rejects an unknown class, and a limit that the scenario cannot have.
     pub fn read(&mut self, field: Field<'_>, scenario: &Scenario) -> Result<(), Problem> {
-        let from = field.object()?;
+        let object = field.object()?;
         let names: Vec<_> = FaultClass::ALL.iter().map(|class| class.name()).collect();
-        from.only(&names)?;
+        object.only(&names)?;
         for &class in FaultClass::ALL {
-            let Some(field) = from.get(class.name()) else {
+            let Some(field) = object.get(class.name()) else {
                 continue;
             };
-            let most = class.max_limit(scenario);
+            let max_limit = class.max_limit(scenario);
             let limit = match field.value.as_bool() {
                 Some(allowed) => u16::from(allowed),
-                None if class.is_counted() => field.whole(0, most.max(1).into())? as u16,
+                None if class.is_counted() => field.whole(0, max_limit.max(1).into())? as u16,
                 None => field.whole(0, 1)? as u16,
             };
-            if limit > most {
+            if limit > max_limit {
                 let system = scenario.spec.name;
                 return Err(field.refuse(t!("does not apply to {system}", system)));
             }

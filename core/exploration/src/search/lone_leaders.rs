@@ -1,8 +1,9 @@
-//! Draws a schedule in which each view's leader alone completes a phase, unheard by its successor.
+//! Generates a schedule in which each view's leader alone completes a phase, unheard by its
+//! successor.
 //!
 //! Successive views then hold certificates for alternating values, as the terms do in figure 8 of
-//! the Raft paper. Some bugs need three such views in a row. Each run adds one view, whose start is
-//! read from the run before.
+//! the Raft paper. Some bugs need three such views in a row. The schedule grows by one view per
+//! run: each run shows when the next view starts, and the following run adds faults from that time.
 
 use super::rng::TrialRng;
 use super::views::{self, NormalCase, View};
@@ -54,6 +55,8 @@ impl LoneLeaders {
     /// Returns the scenario of the next run. The caller must then pass that run to
     /// [`Self::observe`].
     pub(super) fn draw(&mut self, given: &Scenario, rng: &mut TrialRng) -> Option<Scenario> {
+        // Start a new schedule. The first run has none, because the kinds of message are not known
+        // yet.
         if self.schedule.is_none()
             && let Some(lost) = rng.pick(&self.kinds)
         {
@@ -92,6 +95,7 @@ impl LoneLeaderSchedule {
     fn script(&self, servers: u16) -> Vec<Value> {
         let (traitor, behaviour) = self.traitor;
         let mut script = vec![json!({ "do": "corrupt", "node": traitor, "behaviour": behaviour })];
+        // In each view, cut the leader off from its successor.
         for (index, view) in self.views.iter().enumerate().take(FAULTY_VIEWS) {
             let successor = (view.leader + 1) % servers;
             let mut cuts = vec![json!({ "from": view.leader, "to": successor })];
@@ -99,8 +103,10 @@ impl LoneLeaderSchedule {
                 // Without the first client's request, the successor proposes the second client's.
                 cuts.push(json!({ "from": servers, "to": successor }));
             }
+            // Only the leader and the traitor receive messages of the lost kind.
             let others = (0..servers).filter(|node| ![view.leader, traitor].contains(node));
             cuts.extend(others.map(|node| json!({ "to": node, "kinds": [self.lost] })));
+            // Each cut lasts until the next view begins.
             for mut cut in cuts {
                 cut["do"] = "cut".into();
                 cut["at_ms"] = view.at_ms.into();

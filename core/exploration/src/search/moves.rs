@@ -1,9 +1,10 @@
 //! Defines the moves of a search. Each move places one fault or request at a [`Trigger`], which is
 //! an event of an earlier run.
 //!
-//! A move draws its details, such as its victim and its duration, and returns script actions as
-//! JSON. The draws favour the trigger's own node, its peer and the leader, so that the fault is
-//! likely to affect what the protocol is doing at that moment.
+//! A move chooses its details at random, such as its victim and its duration, and returns script
+//! actions as JSON. The choices favour the trigger's own node, its peer and the leader, so that the
+//! fault is likely to affect what the protocol is doing at that moment. A value that is repeated in
+//! a list of choices is chosen more often.
 
 use super::FaultClass;
 use super::rng::TrialRng;
@@ -18,7 +19,7 @@ use serde_json::{Value, json};
 /// A move: its fault class, if any, and the function that generates its script actions.
 pub(super) type Move = (Option<FaultClass>, fn(&mut Placement<'_>) -> Vec<Value>);
 
-/// All ordinary moves. A move that is listed twice is drawn twice as often.
+/// All ordinary moves. A move that is listed twice is chosen twice as often.
 pub(super) const ALL: &[Move] = &[
     (Some(FaultClass::Crashes), crash),
     (Some(FaultClass::Crashes), crash),
@@ -67,7 +68,7 @@ pub(super) struct Placement<'a> {
 }
 
 impl Placement<'_> {
-    /// Draws a start time in milliseconds: just before the trigger event, so that the fault affects
+    /// Picks a start time in milliseconds: just before the trigger event, so that the fault affects
     /// its messages, or just after it.
     fn start(&mut self) -> u64 {
         self.trigger.at.0 / 1000 + self.rng.between(0, 1)
@@ -102,7 +103,7 @@ impl Placement<'_> {
         self.rng.index(self.scenario.servers().into()) as u16
     }
 
-    /// Draws the server to harm, which is usually the trigger's node, its peer or the leader.
+    /// Picks the server to harm, which is usually the trigger's node, its peer or the leader.
     fn victim(&mut self) -> u16 {
         let Trigger { node, peer, .. } = self.trigger;
         let choices = [Some(node), Some(node), peer, self.trigger.leader, None];
@@ -112,47 +113,55 @@ impl Placement<'_> {
         }
     }
 
-    /// Draws a recipient: that of the trigger's message, any server, or `null` for all.
+    /// Picks a recipient: that of the trigger's message, any server, or `null` for all.
     fn recipient(&mut self) -> Value {
-        let any = self.any_server();
-        let peer = self.trigger.peer.map_or(any, |peer| peer.0);
-        let chosen = self.rng.choose([Some(peer), Some(peer), Some(any), None]);
+        let random_server = self.any_server();
+        let peer = self.trigger.peer.map_or(random_server, |peer| peer.0);
+        let chosen = self
+            .rng
+            .choose([Some(peer), Some(peer), Some(random_server), None]);
         chosen
             .filter(|recipient| *recipient != self.trigger.node.0)
             .into()
     }
 
     fn other_servers(&self, node: u16) -> Vec<u16> {
-        let all = 0..self.scenario.servers();
-        all.filter(|server| *server != node).collect()
+        let servers = 0..self.scenario.servers();
+        servers.filter(|server| *server != node).collect()
     }
 
-    /// Draws the two groups of a partition. The victim is alone, or its side has about a quorum of
+    /// Picks the two groups of a partition. The victim is alone, or its side has about a quorum of
     /// servers, or the complement of a quorum.
     fn sides(&mut self) -> Value {
         let victim = self.victim();
         let servers = usize::from(self.scenario.servers());
         let quorums = self.scenario.quorums();
         let quorum = quorums.map_or(servers / 2 + 1, |sizes| sizes.quorum as usize);
-        let rest = servers.saturating_sub(quorum);
-        let size = self.rng.choose([1, rest, quorum.saturating_sub(1), quorum]);
+        let complement = servers.saturating_sub(quorum);
+        let size = self
+            .rng
+            .choose([1, complement, quorum.saturating_sub(1), quorum]);
         let others = self.other_servers(victim);
-        let mut near = self
+        // The size includes the victim, and must leave a server for the other side.
+        let mut victim_side = self
             .rng
             .sample(others, size.clamp(1, servers.max(2) - 1) - 1);
-        near.insert(near.partition_point(|server| *server < victim), victim);
-        let mut far = self.other_servers(victim);
-        far.retain(|server| !near.contains(server));
+        victim_side.insert(
+            victim_side.partition_point(|server| *server < victim),
+            victim,
+        );
+        let mut other_side = self.other_servers(victim);
+        other_side.retain(|server| !victim_side.contains(server));
         let clients = self.scenario.servers()..self.scenario.total_nodes();
         for client in clients.filter(|_| !self.scenario.spec.is_programmable()) {
             // A client in no group reaches both.
             match self.rng.between(0, 2) {
-                0 => near.push(client),
-                1 => far.push(client),
+                0 => victim_side.push(client),
+                1 => other_side.push(client),
                 _ => {}
             }
         }
-        json!([near, far])
+        json!([victim_side, other_side])
     }
 }
 
@@ -176,6 +185,7 @@ fn crash_while_sending(placement: &mut Placement<'_>) -> Vec<Value> {
     {
         return Vec::new();
     }
+    // Cut the links to some servers for one millisecond, and then crash the sender.
     let count = 1 + placement.rng.index(others.len());
     let end = start + 1;
     let cut = |to| json!({ "at_ms": start, "do": "cut", "from": node, "to": to, "until_ms": end });
@@ -207,22 +217,27 @@ fn lose_state(placement: &mut Placement<'_>) -> Vec<Value> {
 
 /// Makes a server Byzantine, with a random behaviour and random parameters for it.
 fn corrupt(placement: &mut Placement<'_>) -> Vec<Value> {
-    let all = placement.scenario.spec.behaviours.iter().copied();
+    let behaviours = placement.scenario.spec.behaviours.iter().copied();
     // The `puppet` behaviour needs interactive input.
-    let eligible = all
+    let eligible = behaviours
         .filter(|behaviour| behaviour.by != NodeFilter::Requesting && behaviour.name != "puppet");
     let eligible: Vec<_> = eligible.collect();
     // Prefer the first behaviours in the list, which are the classic attacks.
-    let first = placement.rng.choose([1, 3, eligible.len(), eligible.len()]);
-    let Some(behaviour) = placement.rng.pick(&eligible[..first.min(eligible.len())]) else {
+    let prefix_length = placement.rng.choose([1, 3, eligible.len(), eligible.len()]);
+    let Some(behaviour) = placement
+        .rng
+        .pick(&eligible[..prefix_length.min(eligible.len())])
+    else {
         return Vec::new();
     };
+    // Favour a traitor that acts from the start, and node 0.
     let start = placement.start();
     let start = placement.rng.choose([0, 0, start]);
     let node = placement.victim();
     let node = placement.rng.choose([0, node, node]);
     let mut action =
         json!({ "at_ms": start, "do": "corrupt", "node": node, "behaviour": behaviour.name });
+    // Fill in every required parameter, and about half of the optional ones.
     for parameter in behaviour.parameters {
         if !parameter.is_required() && placement.rng.one_in(2) {
             continue;
@@ -298,9 +313,9 @@ fn reorder(placement: &mut Placement<'_>) -> Vec<Value> {
 
 fn time_out(placement: &mut Placement<'_>) -> Vec<Value> {
     let victim = placement.victim();
-    let any = placement.any_server();
+    let random_server = placement.any_server();
     vec![
-        json!({ "at_ms": placement.start(), "do": "time-out", "node": placement.rng.choose([victim, any]) }),
+        json!({ "at_ms": placement.start(), "do": "time-out", "node": placement.rng.choose([victim, random_server]) }),
     ]
 }
 
@@ -353,8 +368,8 @@ fn change_members(placement: &mut Placement<'_>) -> Vec<Value> {
 fn request(placement: &mut Placement<'_>) -> Vec<Value> {
     let clients: Vec<u16> =
         (placement.scenario.servers()..placement.scenario.total_nodes()).collect();
-    let later = placement.rng.choose([Span::ZERO, placement.span]);
-    let start = (placement.trigger.at + later).0.div_ceil(1000);
+    let offset = placement.rng.choose([Span::ZERO, placement.span]);
+    let start = (placement.trigger.at + offset).0.div_ceil(1000);
     vec![
         json!({ "at_ms": start, "do": placement.rng.choose(["read", "write"]),
         "client": placement.rng.pick(&clients) }),
@@ -365,19 +380,20 @@ fn request(placement: &mut Placement<'_>) -> Vec<Value> {
 fn perform(placement: &mut Placement<'_>) -> Vec<Value> {
     let spec = placement.scenario.spec;
     let membership = &placement.scenario.membership;
-    let Some(own) = placement.rng.pick(spec.actions) else {
+    let Some(declared_action) = placement.rng.pick(spec.actions) else {
         return Vec::new();
     };
-    let later = placement.rng.choose([Span::ZERO, placement.span]);
-    let start = (placement.trigger.at + later).0.div_ceil(1000);
-    let mut action = json!({ "at_ms": start, "do": own.name });
+    let offset = placement.rng.choose([Span::ZERO, placement.span]);
+    let start = (placement.trigger.at + offset).0.div_ceil(1000);
+    let mut action = json!({ "at_ms": start, "do": declared_action.name });
     let peers: Vec<u16> = membership.peers().collect();
-    for parameter in own.parameters {
+    for parameter in declared_action.parameters {
         action[parameter.name] = match parameter.value_type {
             ParameterType::Node(among) => {
                 let eligible = membership.matching(among);
                 let eligible = eligible.filter(|node| {
-                    parameter.name != "node" || placement.scenario.lets_perform(own, *node)
+                    parameter.name != "node"
+                        || placement.scenario.lets_perform(declared_action, *node)
                 });
                 json!(placement.rng.pick(&eligible.collect::<Vec<_>>()))
             }

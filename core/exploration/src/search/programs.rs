@@ -95,14 +95,15 @@ pub(super) fn add_traitors(
 /// Estimates how long the workload lasts, with two round trips for each request. The estimate is
 /// capped at the length of the run.
 pub(super) fn busy_period(scenario: &Scenario) -> Span {
-    let each =
+    let per_request =
         scenario.workload.span(GAP.name).unwrap_or_default() + scenario.latency.p999().times(4);
     let requests = scenario
         .workload
         .number(REQUESTS.name)
         .unwrap_or(0)
         .unsigned_abs();
-    each.times(requests)
+    per_request
+        .times(requests)
         .min(scenario.until.since(Time::ZERO))
         .max(PROBE_INTERVAL)
 }

@@ -2,7 +2,7 @@
 
 use quorumscope_engine::base::rng::{below, mix};
 
-/// A sequence of draws that depends only on the search's seed and the trial's number.
+/// A sequence of random numbers that depends only on the search's seed and the trial's number.
 #[derive(Clone, Debug)]
 pub(super) struct TrialRng {
     key: u64,
@@ -17,14 +17,14 @@ impl TrialRng {
         }
     }
 
-    /// Draws a number from `min` to `max`, inclusive.
+    /// Returns a random number from `min` to `max`, inclusive.
     pub(super) fn between(&mut self, min: u64, max: u64) -> u64 {
         self.count += 1;
         let bits = mix(self.key ^ mix(self.count));
         min + below(bits, max.saturating_sub(min) + 1)
     }
 
-    /// Draws an index into a list of this length. Returns 0 if the list is empty.
+    /// Returns a random index into a list of this length, or 0 if the list is empty.
     pub(super) fn index(&mut self, length: usize) -> usize {
         self.between(0, length.saturating_sub(1) as u64) as usize
     }
@@ -34,17 +34,17 @@ impl TrialRng {
         self.between(1, times) == 1
     }
 
-    /// Draws one of a fixed number of choices.
+    /// Picks one of a fixed number of choices at random.
     pub(super) fn choose<T: Copy, const COUNT: usize>(&mut self, choices: [T; COUNT]) -> T {
         choices[self.index(COUNT)]
     }
 
-    /// Draws an item from a list. Returns `None` if the list is empty.
+    /// Picks a random item from a list. Returns `None` if the list is empty.
     pub(super) fn pick<T: Copy>(&mut self, items: &[T]) -> Option<T> {
         items.get(self.index(items.len())).copied()
     }
 
-    /// Draws `count` of the items, and keeps their order.
+    /// Picks `count` of the items at random, and keeps their order.
     pub(super) fn sample(&mut self, mut items: Vec<u16>, count: usize) -> Vec<u16> {
         while items.len() > count {
             items.remove(self.index(items.len()));

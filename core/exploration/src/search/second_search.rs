@@ -24,11 +24,11 @@ impl SecondSearch {
     /// Starts at the trial that contains the failing run number `run`. That run's size, `events`,
     /// limits how many runs are tried.
     pub(super) fn new(search: Search, run: u64, events: u64) -> Self {
-        let number = run / RUNS_PER_TRIAL;
-        let first = number * RUNS_PER_TRIAL;
+        let trial_number = run / RUNS_PER_TRIAL;
+        let first_run = trial_number * RUNS_PER_TRIAL;
         Self {
-            trial: Trial::new(&search, number),
-            runs: first..first + (MAX_EVENTS / events.max(1)).min(MAX_RUNS),
+            trial: Trial::new(&search, trial_number),
+            runs: first_run..first_run + (MAX_EVENTS / events.max(1)).min(MAX_RUNS),
             search,
         }
     }

@@ -25,6 +25,7 @@ pub(super) fn apply(scenario: &mut Scenario, rule: &RemovableRule) -> Vec<String
         let field = path
             .split('.')
             .fold(&mut document, |object, key| &mut object[key]);
+        // The canonical document omits defaults, so a field that is present has been set already.
         if !field.is_null() {
             continue;
         }
@@ -41,14 +42,14 @@ pub(super) fn apply(scenario: &mut Scenario, rule: &RemovableRule) -> Vec<String
 
 /// Flattens nested objects into their values, each with its dotted path.
 fn leaves(object: &Value) -> Vec<(String, &Value)> {
-    let mut all = Vec::new();
+    let mut found = Vec::new();
     for (key, value) in object.as_object().into_iter().flatten() {
         let nested = |(path, leaf)| (format!("{key}.{path}"), leaf);
         if value.is_object() {
-            all.extend(leaves(value).into_iter().map(nested))
+            found.extend(leaves(value).into_iter().map(nested));
         } else {
-            all.push((key.clone(), value))
+            found.push((key.clone(), value));
         }
     }
-    all
+    found
 }

@@ -27,7 +27,7 @@ use std::rc::Rc;
 use std::task::{Poll, ready};
 
 /// The event budget for retrying smaller scenarios with other seeds. Retrying helps because a
-/// removed fault may have mattered only by shifting the random draws.
+/// removed fault may have mattered only by shifting the run's random choices.
 const EVENTS_FOR_SEEDS: u64 = 2_000_000;
 const MAX_SEEDS: u64 = 100;
 /// The maximum number of nodes per role, counted from the last, whose removal is tried.
@@ -187,6 +187,8 @@ impl Shrinking {
         }
         let world = run.world();
         self.events += world.events();
+        // The replay of the finding sets the basis. A candidate is kept only if it fails with at
+        // least as strong a basis.
         match (
             candidate,
             classify::basis(&self.search, world, self.property),
@@ -269,10 +271,10 @@ impl Shrinking {
         }
         search.faults = search.faults.simple();
         search.property = search.property.or(search.protected);
-        let is_other = search
+        let is_other_property = search
             .property
             .is_some_and(|property| property.name != self.property.name);
-        (is_other || !search.faults.admits(&self.best)).then_some(search)
+        (is_other_property || !search.faults.admits(&self.best)).then_some(search)
     }
 
     /// Returns whether a candidate's cluster is too small to tolerate a fault, and so to show what
@@ -293,16 +295,18 @@ impl Shrinking {
     fn plan(&mut self, world: &dyn World) {
         let best = &self.best;
         let given = &self.search.scenario;
-        let (mut all, removals) = match self.scope {
+        let (mut candidates, removals) = match self.scope {
             Scope::Script => (without_actions(best), 0),
             Scope::Everything | Scope::AllButServers => simplifications(best, given),
         };
         let mut statuses = world.properties().iter();
         let status = statuses.find(|status| status.promise.name == self.property.name);
-        let violated = status
+        let violated_at = status
             .and_then(|status| status.witnesses.first())
             .map(|witness| witness.at);
-        let end = violated.map_or(best.until, |at| Time((at.0 / 100_000 + 3) * 100_000));
+        // End the run 200 to 300 ms after the violation, at a multiple of 100 ms.
+        let end = violated_at.map_or(best.until, |at| Time((at.0 / 100_000 + 3) * 100_000));
+        // Try as many seeds as the budget allows, given that each seed repeats all removals.
         let cost = if best.spec.is_programmable() {
             super::programs::EVENT_COST
         } else {
@@ -311,16 +315,18 @@ impl Shrinking {
         let events = world.events().max(1) * cost * removals.max(1) as u64;
         let seeds = 1..=(EVENTS_FOR_SEEDS / events).min(MAX_SEEDS);
         let reseeded = seeds.flat_map(|seed| (0..removals).map(move |index| (index, Some(seed))));
-        let plain = (0..all.len()).map(|index| (index, None));
-        self.left = std::iter::once((all.len(), None))
+        let plain = (0..candidates.len()).map(|index| (index, None));
+        // The earlier end is appended to the candidates below, so its index is their present
+        // number. The list is reversed because it serves as a stack.
+        self.left = std::iter::once((candidates.len(), None))
             .chain(plain)
             .chain(reseeded)
             .collect();
         self.left.reverse();
-        all.push(changed(best, |shorter| {
-            shorter.until = end.min(shorter.until)
+        candidates.push(changed(best, |shorter| {
+            shorter.until = end.min(shorter.until);
         }));
-        self.candidates = all;
+        self.candidates = candidates;
     }
 }
 
@@ -337,18 +343,18 @@ pub(super) fn allowance_in(scenario: &Scenario) -> &'static str {
 /// Returns all candidates apart from an earlier end, and how many of them remove something. The
 /// removals come first.
 fn simplifications(best: &Scenario, given: &Scenario) -> (Vec<Scenario>, usize) {
-    let mut all = without_complex_faults(best);
-    all.extend(without_actions(best));
-    all.extend(with_fewer_requests(best));
-    all.extend(without_nodes(best));
-    all.extend(as_given(best, given));
-    let removals = all.len();
-    all.extend(with_plainer_actions(best));
-    all.push(changed(best, |candidate| {
+    let mut candidates = without_complex_faults(best);
+    candidates.extend(without_actions(best));
+    candidates.extend(with_fewer_requests(best));
+    candidates.extend(without_nodes(best));
+    candidates.extend(as_given(best, given));
+    let removals = candidates.len();
+    candidates.extend(with_plainer_actions(best));
+    candidates.push(changed(best, |candidate| {
         candidate.script.sort_by_key(|action| action.at);
     }));
-    all.push(changed(best, |candidate| candidate.seed = given.seed));
-    (all, removals)
+    candidates.push(changed(best, |candidate| candidate.seed = given.seed));
+    (candidates, removals)
 }
 
 fn changed(scenario: &Scenario, change: impl FnOnce(&mut Scenario)) -> Scenario {
@@ -372,14 +378,16 @@ fn without_complex_faults(scenario: &Scenario) -> Vec<Scenario> {
                     json!({ "at_ms": action.at.0 / 1000, "do": "time-out", "node": node.0 });
                 let timeout = action_from_value(&timeout, scenario, "").ok()?;
                 Some(changed(scenario, |candidate| {
-                    candidate.script[index] = timeout
+                    candidate.script[index] = timeout;
                 }))
             });
     let without = changed(scenario, |candidate| {
         candidate.script.retain(|action| !is_complex(action));
     });
-    let all = std::iter::once(without).chain(replaced);
-    all.filter(|candidate| candidate != scenario).collect()
+    let candidates = std::iter::once(without).chain(replaced);
+    candidates
+        .filter(|candidate| candidate != scenario)
+        .collect()
 }
 
 /// Returns candidates that remove a part of the script.
@@ -406,25 +414,26 @@ fn with_fewer_requests(scenario: &Scenario) -> Vec<Scenario> {
 
 /// Returns candidates that remove the second half of a large role, or one of a role's last nodes.
 fn without_nodes(scenario: &Scenario) -> Vec<Scenario> {
-    let mut all = Vec::new();
+    let mut candidates = Vec::new();
     for (role, nodes) in scenario.membership.role_ranges() {
         if nodes.len() > MAX_NODES {
             let half = nodes.clone().rev().take(nodes.len() / 2);
-            all.push(half.fold(scenario.clone(), |smaller, node| {
+            candidates.push(half.fold(scenario.clone(), |smaller, node| {
                 without_node(&smaller, node)
             }));
         }
         if nodes.len() > role.bounds.0.into() {
-            let last = nodes.rev().take(MAX_NODES);
-            all.extend(last.map(|node| without_node(scenario, node)));
+            let last_nodes = nodes.rev().take(MAX_NODES);
+            candidates.extend(last_nodes.map(|node| without_node(scenario, node)));
         }
     }
-    all
+    candidates
 }
 
 /// Removes a node with the actions on it, and renumbers the nodes after it.
 fn without_node(scenario: &Scenario, gone: u16) -> Scenario {
     let gone = NodeId(gone);
+    // Renumbers a node, and returns whether it remains.
     let renumber = |node: &mut NodeId| {
         let stays = *node != gone;
         if matches!(NodeArgument::decode(*node), NodeArgument::Fixed(fixed) if fixed > gone) {
@@ -432,6 +441,8 @@ fn without_node(scenario: &Scenario, gone: u16) -> Scenario {
         }
         stays
     };
+    // An action is dropped if the removed node is one of its single arguments. A list of nodes only
+    // loses that member.
     let keeps = |action: &mut FaultInjection| {
         action.args.0.iter_mut().all(|(_, value)| match value {
             Value::Node(node) => renumber(node),
@@ -478,25 +489,25 @@ fn as_given(scenario: &Scenario, given: &Scenario) -> Vec<Scenario> {
         })
     });
     let latency = changed(scenario, |candidate| {
-        candidate.latency = given.latency.clone()
+        candidate.latency = given.latency.clone();
     });
     let latency = latency.with_timeouts_following(scenario);
     // Keep regional latencies, which the search never varies, and constant ones, which are
     // simplest.
     let latency = (!matches!(scenario.latency, Latency::Regions(_) | Latency::Constant(_)))
         .then_some(latency);
-    let all = latency.into_iter().chain(reset);
-    all.filter(|latency| latency != scenario).collect()
+    let candidates = latency.into_iter().chain(reset);
+    candidates.filter(|latency| latency != scenario).collect()
 }
 
 /// Returns candidates that simplify one action: they drop an option, drop its end, or round its
 /// times.
 fn with_plainer_actions(scenario: &Scenario) -> Vec<Scenario> {
-    let mut all = Vec::new();
+    let mut candidates = Vec::new();
     for (index, action) in scenario.script.iter().enumerate() {
         let mut add = |change: &dyn Fn(&mut FaultInjection)| {
-            all.push(changed(scenario, |candidate| {
-                change(&mut candidate.script[index])
+            candidates.push(changed(scenario, |candidate| {
+                change(&mut candidate.script[index]);
             }));
         };
         for option in ["hold", "one_way", "both"] {
@@ -506,12 +517,15 @@ fn with_plainer_actions(scenario: &Scenario) -> Vec<Scenario> {
         }
         add(&|edited| edited.until = None);
         add(&|edited| edited.at = Time::ZERO);
-        for step in [100_000, 10_000] {
-            add(&|edited| edited.at = Time(edited.at.0 / step * step));
+        // Round the start down and the end up, to 100 ms or to 10 ms.
+        for grid_micros in [100_000, 10_000] {
+            add(&|edited| edited.at = Time(edited.at.0 / grid_micros * grid_micros));
             add(&|edited| {
-                edited.until = edited.until.map(|end| Time(end.0.next_multiple_of(step)))
+                edited.until = edited
+                    .until
+                    .map(|end| Time(end.0.next_multiple_of(grid_micros)));
             });
         }
     }
-    all
+    candidates
 }

@@ -84,6 +84,8 @@ pub fn shrink_task(document: &Value) -> Result<Task, Problem> {
                 return None;
             };
             tries += u64::from(has_more);
+            // A job ends after the last try, after every try of a program, or after a full batch of
+            // tries.
             (!has_more || is_program || tries.is_multiple_of(TRIES_PER_JOB)).then(|| {
                 json!({ "best": shrinking.finding().to_value(), "tries": tries,
                     "is_final": !has_more, "is_allowed": shrinking.allowance().is_some() })

@@ -1,10 +1,10 @@
 //! Runs one trial of a search: a short series of related runs.
 //!
-//! A trial draws a seed, a workload and latencies. It then adds faults, called *moves*, run by run,
-//! and places each move at an event of the previous run. A run that shows new kinds or counts of
-//! events is kept as the basis for the next move, and any other run is kept half of the time.
+//! A trial picks a random seed, workload and latencies. It then adds faults, called *moves*, run by
+//! run, and places each move at an event of the previous run. A run that shows new kinds or counts
+//! of events is kept as the basis for the next move, and any other run is kept half of the time.
 //!
-//! Some trials use another strategy, for bugs that random moves rarely reach. They draw whole
+//! Some trials use another strategy, for bugs that random moves rarely reach. They generate whole
 //! schedules of elections or views, race a system's own actions against each other, or aim faults
 //! at a user's program.
 
@@ -35,11 +35,11 @@ use std::task::Poll;
 pub const RUNS_PER_TRIAL: u64 = 16;
 /// The number of initial trials with only simple faults; after them, every second trial is simple.
 const SIMPLE_TRIALS: u64 = 64;
-/// If the fault model allows pauses, one in this many trials draws them.
+/// If the fault model allows pauses, one in this many trials injects them.
 const PAUSING_TRIALS: u64 = 4;
 /// With more moves than this, one is dropped before the next is added.
 const MAX_MOVES: usize = 8;
-/// How often a move is drawn again if the system or the fault model rejects it.
+/// The number of attempts to find a move that the system and the fault model accept.
 const ATTEMPTS: usize = 12;
 /// How long a request is waited for in a system that states no bound.
 const LONGEST_WAIT: Span = Span::from_ms(1_000_000);
@@ -53,16 +53,16 @@ pub struct Trial {
     rng: TrialRng,
     /// The scenario without the moves.
     base: Scenario,
-    /// The fault model for election schedules, if the trial draws those instead of using one base
-    /// scenario.
+    /// The fault model for election schedules, if the trial generates those instead of using one
+    /// base scenario.
     elections: Option<FaultModel>,
-    /// The schedules by view, if the trial draws those.
+    /// The schedules by view, if the trial uses those.
     views: Option<Views>,
-    /// The schedules of lone leaders, if the trial draws those.
+    /// The schedules of lone leaders, if the trial uses those.
     lone_leaders: Option<LoneLeaders>,
     /// The aimed runs of a program, which precede those with random moves.
     aimed: Option<Aimed>,
-    /// Whether each run draws its moves afresh, all within the first message delays.
+    /// Whether each run picks all of its moves afresh, within the first message delays.
     races: bool,
     /// The kinds of move in this trial. A few at a time reach deeper than all at once (Groce et
     /// al., *Swarm Testing*, ISSTA 2012).
@@ -102,11 +102,13 @@ fn lone_leaders(search: &Search, number: u64, faults: FaultModel) -> Option<Lone
 }
 
 impl Trial {
-    /// Prepares the trial with this number, and draws its base scenario and its strategy. The first
+    /// Prepares the trial with this number, and picks its base scenario and its strategy. The first
     /// run of trial 0 is the scenario itself.
     #[must_use]
     pub fn new(search: &Search, number: u64) -> Self {
         let mut rng = TrialRng::new(search.scenario.seed, number);
+        // Build the base scenario. About half of the later trials drop the user's own faults, and
+        // all of them vary the workload.
         let mut base = search.scenario.clone();
         if !search.keeps_script() || number > 0 && rng.one_in(2) {
             base.script
@@ -123,6 +125,7 @@ impl Trial {
             ..search.scenario.clone()
         };
         let aimed = Aimed::of(given, faults, number);
+        // Choose the kinds of move, from those that the fault model allows.
         let allowed = |(class, _): &Move| class.is_none_or(|class| faults.limit(class) > 0);
         let mut repertoire: Vec<Move> = moves::ALL.iter().copied().filter(allowed).collect();
         if faults.limit(FaultClass::Partitions) == 0 {
@@ -137,6 +140,7 @@ impl Trial {
             repertoire.extend(Some(moves::REBOOT).filter(allowed));
             draw_traitors(&mut base, &faults, number, &mut rng);
         }
+        // A system with actions of its own either races them, or mixes them into the other moves.
         let has_actions = !is_program && !base.spec.actions.is_empty();
         let races = has_actions
             && number > 0
@@ -155,7 +159,8 @@ impl Trial {
             repertoire.extend([moves::PAUSE; 2].into_iter().filter(allowed));
         }
         let base = base.with_timeouts_following(&search.scenario);
-        let elects = number > 0
+        // Decide whether whole schedules replace the base scenario.
+        let uses_elections = number > 0
             && base.script.is_empty()
             && elections::is_applicable(&base, &faults)
             && !rng.one_in(8);
@@ -164,7 +169,7 @@ impl Trial {
             views: views
                 .filter(|_| number > 0 && number.is_multiple_of(2) && base.script.is_empty()),
             lone_leaders: lone_leaders(search, number, faults),
-            elections: elects.then_some(faults),
+            elections: uses_elections.then_some(faults),
             aimed,
             races,
             search: search.clone(),
@@ -196,6 +201,7 @@ impl Trial {
 
     /// Does a short slice of [`Self::step`], and returns its result once the run is over.
     pub fn advance(&mut self, coverage: &mut Coverage) -> Poll<Option<Finding>> {
+        // Continue the run in progress, or start the next.
         let (mut run, plan) = self.running.take().unwrap_or_else(|| {
             let plan = self.next_plan();
             let run = match &plan {
@@ -214,23 +220,25 @@ impl Trial {
         })
     }
 
-    /// Counts the next run, and draws its faults.
+    /// Counts the next run, and chooses its faults.
     fn next_plan(&mut self) -> FaultSource {
         let run = self.run;
         let mut moves = self.moves.clone();
         self.run += 1;
-        let is_first = run % RUNS_PER_TRIAL == 0;
+        let is_first = run.is_multiple_of(RUNS_PER_TRIAL);
+        // Aimed runs come first, after the trial's opening run.
         let aimed = self.aimed.as_mut().filter(|_| !is_first);
         if let Some(scenario) = aimed.and_then(Aimed::next) {
             return FaultSource::Aimed(Box::new(scenario));
         }
-        let faults = self.elections.filter(|_| is_first || self.rng.one_in(2));
+        // A trial with schedules generates one, which replaces the base scenario and all moves.
+        let election_faults = self.elections.filter(|_| is_first || self.rng.one_in(2));
         let given = &self.search.scenario;
         let rng = &mut self.rng;
         let schedule = match (&mut self.views, &mut self.lone_leaders) {
             (Some(views), _) => views.draw(given, rng),
             (_, Some(lone_leaders)) => lone_leaders.draw(given, rng),
-            _ => faults.and_then(|fault| elections::draw(given, &fault, rng)),
+            _ => election_faults.and_then(|model| elections::draw(given, &model, rng)),
         };
         if let Some(schedule) = schedule {
             self.base = Scenario {
@@ -241,12 +249,15 @@ impl Trial {
             self.seen.clear();
         } else if self.races {
             moves.clear();
+            // A race begins anew in each run, with this many moves.
             let (min, max) = if self.is_long_race() { (8, 16) } else { (2, 4) };
             for _ in 0..self.rng.between(min, max) {
                 let next = (0..ATTEMPTS).find_map(|_| self.next_move(&moves));
                 moves.extend(next);
             }
         } else if !is_first {
+            // Otherwise add one move to those of the last kept run. If no move is accepted, repeat
+            // that run with another seed.
             if moves.len() >= MAX_MOVES {
                 moves.remove(self.rng.index(moves.len()));
             }
@@ -292,6 +303,7 @@ impl Trial {
         if let Some(lone_leaders) = &mut self.lone_leaders {
             lone_leaders.observe(world);
         }
+        // Decide whether the next move builds on this run.
         if self.is_new(&reached) || self.rng.one_in(2) {
             (self.moves, self.reached) = (moves, reached);
         }
@@ -308,6 +320,7 @@ impl Trial {
                 property,
             })
         };
+        // A stalled request may become a violation only in a longer run.
         finding(world).or_else(|| finding(&*self.prolonged(world)?))
     }
 
@@ -324,14 +337,15 @@ impl Trial {
         is_new
     }
 
-    /// Draws a kind of move, an event and a duration. The event usually comes after that of the
-    /// `last` move.
+    /// Picks a kind of move, an event and a duration at random. The event usually comes after that
+    /// of the `last` move.
     fn draw(&mut self, last: Option<&AppliedMove>) -> Option<(Move, Trigger, Span)> {
         let rng = &mut self.rng;
         // Deep bugs need the same fault injected into successive leaders.
         if let Some(last) = last.filter(|_| rng.one_in(3)) {
             return Some((last.kind, self.reached.next_like(&last.trigger)?, last.span));
         }
+        // Pick the event from a window that begins at the last move, or at time zero.
         let last = last.map_or(Time::ZERO, |last| last.trigger.at);
         let start = rng.choose([last, last, Time::ZERO]);
         let window = if self.base.spec.is_programmable() {
@@ -340,10 +354,14 @@ impl Trial {
             Span(self.base.until.0 / 2)
         };
         let trigger = self.reached.draw(rng, start, start + window)?;
+        // The duration is between a quarter of and four times a message delay or one of the run's
+        // timers.
         let hop = self.base.latency.p999().max(Span::from_ms(1));
         let timer = self.reached.timer(rng).unwrap_or(hop);
         let timer = timer.clamp(hop, window.max(hop));
         let span = Span(rng.choose([hop, timer, timer]).0 / 4 * rng.between(1, 16));
+        // With reliable links, the delays of all moves together must stay within the program's
+        // limit.
         let span = programs::reliable_links(&self.base)
             .map_or(span, |most| span.min(Span(most.0 / MAX_MOVES as u64)));
         Some((rng.pick(&self.repertoire)?, trigger, span))
@@ -356,7 +374,7 @@ impl Trial {
         number >= SIMPLE_TRIALS && !number.is_multiple_of(8)
     }
 
-    /// Draws a move for a trial of racing actions: the first near time zero, and each later one
+    /// Picks a move for a trial of racing actions: the first near time zero, and each later one
     /// about a message delay after the previous one.
     fn draw_race(&mut self, last: Option<&AppliedMove>) -> Option<(Move, Trigger, Span)> {
         let (mut kind, mut trigger, span) = self.draw(None)?;
@@ -365,23 +383,23 @@ impl Trial {
             kind = self.rng.choose([moves::OWN, moves::REBOOT]);
             (trigger.node, trigger.peer) = (NodeId(self.rng.pick(&peers)?), None);
         }
-        let quarter = Span(self.base.latency.p999().0 / 4);
+        let quarter_delay = Span(self.base.latency.p999().0 / 4);
         let (kind, at) = match last {
             None => (
                 moves::OWN,
-                Time::ZERO + quarter.times(self.rng.choose([0, 0, 1])),
+                Time::ZERO + quarter_delay.times(self.rng.choose([0, 0, 1])),
             ),
             // A delay keeps the time of the message that it targets.
             Some(_) if kind.0 == Some(FaultClass::Delays) => return Some((kind, trigger, span)),
             Some(last) => (
                 kind,
-                last.trigger.at + quarter.times(self.rng.choose([1, 4, 5, 6, 12])),
+                last.trigger.at + quarter_delay.times(self.rng.choose([1, 4, 5, 6, 12])),
             ),
         };
         Some((kind, Trigger { at, ..trigger }, Span::ZERO))
     }
 
-    /// Draws a move to follow `moves`. Returns `None` if the system or the fault model rejects it.
+    /// Picks a move to follow `moves`. Returns `None` if the system or the fault model rejects it.
     fn next_move(&mut self, moves: &[AppliedMove]) -> Option<AppliedMove> {
         let (kind, trigger, span) = if self.races {
             self.draw_race(moves.last())?
@@ -419,8 +437,9 @@ impl Trial {
             .script
             .extend(moves.iter().flat_map(|applied| applied.actions.clone()));
         if scenario.spec.is_programmable() {
-            let quiet = script_end(&scenario).max(Time::ZERO + programs::busy_period(&scenario));
-            let end = ceil_to_ms(quiet + programs::settling_time(&scenario));
+            let quiet_from =
+                script_end(&scenario).max(Time::ZERO + programs::busy_period(&scenario));
+            let end = ceil_to_ms(quiet_from + programs::settling_time(&scenario));
             // Probes never end, so only the first trial lasts as long as the given scenario.
             scenario.until = if self.run <= RUNS_PER_TRIAL {
                 end.max(scenario.until)
@@ -450,11 +469,13 @@ impl Trial {
         scenario.until =
             ceil_to_ms(Time(world.now().0.saturating_mul(5)) + bound).min(Time::ZERO + Span::MAX);
         let mut longer = open(&scenario);
-        let mut pause = world.now();
+        let mut checkpoint = world.now();
         longer.record(false);
+        // Advance by half of the elapsed time in each pass, and stop early if no request is stalled
+        // any more.
         loop {
-            pause = Time(pause.0 + pause.0 / 2 + 1);
-            let is_reached = longer.run_until(pause, MAX_STEPS);
+            checkpoint = Time(checkpoint.0 + checkpoint.0 / 2 + 1);
+            let is_reached = longer.run_until(checkpoint, MAX_STEPS);
             if !is_reached || !has_stalled_request(&*longer) || longer.events() > MAX_STEPS {
                 return None;
             } else if longer.ended() {
@@ -493,9 +514,13 @@ fn draw_traitors(base: &mut Scenario, faults: &FaultModel, number: u64, rng: &mu
         return;
     }
     programs::observe_all(base);
-    let all = base.spec.behaviours;
-    let first = rng.choose([1, 2, all.len()]).min(all.len());
-    if let Some(behaviour) = rng.pick(&all[..first]).filter(|_| number % 2 == 1) {
+    let behaviours = base.spec.behaviours;
+    // Prefer the first behaviours in the list, which are the classic attacks.
+    let prefix_length = rng.choose([1, 2, behaviours.len()]).min(behaviours.len());
+    if let Some(behaviour) = rng
+        .pick(&behaviours[..prefix_length])
+        .filter(|_| number % 2 == 1)
+    {
         let node = rng.index(base.servers().into()) as u16;
         programs::add_traitors(base, faults, node, behaviour);
     }
@@ -535,12 +560,15 @@ fn has_stalled_request(world: &dyn World) -> bool {
         .any(|request| request.at <= long_ago)
 }
 
-/// Draws a length, clients, a workload and, if the fault model has delays, latencies.
+/// Randomly varies the length, the clients, the workload and, if the fault model has delays, the
+/// latencies.
 fn vary(scenario: &mut Scenario, search: &Search, rng: &mut TrialRng) {
     if scenario.script.is_empty() && !scenario.spec.is_programmable() {
+        // Most runs last a sixth or a third of the given time, and a few last three times as long.
         let sixths = rng.choose([1, 1, 1, 1, 2, 2, 2, 6, 6, 18]);
         scenario.until = ceil_to_ms(Time(scenario.until.0 / 6 * sixths));
     }
+    // Add clients, if the system accepts that many.
     let roles = scenario.spec.roles;
     if let Some(clients) = roles.last().filter(|role| !role.serves)
         && !matches!(scenario.latency, Latency::Regions(_))
@@ -551,6 +579,7 @@ fn vary(scenario: &mut Scenario, search: &Search, rng: &mut TrialRng) {
             scenario.membership = membership;
         }
     }
+    // Change each workload parameter that the system has, three times out of four.
     let hop = scenario.latency.p999().0.div_ceil(1000).max(1);
     let gap = Span::from_ms(hop * rng.choose([0, 1, 3, 8]));
     for (name, value) in [

@@ -1,7 +1,7 @@
 //! Collects the *triggers* of a run: the moments at which a fault may be decisive, grouped by kind
 //! of event.
 //!
-//! A trial draws the kind first, so a rare event, such as a vote or a change of leader, is as
+//! A trial picks the kind first, so a rare event, such as a vote or a change of leader, is as
 //! likely a target as a heartbeat.
 
 use super::rng::TrialRng;
@@ -47,10 +47,10 @@ impl Triggers {
     /// Collects the triggers of a recorded run. The clients of a user's program are never targets.
     pub(super) fn of(world: &dyn World) -> Self {
         let spec = world.scenario().spec;
-        let messages = spec.rules.len();
-        let claims = spec.rules.len() + spec.kinds.len();
-        let mut all = Self {
-            by_kind: vec![Vec::new(); claims + ClaimFilter::Requested as usize],
+        let first_message_index = spec.rules.len();
+        let first_claim_index = spec.rules.len() + spec.kinds.len();
+        let mut triggers = Self {
+            by_kind: vec![Vec::new(); first_claim_index + ClaimFilter::Requested as usize],
             ..Self::default()
         };
         let mut leader = None;
@@ -65,6 +65,8 @@ impl Triggers {
         {
             let mut peer = last_sender[event.node.index()];
             let mut kind = None;
+            // Find the event's list in `by_kind`. Deliveries and timers are not triggers, and only
+            // update what is tracked.
             let kind_index = match &event.kind {
                 EventKind::RuleApplied(rule, _) => spec
                     .rules
@@ -79,7 +81,7 @@ impl Triggers {
                         Recipients::One(node) => Some(*node),
                         _ => None,
                     };
-                    Some(messages + usize::from(*sent))
+                    Some(first_message_index + usize::from(*sent))
                 }
                 EventKind::Claimed(claim) => {
                     if let Claim::Entered { round, leader: new } = *claim
@@ -88,17 +90,17 @@ impl Triggers {
                         // The first election does not count as a leader change, unless the system
                         // starts with a leader.
                         let is_change = leader.is_some() || round > 0 && !spec.uses.commands;
-                        all.leader_changes += u32::from(is_change && new != leader);
+                        triggers.leader_changes += u32::from(is_change && new != leader);
                         leader = new;
                     }
-                    Some(claims + ClaimFilter::of(claim) as usize)
+                    Some(first_claim_index + ClaimFilter::of(claim) as usize)
                 }
                 EventKind::Delivered(transit) => {
                     last_sender[event.node.index()] = Some(transit.from);
                     None
                 }
                 EventKind::TimerSet { timer, until } => {
-                    all.note_timer(timer, until.since(event.at));
+                    triggers.note_timer(timer, until.since(event.at));
                     None
                 }
                 _ => None,
@@ -107,9 +109,9 @@ impl Triggers {
                 (peer, kind) = (None, None);
             }
             if let Some(kind_index) =
-                kind_index.filter(|index| all.by_kind[*index].len() < MAX_OF_A_KIND)
+                kind_index.filter(|index| triggers.by_kind[*index].len() < MAX_OF_A_KIND)
             {
-                all.by_kind[kind_index].push(Trigger {
+                triggers.by_kind[kind_index].push(Trigger {
                     kind_index,
                     at: event.at,
                     node: event.node,
@@ -119,7 +121,7 @@ impl Triggers {
                 });
             }
         }
-        all
+        triggers
     }
 
     fn note_timer(&mut self, name: &'static str, length: Span) {
@@ -133,19 +135,19 @@ impl Triggers {
         self.by_kind.iter().map(Vec::len)
     }
 
-    /// Draws the length of one of the run's timers.
+    /// Picks the length of one of the run's timers at random.
     pub(super) fn timer(&self, rng: &mut TrialRng) -> Option<Span> {
         rng.pick(&self.timers).map(|(_, length)| length)
     }
 
     /// Returns the next event of the same kind as `earlier`, at another node.
     pub(super) fn next_like(&self, earlier: &Trigger) -> Option<Trigger> {
-        let mut all = self.by_kind.get(earlier.kind_index)?.iter().copied();
-        all.find(|trigger| trigger.at > earlier.at && trigger.node != earlier.node)
+        let mut same_kind = self.by_kind.get(earlier.kind_index)?.iter().copied();
+        same_kind.find(|trigger| trigger.at > earlier.at && trigger.node != earlier.node)
     }
 
-    /// Draws an event between `start` and `end`. Each kind is equally likely, and the first events
-    /// of a kind are preferred.
+    /// Picks a random event between `start` and `end`. Each kind is equally likely, and the first
+    /// events of a kind are preferred.
     pub(super) fn draw(&self, rng: &mut TrialRng, start: Time, end: Time) -> Option<Trigger> {
         let within = self.by_kind.iter().map(|list| {
             let list = &list[list.partition_point(|trigger| trigger.at < start)..];
@@ -153,7 +155,7 @@ impl Triggers {
         });
         let within: Vec<&[Trigger]> = within.filter(|list| !list.is_empty()).collect();
         let list = rng.pick(&within)?;
-        let first = rng.choose([1, 3, 8, MAX_OF_A_KIND]);
-        rng.pick(&list[..first.min(list.len())])
+        let prefix_length = rng.choose([1, 3, 8, MAX_OF_A_KIND]);
+        rng.pick(&list[..prefix_length.min(list.len())])
     }
 }

@@ -1,9 +1,12 @@
-//! Draws a schedule view by view: who misses the leader, whose votes are lost, and what fails next.
+//! Generates a random schedule view by view: who misses the leader, whose votes are lost, and what
+//! fails next.
 //!
 //! A lock matters only if a view ends with a quorum that few servers have seen, and some bugs need
-//! two such views in a row. Faults at random events rarely achieve that. Choosing the faults by view
-//! follows Bano et al., *Twins: BFT Systems Made Robust*, OPODIS 2021. Here each view's start and
-//! leader are read from the run before, which the next run repeats up to there.
+//! two such views in a row. Faults at random events rarely achieve that. Choosing the faults by
+//! view follows Bano et al., *Twins: BFT Systems Made Robust*, OPODIS 2021.
+//!
+//! Each run shows when the next view starts, and who leads it. Runs are deterministic, so a later
+//! run with the same earlier faults reaches that view too, and can add faults to it.
 
 use super::rng::TrialRng;
 use super::{FaultClass, FaultModel};
@@ -56,9 +59,11 @@ pub(super) fn contest(given: &Scenario, faults: &FaultModel) -> Option<Value> {
         && faults.limit(FaultClass::Partitions) > 0
         && !matches!(given.latency, Latency::Regions(_));
     is_applicable.then(|| {
-        let hop = given.latency.p999().0.div_ceil(3000).max(1);
+        // The constant latency is a third of the given worst case, converted from microseconds to
+        // milliseconds.
+        let hop_ms = given.latency.p999().0.div_ceil(3000).max(1);
         let mut document = given.canonical();
-        document["latency"] = json!({ "model": "constant", "ms": hop });
+        document["latency"] = json!({ "model": "constant", "ms": hop_ms });
         document["workload"] = json!({ "requests": 1 });
         document["clients"] = CLIENTS.into();
         document["script"] = json!([]);
@@ -66,14 +71,14 @@ pub(super) fn contest(given: &Scenario, faults: &FaultModel) -> Option<Value> {
     })
 }
 
-/// Draws a Byzantine behaviour of servers that needs no argument.
+/// Picks a random Byzantine behaviour of servers that needs no argument.
 pub(super) fn any_behaviour(given: &Scenario, rng: &mut TrialRng) -> Option<&'static str> {
-    let all = given.spec.behaviours.iter().filter(|behaviour| {
+    let eligible = given.spec.behaviours.iter().filter(|behaviour| {
         behaviour.by != NodeFilter::Requesting
             && behaviour.name != "puppet"
             && !behaviour.parameters.iter().any(Parameter::is_required)
     });
-    rng.pick(&Vec::from_iter(all.map(|behaviour| behaviour.name)))
+    rng.pick(&Vec::from_iter(eligible.map(|behaviour| behaviour.name)))
 }
 
 /// How the first request is ordered without faults.
@@ -141,9 +146,11 @@ impl Views {
     /// Returns the scenario of the next run, which usually adds faults to the latest view that was
     /// reached. The caller must then pass that run to [`Self::observe`].
     pub(super) fn draw(&mut self, given: &Scenario, rng: &mut TrialRng) -> Option<Scenario> {
+        // The first run has no faults, and shows the normal case.
         let Some(normal) = &self.normal else {
             return Scenario::from_value(&self.document).ok();
         };
+        // Sometimes go back to an earlier view, to try other faults there.
         if rng.one_in(4) {
             self.reached.truncate(1 + rng.index(self.reached.len()));
         }
@@ -157,10 +164,10 @@ impl Views {
             script: view.script.clone(),
         };
         let witness = draft.hide_quorum(&normal.kinds);
-        let goes_on = draft.add_sequel(witness);
+        let can_continue = draft.add_sequel(witness);
         let mut document = self.document.clone();
         document["script"] = draft.script.clone().into();
-        self.last = goes_on.then_some(draft.script);
+        self.last = can_continue.then_some(draft.script);
         let scenario = Scenario::from_value(&document).ok();
         let scenario = scenario.filter(|scenario| self.faults.admits(scenario));
         if scenario.is_none() {
@@ -186,7 +193,7 @@ impl Views {
     }
 }
 
-/// The faults of one view, while they are being drawn. Times are in milliseconds.
+/// The faults of one view, while they are being chosen. Times are in milliseconds.
 struct Draft<'a> {
     rng: &'a mut TrialRng,
     given: &'a Scenario,
@@ -205,16 +212,17 @@ impl Draft<'_> {
         let servers = self.given.servers();
         let spare = u32::from(servers).saturating_sub(self.given.votes().quorum) as usize;
         // In a later view, a lock can take the place of a lost proposal.
-        let count = if self.view.script.is_empty() || self.rng.one_in(3) {
+        let absent_count = if self.view.script.is_empty() || self.rng.one_in(3) {
             spare
         } else {
             0
         };
         let successors = Vec::from_iter((1..servers).map(|offset| (leader + offset) % servers));
+        // Usually the absent servers are those that lead next.
         let absent = if self.rng.one_in(3) {
-            self.rng.sample(successors, count)
+            self.rng.sample(successors, absent_count)
         } else {
-            Vec::from_iter(successors.into_iter().take(count))
+            Vec::from_iter(successors.into_iter().take(absent_count))
         };
         for node in &absent {
             self.cut(json!({ "from": leader, "to": node }));
@@ -225,8 +233,8 @@ impl Draft<'_> {
             }
         }
         let present = Vec::from_iter((0..servers).filter(|server| !absent.contains(server)));
-        let any = self.rng.pick(&present).unwrap_or(leader);
-        let witness = self.rng.choose([leader, any]);
+        let random_server = self.rng.pick(&present).unwrap_or(leader);
+        let witness = self.rng.choose([leader, random_server]);
         if let Some(kind) = self.rng.pick(kinds) {
             self.cut(json!({ "from": witness, "kinds": [kind] }));
         }
@@ -246,8 +254,10 @@ impl Draft<'_> {
         let servers = self.given.servers();
         let at = self.end;
         let allows = |class| self.faults.limit(class) > 0;
+        // Of the six equally likely cases, two add no fault.
         match self.rng.index(6) {
             0 => {
+                // The isolation lasts for a quarter of the run, in milliseconds.
                 let until = at + self.given.until.0.div_ceil(4000).max(1);
                 self.script.push(
                     json!({ "at_ms": at, "do": "isolate", "node": witness, "until_ms": until }),

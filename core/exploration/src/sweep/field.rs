@@ -55,21 +55,23 @@ impl SweepField {
     /// # Errors
     /// Says that the scenario has no such field, and which one may be meant.
     pub fn find(scenario: &Scenario, path: &str) -> Result<Self, String> {
-        let all = fields(scenario);
+        let known_fields = fields(scenario);
         let parameters = parameter::fields(scenario);
         let mut roles = scenario.spec.roles.iter();
         let role = roles.position(|role| path.strip_prefix("cast.") == Some(role.plural));
         let at = |path: &str| {
-            all.iter()
+            known_fields
+                .iter()
                 .chain(&parameters)
                 .find(|field| field.path == path)
         };
         let name = path.to_ascii_lowercase();
+        // Try the path as the size of a role, as a field's own path, and as an abbreviation.
         let found = role
-            .map(|role| &all[role])
+            .map(|role| &known_fields[role])
             .or_else(|| at(&name))
             .or_else(|| at(&parameter::path_of(scenario, &name)?));
-        let field = found.ok_or_else(|| unknown(&all, path))?.clone();
+        let field = found.ok_or_else(|| unknown(&known_fields, path))?.clone();
         Ok(Self {
             path: path.into(),
             ..field
@@ -131,6 +133,7 @@ impl SweepField {
             .document_path
             .split(['.', '[', ']'])
             .filter(|part| !part.is_empty());
+        // Walk down the path, and overwrite the value at its end.
         *parts.fold(document, |within, part| match part.parse::<usize>() {
             Ok(index) => &mut within[index],
             Err(_) => &mut within[part],
@@ -144,23 +147,24 @@ impl SweepField {
 pub fn fields(scenario: &Scenario) -> Vec<SweepField> {
     let document = scenario.to_value();
     let spec = scenario.spec;
-    let mut all = counts(scenario, &document);
+    // Begin with the sizes of the roles, the settings, the workload and the latency.
+    let mut found = counts(scenario, &document);
     for (group, parameters) in [("settings", spec.parameters), ("workload", spec.workload)] {
         let field = |parameter| setting(scenario, group, parameter);
-        all.extend(parameters.iter().filter_map(field));
+        found.extend(parameters.iter().filter_map(field));
     }
     for (name, value) in document["latency"].as_object().into_iter().flatten() {
         if value.is_number() {
             let path = format!("latency.{name}");
             let range = range_around(name, value);
-            all.push(SweepField::new(path, latency_title(name), value, range));
+            found.push(SweepField::new(path, latency_title(name), value, range));
         }
     }
     for field in top_level::ALL {
         if !field.sweep.is_empty() && field.applies_to(spec) {
             let title = t(field.title).into();
             let value = field.value_in(scenario);
-            all.push(SweepField::new(
+            found.push(SweepField::new(
                 field.name.into(),
                 title,
                 &value,
@@ -168,6 +172,7 @@ pub fn fields(scenario: &Scenario) -> Vec<SweepField> {
             ));
         }
     }
+    // Add the simple arguments of each script action. An action without an end may be given one.
     let actions = document["script"].as_array().into_iter().flatten();
     for (index, action) in actions.enumerate() {
         let mut values = action.as_object().cloned().unwrap_or_default();
@@ -180,7 +185,7 @@ pub fn fields(scenario: &Scenario) -> Vec<SweepField> {
                 } else {
                     path.clone()
                 };
-                all.push(SweepField::new(
+                found.push(SweepField::new(
                     path,
                     title,
                     value,
@@ -189,29 +194,33 @@ pub fn fields(scenario: &Scenario) -> Vec<SweepField> {
             }
         }
     }
+    // Finish with the time limit, the link parameters and the system.
     let end = &document["until_ms"];
     let title = t!("The run ends at").into();
-    all.push(SweepField::new(
+    found.push(SweepField::new(
         "until_ms".into(),
         title,
         end,
         range_around("until_ms", end),
     ));
     for field in parameter::fields(scenario) {
-        if !all.iter().any(|count| count.is_same(&field)) {
-            all.push(field);
+        if !found.iter().any(|known| known.is_same(&field)) {
+            found.push(field);
         }
     }
-    all.push(protocol::field(scenario));
-    all
+    found.push(protocol::field(scenario));
+    found
 }
 
 /// Returns the error message for an unknown field path, with a suggestion if a known path is close.
-fn unknown(all: &[SweepField], path: &str) -> String {
+fn unknown(known_fields: &[SweepField], path: &str) -> String {
     if path == "seed" {
         return t!("the seed is not a varied field: give a number of seeds").into();
     }
-    let paths: Vec<&str> = all.iter().map(|field| field.path.as_str()).collect();
+    let paths: Vec<&str> = known_fields
+        .iter()
+        .map(|field| field.path.as_str())
+        .collect();
     if path.eq_ignore_ascii_case("attack") && paths.contains(&"behaviour") {
         return t!(
             "an attack is not a varied field, because each chooses its own traitors, clients and \
@@ -219,6 +228,7 @@ fn unknown(all: &[SweepField], path: &str) -> String {
         )
         .into();
     }
+    // Look for a similar last part of a path first, and then for a similar whole path.
     let names: Vec<&str> = paths.iter().map(|path| last(path)).collect();
     let by_name =
         closest(last(path), &names).and_then(|name| paths.iter().find(|path| last(path) == name));
@@ -252,6 +262,8 @@ fn counts(scenario: &Scenario, document: &Value) -> Vec<SweepField> {
             "clients".into()
         };
         let count = scenario.membership.count(index);
+        // Suggest sizes up to twice the present one, or up to 12 if that is more, within the role's
+        // bounds.
         let min = role.bounds.0.max(if path == "nodes" { 3 } else { 1 });
         let max = count.saturating_mul(2).max(12).min(role.bounds.1);
         let range = integer_range(min.min(count.max(1)).into(), max.into());
@@ -280,13 +292,15 @@ fn setting(scenario: &Scenario, group: &str, parameter: &Parameter) -> Option<Sw
             integer_range(min, max.min(2000))
         }
         ParameterType::Number { min, max } => {
+            // Suggest values up to twice the present one, but give the range a minimum width that
+            // suits its unit.
             let twice = value.as_i64().unwrap_or(0).saturating_mul(2);
-            let reach = match name {
+            let min_width = match name {
                 _ if name.ends_with("per_s") => 200,
                 _ if name.ends_with("bytes") => 2001,
                 _ => 10,
             };
-            integer_range(min, twice.max(min + reach - 1).min(max))
+            integer_range(min, twice.max(min + min_width - 1).min(max))
         }
         ParameterType::Votes => {
             value = scenario.votes().quorum.into();
@@ -325,6 +339,7 @@ fn latency_title(name: &str) -> String {
 /// Formats a range of whole numbers in round steps.
 fn integer_range(min: i64, max: i64) -> String {
     let max = max.max(min);
+    // With a step above 1, the range starts at a multiple of the step.
     match step((max - min).unsigned_abs(), STEPS) as i64 {
         1 => format!("{min}..{max}"),
         by => format!("{}..{max}:{by}", (min + by - 1) / by * by),
@@ -341,6 +356,7 @@ fn range_around(name: &str, value: &Value) -> String {
             integer_range(0, (given.unwrap_or(0.0) as i64 * 2).clamp(300, 1000))
         }
         _ if name.ends_with("ms") => {
+            // The range goes up to twice the given time, in thousandths of a millisecond.
             let max = (given.unwrap_or(500.0) * 2000.0) as u64;
             let by = number(step(max, STEPS) as i64);
             format!("{by}..{}:{by}", number(max as i64))

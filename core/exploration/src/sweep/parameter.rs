@@ -64,7 +64,7 @@ pub(super) fn fields(scenario: &Scenario) -> Vec<SweepField> {
         .position(is_uniform_loss)
         .unwrap_or(script.len());
     loss.document_path = format!("script[{index}].per_mille");
-    let mut all = vec![latency, loss];
+    let mut found = vec![latency, loss];
     let names: Vec<&str> = scenario
         .spec
         .behaviours
@@ -73,7 +73,7 @@ pub(super) fn fields(scenario: &Scenario) -> Vec<SweepField> {
         .collect();
     if !names.is_empty() {
         let counts = format!("0..{}", scenario.servers().div_ceil(2));
-        all.extend([
+        found.extend([
             field(
                 LinkParameter::Byzantine,
                 "f",
@@ -88,7 +88,7 @@ pub(super) fn fields(scenario: &Scenario) -> Vec<SweepField> {
             ),
         ]);
     }
-    all
+    found
 }
 
 impl LinkParameter {
@@ -160,15 +160,16 @@ fn with_byzantine(document: &Value, count: &Value) -> Result<Vec<Value>, Problem
     let scenario = Scenario::from_value(document)?;
     let mut script = script_of(document);
     let spec = scenario.spec;
-    let default = spec
+    let default_action = spec
         .behaviour("silent")
         .or(spec.behaviours.first().copied());
-    let default = json!({ "do": "corrupt", "behaviour": default.map(|behaviour| behaviour.name) });
+    let default_action =
+        json!({ "do": "corrupt", "behaviour": default_action.map(|behaviour| behaviour.name) });
     let mut action = script
         .iter()
         .find(|action| is_byzantine(action))
         .cloned()
-        .unwrap_or(default);
+        .unwrap_or(default_action);
     let nodes: Vec<_> = scenario.membership.matching(NodeFilter::Serving).collect();
     let count = Field::new(count, "f").whole(0, nodes.len() as i64)?;
     script.retain(|action| !is_byzantine(action));

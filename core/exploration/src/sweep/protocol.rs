@@ -68,11 +68,14 @@ pub(super) fn systems(
 /// Changes the system in a scenario's document. Fields that the other system lacks are kept, so
 /// that the parser rejects them.
 pub(super) fn set(document: &mut Value, scenario: &Scenario, other: &'static Spec) {
-    let ours = scenario.to_value();
-    let theirs = Scenario::of(other).to_value();
+    let current_document = scenario.to_value();
+    let other_defaults = Scenario::of(other).to_value();
     document[PATH] = other.name.into();
     for pointer in PINNED {
-        if let Some(value) = theirs.pointer(pointer).and(ours.pointer(pointer)) {
+        if let Some(value) = other_defaults
+            .pointer(pointer)
+            .and(current_document.pointer(pointer))
+        {
             *pointer
                 .split('/')
                 .skip(1)

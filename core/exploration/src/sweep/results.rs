@@ -64,11 +64,11 @@ impl Results {
     pub fn new(sweep: &Sweep, forms: &[ClosedForm]) -> Result<Self, Problem> {
         if sweep.varied.len() > 2 || sweep.cells() > MAX_POINTS {
             let max = MAX_POINTS;
-            let says = t!(
+            let message = t!(
                 "a chart shows at most two fields and {most} combinations",
                 most = max
             );
-            return Err(Problem::new("vary", says));
+            return Err(Problem::new("vary", message));
         }
         sweep.limit_runs(MAX_PLOTTED_RUNS)?;
         let forms = if sweep.systems == [sweep.scenario.spec] {
@@ -126,11 +126,11 @@ impl Results {
         let points = cells.map(|(rows, forecast)| match forecast {
             Ok(predictions) => {
                 let mut matching = predictions.iter().filter(|(name, ..)| *name == metric.name);
-                let own = matching.next();
+                let first_prediction = matching.next();
                 let rows: Vec<&Row> = rows.iter().flatten().collect();
                 Point {
-                    theory: own.map(|(_, value, _)| *value),
-                    formula: own.map_or("", |(.., formula)| formula),
+                    theory: first_prediction.map(|(_, value, _)| *value),
+                    formula: first_prediction.map_or("", |(.., formula)| formula),
                     second_theory: matching.next().map(|&(_, value, formula)| (value, formula)),
                     ..self.point(&rows, metric)
                 }
@@ -162,6 +162,7 @@ impl Results {
             point.run = point.violating_run.or(point.run);
             return point;
         }
+        // Sort the measured values, each with its run, to find the median and the band.
         let column = self
             .sweep
             .metrics

@@ -25,12 +25,12 @@ pub(super) fn set_all(
     changes: &[(SweepField, &Value)],
 ) -> Result<(), Problem> {
     let membership = membership(scenario, changes)?;
-    let mut shared = shared_wear(scenario);
-    shared.retain(|(role, _)| membership.count(*role) != scenario.membership.count(*role));
+    let mut shared_crashes = shared_wear(scenario);
+    shared_crashes.retain(|(role, _)| membership.count(*role) != scenario.membership.count(*role));
     if membership != scenario.membership {
         // Until the values are written, each action keeps its index, by which fields name it.
         let mut scenario = scenario.clone();
-        for index in shared.iter().flat_map(|wear| wear.1.clone()) {
+        for index in shared_crashes.iter().flat_map(|wear| wear.1.clone()) {
             scenario.script[index].args.0.remove("node");
         }
         renumber(document, &scenario, membership)?;
@@ -38,8 +38,10 @@ pub(super) fn set_all(
     for (field, value) in changes {
         field.set(document, value)?;
     }
+    // Give each node of a resized role its own copy of the shared action. Going backwards keeps the
+    // earlier ranges valid.
     if let Some(Value::Array(script)) = document.get_mut("script") {
-        for (role, actions) in shared.into_iter().rev() {
+        for (role, actions) in shared_crashes.into_iter().rev() {
             let later = script.split_off(actions.end);
             let nodes = membership.nodes_of(role);
             script.resize(actions.start + nodes.len(), script[actions.end - 1].clone());
@@ -79,7 +81,7 @@ fn membership(
 /// at every size.
 fn shared_wear(scenario: &Scenario) -> Vec<(usize, Range<usize>)> {
     let script = &scenario.script;
-    let mut found = Vec::new();
+    let mut ranges = Vec::new();
     for (start, first) in script.iter().enumerate() {
         let Some(node) = first
             .args
@@ -103,10 +105,10 @@ fn shared_wear(scenario: &Scenario) -> Vec<(usize, Range<usize>)> {
             .get(actions.clone())
             .is_some_and(|action| action.iter().zip(nodes).all(is_alike))
         {
-            found.push((role, actions));
+            ranges.push((role, actions));
         }
     }
-    found
+    ranges
 }
 
 /// Gives the nodes in a scenario's document their numbers in `membership`.

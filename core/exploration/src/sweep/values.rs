@@ -52,8 +52,8 @@ fn range(from: &str, rest: &str) -> Result<Vec<Value>, String> {
     if from > to {
         return Err(t!("a range must not end below its start").into());
     }
-    let all = (0..=(to - from) / step).map(|index| number(from + index * step));
-    Ok(all.take(MAX_VALUES + 1).collect())
+    let values = (0..=(to - from) / step).map(|index| number(from + index * step));
+    Ok(values.take(MAX_VALUES + 1).collect())
 }
 
 /// Parses one value. Names are restricted so that they need no quoting in CSV and cannot start a

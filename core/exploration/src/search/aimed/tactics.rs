@@ -99,10 +99,11 @@ impl Seen {
             let at = self.traffic.after_update(after + IN_FLIGHT_MS, &[node]);
             at.filter(|at| *at < start + scale.fault_ms)
         };
-        let first = next_update(start)?;
+        let first_update = next_update(start)?;
         // With several keys, each further update is another that can be seen to be lost.
-        let second = next_update(first).filter(|_| scale.has_several_keys);
-        let end = second.unwrap_or(first);
+        let second_update = next_update(first_update).filter(|_| scale.has_several_keys);
+        let end = second_update.unwrap_or(first_update);
+        // Repeat the earlier plan, with every fault ended by then.
         let mut plan = PlannedFaults::of(self.plan.actions.clone());
         for action in &mut plan.actions {
             if action["until_ms"].as_u64().is_some_and(|until| until > end) {
@@ -124,8 +125,8 @@ impl Seen {
 impl Scale {
     /// Picks a server that is not in `except`.
     fn other(self, except: &[u16]) -> Option<u16> {
-        let all = (0..self.servers).map(|offset| (offset + self.choice) % self.servers);
-        all.into_iter().find(|server| !except.contains(server))
+        let rotated = (0..self.servers).map(|offset| (offset + self.choice) % self.servers);
+        rotated.into_iter().find(|server| !except.contains(server))
     }
 }
 
@@ -213,8 +214,8 @@ fn cut_off_another_and_duplicate(seen: &Seen, scale: Scale) -> Option<PlannedFau
 /// Restarts all servers just after the first update.
 fn restart_all(seen: &Seen, scale: Scale) -> Option<PlannedFaults> {
     let (at, _) = seen.steady()?;
-    let all = (0..scale.servers).map(|node| restart(node, at));
-    Some(PlannedFaults::of(all.collect()))
+    let restarts = (0..scale.servers).map(|node| restart(node, at));
+    Some(PlannedFaults::of(restarts.collect()))
 }
 
 /// Cuts all links, to show which servers act first on their own, as candidates do.
@@ -230,31 +231,31 @@ fn cut_all_links(_: &Seen, scale: Scale) -> Option<PlannedFaults> {
 fn race_for_a_third(seen: &Seen, scale: Scale) -> Option<PlannedFaults> {
     let [(first, first_at), (second, second_at)] = seen.traffic.first_senders()?;
     let third = scale.other(&[first, second])?;
-    let replied = first_at + scale.hop_ms;
-    let end = second_at.max(replied + 1) + scale.hop_ms;
+    let replied_at = first_at + scale.hop_ms;
+    let end = second_at.max(replied_at + 1) + scale.hop_ms;
     let mut actions = vec![
         cut(first, second, 0, end + scale.fault_ms),
-        hold(second, third, replied + 1),
+        hold(second, third, replied_at + 1),
         hold(third, first, end),
     ];
-    actions.extend(scale.may_restart.then(|| restart(third, replied)));
+    actions.extend(scale.may_restart.then(|| restart(third, replied_at)));
     Some(PlannedFaults::of(actions))
 }
 
 /// Makes the first server to act ask only the second, which has just acted itself and asks a third.
 /// The two lose their link before either has a reply.
 fn race_for_each_other(seen: &Seen, scale: Scale) -> Option<PlannedFaults> {
-    let [(first, _), (second, acted)] = seen.traffic.first_senders()?;
+    let [(first, _), (second, second_acted_at)] = seen.traffic.first_senders()?;
     let third = scale.other(&[first, second])?;
-    let replied = acted + scale.hop_ms + 1;
-    let end = replied + scale.fault_ms;
-    let one_way = json!({ "at_ms": acted + 1, "do": "cut", "from": first, "to": second, "until_ms": replied });
+    let replied_at = second_acted_at + scale.hop_ms + 1;
+    let end = replied_at + scale.fault_ms;
+    let one_way = json!({ "at_ms": second_acted_at + 1, "do": "cut", "from": first, "to": second, "until_ms": replied_at });
     Some(PlannedFaults::of(vec![
-        hold(first, second, acted),
-        hold(first, third, replied),
-        hold(third, second, replied),
+        hold(first, second, second_acted_at),
+        hold(first, third, replied_at),
+        hold(third, second, replied_at),
         one_way,
-        cut(first, second, replied, end),
+        cut(first, second, replied_at, end),
     ]))
 }
 

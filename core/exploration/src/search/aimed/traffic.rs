@@ -51,6 +51,8 @@ impl Traffic {
                 // A service is no target, and no client.
                 continue;
             }
+            // Sort the message: a request shows which client uses a server, and any `_ok` reply but
+            // `read_ok` acknowledges an update.
             if scenario.membership.is_client(event.node) {
                 if traffic.client_of(to.0).is_none() {
                     traffic.clients.push((to.0, from));
@@ -66,16 +68,17 @@ impl Traffic {
     }
 
     pub(super) fn client_of(&self, server: u16) -> Option<u16> {
-        let mut all = self.clients.iter();
-        all.find(|(known, _)| *known == server)
+        let mut pairs = self.clients.iter();
+        pairs
+            .find(|(own_server, _)| *own_server == server)
             .map(|(_, client)| *client)
     }
 
     /// Returns the millisecond after the first acknowledgement at or after `start_ms`, by a server
     /// that is not in `except`.
     pub(super) fn after_update(&self, start_ms: u64, except: &[u16]) -> Option<u64> {
-        let mut all = self.acknowledgements.iter();
-        let first = all.find(|acknowledgement| {
+        let mut acknowledgements = self.acknowledgements.iter();
+        let first = acknowledgements.find(|acknowledgement| {
             acknowledgement.at_ms >= start_ms && !except.contains(&acknowledgement.from)
         })?;
         Some(first.at_ms + 1)
@@ -89,6 +92,8 @@ impl Traffic {
             let is_within = (start_ms..start_ms + WINDOW_MS).contains(&message.at_ms);
             counts[usize::from(message.from)] += u32::from(is_within);
         }
+        // Among equals, `max_by_key` returns the last, so the reversed order favours the lowest
+        // number.
         let candidates = (0..self.servers)
             .rev()
             .filter(|server| !except.contains(server));
@@ -97,16 +102,17 @@ impl Traffic {
 
     /// Returns the last server outside `except` to send before `end_ms`.
     pub(super) fn last_sender(&self, end_ms: u64, except: &[u16]) -> Option<u16> {
-        let mut all = self.between_servers.iter().rev();
-        let last = all.find(|message| message.at_ms < end_ms && !except.contains(&message.from))?;
+        let mut latest_first = self.between_servers.iter().rev();
+        let last = latest_first
+            .find(|message| message.at_ms < end_ms && !except.contains(&message.from))?;
         Some(last.from)
     }
 
     /// Returns the first two servers that send, each with the millisecond after its first message.
     pub(super) fn first_senders(&self) -> Option<[(u16, u64); 2]> {
         let first = self.between_servers.first()?;
-        let mut all = self.between_servers.iter();
-        let second = all.find(|message| message.from != first.from)?;
+        let mut messages = self.between_servers.iter();
+        let second = messages.find(|message| message.from != first.from)?;
         Some([first, second].map(|message| (message.from, message.at_ms + 1)))
     }
 }
