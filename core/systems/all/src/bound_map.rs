@@ -261,9 +261,9 @@ impl BoundMap {
     #[must_use]
     pub fn runs_of(&self, cell: Cell) -> Range<usize> {
         let place = |cell: Cell| (cell.f, cell.n);
-        let all = &self.attempts;
-        all.partition_point(|attempt| place(attempt.cell) < place(cell))
-            ..all.partition_point(|attempt| place(attempt.cell) <= place(cell))
+        let attempts = &self.attempts;
+        attempts.partition_point(|attempt| place(attempt.cell) < place(cell))
+            ..attempts.partition_point(|attempt| place(attempt.cell) <= place(cell))
     }
 
     /// Returns the most traitors that `n` servers tolerate in theory.
@@ -272,8 +272,8 @@ impl BoundMap {
         let mut scenario = with_servers(&self.base, n);
         // The setting's default may be lowered to keep the run small, but theory has no such limit.
         if let Some(name) = tolerance_setting(scenario.spec.name) {
-            let any = Some(parameter::Value::Number(n.into()));
-            scenario.settings = scenario.spec.with(&scenario.settings, name, any);
+            let unlimited = Some(parameter::Value::Number(n.into()));
+            scenario.settings = scenario.spec.with(&scenario.settings, name, unlimited);
         }
         let bound = traitor_bound(&scenario);
         bound.and_then(|bound| bound.threshold).unwrap_or(0) as u16
@@ -298,6 +298,7 @@ impl BoundMap {
             scenario.settings = spec.with(&scenario.settings, name, raised);
         }
         let scenario = with_traitors(&scenario, f.into(), attempt.behaviour.unwrap_or_default());
+        // Parse the scenario only to validate it.
         Scenario::from_value(&scenario.to_value()).map(|_| scenario)
     }
 
@@ -350,6 +351,7 @@ fn outcome_of(execution: &Execution) -> Value {
     // A map has many runs, so they are replayed only if the latency alone can cause a timeout.
     let scenario = world.scenario();
     let timeouts = registry::system(scenario.spec.name).timeouts();
+    // The headroom is in thousandths, so below 1000 a timer may expire without any fault.
     let kind = if headroom(scenario, timeouts).is_some_and(|headroom| headroom < 1000) {
         kind_of(world)
     } else {

@@ -2,7 +2,7 @@
 //!
 //! A case is a run in which the player sees only the logs of some witnesses. It is a pure function
 //! of its system and its number, so a link needs no more than those. Three consecutive cases form a
-//! *hand*, which is drawn from the templates of one level. A *round* has one hand of each level.
+//! *hand*, which is built from the templates of one level. A *round* has one hand of each level.
 
 use crate::FrontEndFields;
 use quorumscope_engine::audit::{self, Audit, Servers};
@@ -36,8 +36,9 @@ pub struct Case {
 /// listed system that does.
 #[must_use]
 pub fn host(system: &'static str) -> &'static str {
-    let mut all = std::iter::once(system).chain(registry::listed_names().iter().copied());
-    all.find(|name| registry::system(name).has_cases())
+    let mut candidates = std::iter::once(system).chain(registry::listed_names().iter().copied());
+    candidates
+        .find(|name| registry::system(name).has_cases())
         .unwrap_or(system)
 }
 
@@ -53,11 +54,21 @@ pub fn level(system: &str, number: u32) -> usize {
 /// Returns the number of the case to play after this one. Each round goes from easy to hard.
 #[must_use]
 pub fn next(system: &str, number: u32) -> u32 {
-    let round = HAND * registry::system(system).cases().levels.len().max(1) as u32;
-    let rank = |case: u32| (case.saturating_sub(1) / round, level(system, case), case);
-    let own = rank(number);
-    let near = (1..=2 * round).map(|offset| rank((own.0 * round).saturating_add(offset)));
-    near.filter(|ranked| *ranked > own)
+    let cases_per_round = HAND * registry::system(system).cases().levels.len().max(1) as u32;
+    // Cases are played in order of round, then level, then number.
+    let rank = |case: u32| {
+        (
+            case.saturating_sub(1) / cases_per_round,
+            level(system, case),
+            case,
+        )
+    };
+    let current_rank = rank(number);
+    // The next case is in this round or in the following one.
+    let nearby_ranks = (1..=2 * cases_per_round)
+        .map(|offset| rank((current_rank.0 * cases_per_round).saturating_add(offset)));
+    nearby_ranks
+        .filter(|ranked| *ranked > current_rank)
         .min()
         .map_or(1, |ranked| ranked.2)
 }
@@ -66,21 +77,25 @@ pub fn next(system: &str, number: u32) -> u32 {
 fn draw(system: &str, number: u32) -> Option<(Draft, usize)> {
     let levels = registry::system(system).cases().levels;
     let index = number.saturating_sub(1);
-    let of_hand = ((index / HAND) as usize).checked_rem(levels.len())?;
-    let level = levels[of_hand];
+    // The hands cycle through the levels. For a system without levels, `checked_rem` gives `None`.
+    let hand_level = ((index / HAND) as usize).checked_rem(levels.len())?;
+    let level = levels[hand_level];
+    // Shuffle the three places of this hand, with a seed that depends only on the hand.
     let places = Dice::new(u64::from(index / HAND + SHUFFLE) << 32).shuffled(0, HAND as u16);
     let place = usize::from(places[(index % HAND) as usize]);
     // The templates take turns, so that a hand repeats none.
     let round = (index / HAND) as usize / levels.len();
     let mut dice = Dice::new(number.into());
+    // Place 0 never has a proof, place 2 always has one, and place 1 has one in three hands of
+    // four.
     let (templates, turn) = if place == 0 || place == 1 && dice.below(4) == 0 {
         (level.unprovable, round + place)
     } else {
         (level.provable, 2 * round + place - 1)
     };
     let draft = templates[turn % templates.len()](&mut dice);
-    let own = draft.level.unwrap_or(of_hand);
-    Some((draft, own))
+    let case_level = draft.level.unwrap_or(hand_level);
+    Some((draft, case_level))
 }
 
 /// Returns the case with this number. Each hand has at least one case with a proof and one without,
@@ -143,6 +158,6 @@ pub fn differing(one: &Audit<'_>, other: &Audit<'_>, witnesses: Servers) -> Serv
 /// Returns the servers that are Byzantine.
 #[must_use]
 pub fn traitors(audit: &Audit<'_>) -> Servers {
-    let all: Servers = (0..audit.scenario().servers()).map(NodeId).collect();
-    all.without(audit.correct())
+    let servers: Servers = (0..audit.scenario().servers()).map(NodeId).collect();
+    servers.without(audit.correct())
 }

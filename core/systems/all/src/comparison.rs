@@ -41,8 +41,9 @@ pub fn title_alone(preset: &Preset) -> Option<&'static str> {
 }
 
 fn counterpart(first: &Spec, other: &Spec) -> Option<&'static Counterpart> {
-    let all = registry::system(first.name).counterparts();
-    all.iter()
+    let declared = registry::system(first.name).counterparts();
+    declared
+        .iter()
         .find(|counterpart| counterpart.system == other.name)
 }
 
@@ -97,9 +98,9 @@ pub fn carry_over_after(first: &Scenario, skipped: usize, other: &mut Scenario) 
         pairs: Vec::new(),
         budget: MAX_EVENTS,
     };
-    let mut all = Vec::new();
+    let mut mappings = Vec::new();
     for action in first.script.iter().skip(skipped) {
-        all.push(match mapper.map_action(action) {
+        mappings.push(match mapper.map_action(action) {
             Ok(carried) => {
                 mapper.other.script.push(carried.clone());
                 if carried == *action {
@@ -112,7 +113,7 @@ pub fn carry_over_after(first: &Scenario, skipped: usize, other: &mut Scenario) 
         });
         mapper.first.script.push(action.clone());
     }
-    all
+    mappings
 }
 
 /// Maps script actions from one scenario to another; both scripts hold the actions handled so far.
@@ -125,14 +126,19 @@ struct ScriptMapper<'a> {
 }
 
 impl ScriptMapper<'_> {
-    fn map_action(&mut self, order: &FaultInjection) -> Result<FaultInjection, String> {
+    fn map_action(&mut self, fault_action: &FaultInjection) -> Result<FaultInjection, String> {
         let spec = self.other.spec;
-        let mut order = order.unbound();
+        let mut fault_action = fault_action.unbound();
         let system = short_title(spec);
+        // The system may declare an action that replaces this one in the other system.
         let replaced = counterpart(self.first.spec, spec).map_or(&[][..], |found| found.actions);
-        if let Some((_, theirs)) = replaced.iter().find(|(ours, _)| *ours == order.fault.name) {
-            let mut action = serde_json::json!({ "at_ms": order.at.ms(), "do": theirs });
-            if let Some(client) = order
+        if let Some((_, replacement)) = replaced
+            .iter()
+            .find(|(original, _)| *original == fault_action.fault.name)
+        {
+            let mut action =
+                serde_json::json!({ "at_ms": fault_action.at.ms(), "do": replacement });
+            if let Some(client) = fault_action
                 .args
                 .node("node")
                 .and_then(|node| self.client_at(node))
@@ -142,37 +148,41 @@ impl ScriptMapper<'_> {
             return action_from_value(&action, self.other, "")
                 .map_err(|_| t!("{system} has no equivalent of it", system));
         }
-        if !(order.fault.applies_to)(spec) {
+        if !(fault_action.fault.applies_to)(spec) {
             return Err(t!("this fault does not apply to {system}", system));
         }
-        if order.fault.targets_message() {
+        if fault_action.fault.targets_message() {
             return Err(t!("it concerns one message that exists only in this run").into());
         }
-        let fault = order.fault;
+        // Drop the arguments that the other system does not use.
+        let fault = fault_action.fault;
         for parameter in fault
             .parameters
             .iter()
             .filter(|parameter| !fault.uses(parameter, spec))
         {
-            order.args.0.remove(parameter.name);
+            fault_action.args.0.remove(parameter.name);
         }
         // If one system stores the written value while the other passes it to a call, the value
         // would mean something else.
         if fault.name == names::WRITE && spec.takes_values() != self.first.spec.takes_values() {
-            order.args.0.remove("value");
+            fault_action.args.0.remove("value");
         }
-        let needs_leader = self.map_behaviour(&mut order)?;
-        let named = order.args.names("kinds");
+        let needs_leader = self.map_behaviour(&mut fault_action)?;
+        // Every kind of message that the action names must exist in the other system.
+        let named_kinds = fault_action.args.names("kinds");
         let lacks = |name: &str| !spec.kinds.iter().any(|kind| kind.name == name);
         let mut kinds = self.first.spec.kinds.iter();
-        if let Some(kind) = kinds.find(|kind| named.contains(&kind.name) && lacks(kind.name)) {
+        if let Some(kind) = kinds.find(|kind| named_kinds.contains(&kind.name) && lacks(kind.name))
+        {
             let kind = kind.title;
             return Err(t!("{system} has no {kind} messages", system, kind));
         }
-        self.map_nodes(&mut order, needs_leader)?;
-        self.map_byzantine_leader(&mut order, needs_leader);
-        self.add_clients_to_groups(&mut order);
-        action_from_value(&action_to_value(&order), self.other, "")
+        self.map_nodes(&mut fault_action, needs_leader)?;
+        self.map_byzantine_leader(&mut fault_action, needs_leader);
+        self.add_clients_to_groups(&mut fault_action);
+        // Pass the result through the parser, to check that it is valid in the other scenario.
+        action_from_value(&action_to_value(&fault_action), self.other, "")
             .map_err(|_| t!("{system} has no equivalent of it", system))
     }
 
@@ -183,6 +193,7 @@ impl ScriptMapper<'_> {
         let count = self.first.servers();
         let has_one_each =
             self.first.clients() == 0 && [self.other.servers(), self.other.clients()] == [count; 2];
+        // The clients are numbered after the servers, so node `i` gets client `count + i`.
         (has_one_each && node.0 < count).then(|| NodeId(count + node.0))
     }
 
@@ -216,10 +227,11 @@ impl ScriptMapper<'_> {
         if to.behaviour(name).is_some() {
             return Ok(false);
         }
+        // Look for a behaviour of the other system in the same class of attack.
         let classified = registry::system(from.name).comparable().classify(name);
         let comparable = classified.and_then(|ours| {
-            let mut lies = registry::system(to.name).comparable().behaviours.iter();
-            let theirs = lies.find(|lie| lie.attack == ours.attack)?;
+            let mut their_behaviours = registry::system(to.name).comparable().behaviours.iter();
+            let theirs = their_behaviours.find(|lie| lie.attack == ours.attack)?;
             let needs_leader = theirs.leader_only && !ours.leader_only;
             Some((to.behaviour(theirs.behaviour)?, needs_leader))
         });
@@ -229,6 +241,7 @@ impl ScriptMapper<'_> {
                 system = short_title(to)
             ));
         };
+        // Keep only the arguments that the new behaviour accepts.
         let parameters = || action.fault.parameters.iter().chain(behaviour.parameters);
         let args = &mut action.args.0;
         args.retain(|name, _| {
@@ -244,21 +257,22 @@ impl ScriptMapper<'_> {
     fn map_nodes(&mut self, action: &mut FaultInjection, needs_leader: bool) -> Result<(), String> {
         let at = action.at;
         let subject = action.args.node("node");
-        let mut named: Vec<&mut NodeId> = Vec::new();
+        let mut named_nodes: Vec<&mut NodeId> = Vec::new();
         for (_, value) in action.args.0.iter_mut() {
             match value {
-                Value::Node(node) => named.push(node),
-                Value::Nodes(nodes) => named.extend(nodes),
-                Value::Groups(groups) => named.extend(groups.iter_mut().flatten()),
+                Value::Node(node) => named_nodes.push(node),
+                Value::Nodes(nodes) => named_nodes.extend(nodes),
+                Value::Groups(groups) => named_nodes.extend(groups.iter_mut().flatten()),
                 _ => {}
             }
         }
         // Symbolic references such as `leader` mean the same in both systems, and need no mapping.
-        named.retain(|node| NodeArgument::decode(**node).fixed().is_some());
+        named_nodes.retain(|node| NodeArgument::decode(**node).fixed().is_some());
         let new =
             |node: NodeId| !self.first.membership.is_client(node) && self.paired(node).is_none();
+        // Finding the leaders costs a simulation, so do it only if a server is not paired yet.
         let mut leaders = None;
-        if named.iter().any(|node| new(**node)) {
+        if named_nodes.iter().any(|node| new(**node)) {
             let ours = if needs_leader {
                 subject
             } else {
@@ -266,14 +280,15 @@ impl ScriptMapper<'_> {
             };
             leaders = ours.and_then(|ours| Some((ours, leader(self.other, at, &mut self.budget)?)));
         }
+        // Pair the two leaders before any other node can take the other run's leader.
         if let Some((ours, theirs)) = leaders
-            && named.iter().any(|node| **node == ours)
+            && named_nodes.iter().any(|node| **node == ours)
             && self.paired(ours).is_none()
             && self.is_free(theirs)
         {
             self.pairs.push((ours, theirs));
         }
-        for node in named {
+        for node in named_nodes {
             *node = self.counterpart(*node, leaders).ok_or_else(|| {
                 t!(
                     "{node} has no counterpart in {system}",
@@ -312,23 +327,25 @@ impl ScriptMapper<'_> {
         if let Some(known) = self.paired(node) {
             return Some(known);
         }
-        let client = self.first.membership.is_client(node);
+        let is_client = self.first.membership.is_client(node);
         let [ours, theirs] = [&self.first.membership, &self.other.membership]
-            .map(|membership| peers(membership, client));
+            .map(|membership| peers(membership, is_client));
         let same_index = |node: NodeId| {
             let place = ours.contains(&node.0).then(|| node.0 - ours.start)?;
             let number = theirs.start + place;
             theirs.contains(&number).then_some(NodeId(number))
         };
+        // Try the same index first, then the index that our leader has, and then any other
+        // follower. The other run's leader is the last resort.
         let (our_leader, their_leader) = leaders.unzip();
         let preferred = [Some(same_index(node)?), our_leader.and_then(same_index)];
         let candidates = preferred.into_iter().flatten();
         let followers = candidates
             .chain(theirs.clone().map(NodeId))
-            .filter(|one| Some(*one) != their_leader);
+            .filter(|candidate| Some(*candidate) != their_leader);
         let found = followers
             .chain(their_leader)
-            .find(|one| self.is_free(*one))?;
+            .find(|candidate| self.is_free(*candidate))?;
         self.pairs.push((node, found));
         Some(found)
     }
@@ -348,10 +365,12 @@ fn peers(membership: &Membership, clients: bool) -> Range<u16> {
 fn leader(scenario: &Scenario, at: Time, budget: &mut u64) -> Option<NodeId> {
     /// The number of simulation steps between two checks of the budget and the nodes.
     const STEPS: u64 = 16;
+    // A system without a word for its leader has no leader.
     scenario.spec.words.leads?;
     let mut world = open(scenario);
     world.record(false);
     let mut found = None;
+    // Run up to `at`, and then on in small batches of steps until a node leads or the run ends.
     while world.events() < *budget {
         if world.now() <= at && !world.run_until(at, STEPS) {
             continue;

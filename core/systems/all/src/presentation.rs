@@ -112,14 +112,14 @@ impl<'a> Presentation<'a> {
     /// measured over whole runs. A setting without a curve has those of the first slider.
     #[must_use]
     pub fn figures(&self, setting: &str) -> Option<[&'static Metric; 2]> {
-        let own = self.sliders.iter().find(|slider| slider.name == setting);
-        if let Some(slider) = own.or(self.sliders.first()) {
+        let own_slider = self.sliders.iter().find(|slider| slider.name == setting);
+        if let Some(slider) = own_slider.or(self.sliders.first()) {
             return Some(slider.figures);
         }
         let system = registry::system(self.scenario.spec.name);
         let [gain, price] = system.figures()?.map(|name| {
-            let mut all = system.metrics().iter().copied().chain([&MESSAGES]);
-            all.find(|metric| metric.name == name)
+            let mut metrics = system.metrics().iter().copied().chain([&MESSAGES]);
+            metrics.find(|metric| metric.name == name)
         });
         Some([gain?, price?])
     }

@@ -75,14 +75,16 @@ fn leaves_node_down(scenario: &Scenario) -> bool {
     let mut down: Vec<Option<NodeId>> = Vec::new();
     for action in script {
         let node = action.unbound().args.fixed_node("node");
-        let same = down
+        let same_node = down
             .iter()
             .position(|other| node.is_some() && *other == node);
         match action.fault.name {
-            names::CRASH if same.is_none() => down.push(node),
+            names::CRASH if same_node.is_none() => down.push(node),
             names::RESTART => {
+                // If the crash or the restart names its node by a word, assume that the restart
+                // ends the latest such crash.
                 let is_possible = |other: &Option<NodeId>| node.is_none() || other.is_none();
-                if let Some(index) = same.or(down.iter().rposition(is_possible)) {
+                if let Some(index) = same_node.or(down.iter().rposition(is_possible)) {
                     down.remove(index);
                 }
             }

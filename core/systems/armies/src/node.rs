@@ -6,6 +6,8 @@
 //!
 //! At dawn, each general attacks only if he has received every message that was meant for him. The
 //! sender of the last message cannot know whether it arrived, so he attacks alone if it was lost.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/armies.md`.
 
 use crate::message::{Msg, label};
 use crate::spec::SPEC;
@@ -144,6 +146,7 @@ impl General {
 
     /// Accepts the awaited message, and acknowledges it unless it is the last [2].
     fn receive(&mut self, msg: Msg, out: &mut Out<Self>) {
+        // The generals alternate, so each receives every second message.
         self.awaited += 2;
         if !msg.is_last {
             out.record_rule(rules::ACKNOWLEDGE, label(msg.number));

@@ -38,6 +38,8 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
     .promises("lost(kind = ack) and attackers == 0"),
     Experiment::rerun(text!("Add an acknowledgement"), |scenario| {
         let acks = scenario.settings.number(ACKS.name)? + 1;
+        // A longer exchange still reaches its end only if the script loses nothing but the last
+        // acknowledgement.
         let mut lost = scenario
             .script
             .iter()

@@ -41,9 +41,9 @@ fn name(number: u16) -> Text {
 }
 
 fn headline(run: &Run<'_>) -> Headline {
-    let all = run.node(FIRST).context.settings.messages;
-    let some = run.nodes.iter().map(received).sum::<usize>();
-    let arrived = Text::from(t!("{some} of {all}", some, all));
+    let total = run.node(FIRST).context.settings.messages;
+    let arrived_count = run.nodes.iter().map(received).sum::<usize>();
+    let arrived = Text::from(t!("{some} of {all}", some = arrived_count, all = total));
     Headline {
         title: t!("Two generals").into(),
         figures: vec![
@@ -55,8 +55,10 @@ fn headline(run: &Run<'_>) -> Headline {
 }
 
 fn received(general: &General) -> usize {
-    let all = general.expected();
-    all.filter(|number| general.has_received(*number)).count()
+    let expected = general.expected();
+    expected
+        .filter(|number| general.has_received(*number))
+        .count()
 }
 
 /// Builds a general's card, with his phase and one cell for each message that is meant for him.
@@ -95,24 +97,30 @@ pub(crate) fn main_value(run: &Run<'_>, node: NodeId) -> Option<MainValue> {
 }
 
 fn attackers(run: &Run<'_>) -> Vec<NodeId> {
-    let all = run
+    let attacking = run
         .nodes
         .iter()
         .filter(|general| general.attacks == Some(true));
-    all.map(|general| general.context.id()).collect()
+    attacking.map(|general| general.context.id()).collect()
 }
 
 /// Returns the closing sentence, which says who attacks.
 pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
-    let who = attackers(run);
+    let attacking = attackers(run);
     let dawn = Time::ZERO + run.node(FIRST).context.settings.dawn;
     let is_cut_short = dawn > run.world.scenario().until
         && run.nodes.iter().all(|general| general.attacks.is_none());
-    let template = match who.len() {
+    let template = match attacking.len() {
         0 if is_cut_short => text!("The run ends before dawn, so neither general decides"),
         0 => text!("Neither general attacks"),
         1 => text!("{Who} attacks alone"),
         _ => text!("Both generals attack"),
     };
-    Some(say(template, &Fields::new(run.membership()).nodes("who", &who)).text)
+    Some(
+        say(
+            template,
+            &Fields::new(run.membership()).nodes("who", &attacking),
+        )
+        .text,
+    )
 }

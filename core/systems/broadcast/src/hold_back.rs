@@ -1,4 +1,5 @@
-//! The hold-back queue: messages that a node has received but not yet delivered [3].
+//! The hold-back queue: messages that a node has received but not yet delivered (rule 3 in
+//! `docs/systems/broadcast.md`).
 //!
 //! The queue keeps each origin's messages sorted by their number, so a node only has to inspect one
 //! message per origin to find the next delivery. The queue also remembers the order of receipt,
@@ -61,12 +62,12 @@ impl HoldBack {
 
     /// Returns the first `most` messages of each origin, sorted by their order of receipt.
     pub(super) fn in_order(&self, most: usize) -> Vec<&Broadcast> {
-        let all: Vec<_> = self
+        let entries: Vec<_> = self
             .by_origin
             .iter()
             .flat_map(|queue| queue.iter().take(most))
             .collect();
-        let order = sorted::by((0..all.len()).collect(), &|index| [all[index].0, 0]);
-        order.into_iter().map(|index| &*all[index].1).collect()
+        let order = sorted::by((0..entries.len()).collect(), &|index| [entries[index].0, 0]);
+        order.into_iter().map(|index| &*entries[index].1).collect()
     }
 }

@@ -1,4 +1,5 @@
-//! The identifiers of broadcasts, and the messages that carry them.
+//! The identifiers of broadcasts, and the messages that carry them. Numbers in brackets refer to
+//! the rules in `docs/systems/broadcast.md`.
 
 use crate::kinds::index;
 use quorumscope_engine::base::json::object::object;
@@ -45,6 +46,7 @@ impl Id {
 
     /// Returns the display name: the label, such as `m1`, or else the identifier, such as `2.3`.
     pub(super) fn name(self) -> String {
+        // The label is stored plus one, so that zero can mean no label.
         match (self.0 / LABELS).checked_sub(1) {
             Some(label @ FIRST_WORD..) => WORDS
                 .get((label - FIRST_WORD) as usize)

@@ -4,8 +4,9 @@
 //! duplicates, relays the message if the settings ask for that, and keeps it in the hold-back queue
 //! until the algorithm allows its delivery. Each delivery may unblock other held messages.
 //!
-//! All algorithms share this one state machine. They differ mainly in the metadata that `broadcast`
-//! attaches, and in the condition for delivery that `awaited` checks.
+//! All algorithms share this one state machine, and differ mainly in the metadata that `broadcast`
+//! attaches and in the condition for delivery that `awaited` checks. Numbers in brackets refer to
+//! the rules in `docs/systems/broadcast.md`.
 
 use super::hold_back::HoldBack;
 use super::message::{Id, word_label};
@@ -140,6 +141,7 @@ impl Protocol for Node {
             clock: self.clock,
             ..Self::new(self.context.clone())
         };
+        // Rebuild the ordering state from the deliveries that the disk kept.
         for id in self.delivered.iter().take(kept) {
             node.seen[id.origin().index()].insert(id.number() - 1);
             node.vector[id.origin().index()] += 1;
@@ -216,6 +218,8 @@ impl Node {
             );
             self.deliver(id, out);
         }
+        // With a sequencer, any other node only submits the message, and receives it back with a
+        // number.
         if algorithm != Algorithm::Sequencer {
             out.multicast(Msg::Data(Rc::clone(&message)));
         } else if !self.is_sequencer() {
@@ -271,11 +275,12 @@ impl Node {
         let is_new = self.seen[id.origin().index()].insert(id.number() - 1);
         if !is_new {
             return if skips!(self.context, flaw::NO_DEDUP, [some = &*id.name()]) {
-                self.deliver(id, out)
+                self.deliver(id, out);
             } else {
-                out.record_rule(rules::DUPLICATE, id.label(0))
+                out.record_rule(rules::DUPLICATE, id.label(0));
             };
         }
+        // Both the sender and this node now hold a copy.
         if algorithm == Algorithm::Uniform {
             self.senders
                 .insert(id.0, 1 << from.0 | 1 << self.context.id().0);
@@ -302,12 +307,13 @@ impl Node {
             self.release(id, out);
             return self.drain(out);
         }
+        // The message counts as held back only if draining releases nothing from its origin.
         self.held.insert(message);
-        let before = self.vector[id.origin().index()];
+        let released_before = self.vector[id.origin().index()];
         if !is_alone {
             self.drain(out);
         }
-        if self.vector[id.origin().index()] == before {
+        if self.vector[id.origin().index()] == released_before {
             out.claim(reached(HELD, id.label(0)));
         }
     }
@@ -328,6 +334,8 @@ impl Node {
     /// order.
     pub(super) fn awaited(&self, message: &Broadcast) -> Option<Awaited> {
         let nodes = (0..self.context.membership.total()).map(NodeId);
+        // This closure names the message that is awaited if fewer than `count` messages of `origin`
+        // have been released.
         let lacks = |(origin, count): (NodeId, u32)| {
             (self.vector[origin.index()] < count).then_some(Awaited::Message(origin, count))
         };

@@ -81,8 +81,8 @@ fn headline(run: &Run<'_>) -> Headline {
     let sum = |count: fn(&Node) -> usize| run.nodes.iter().map(count).sum::<usize>();
     let broadcasts = sum(|node| node.sent_after.len());
     let held = sum(|node| node.held.len());
-    let some = sum(|node| node.delivered.len());
-    let all = broadcasts * run.nodes.len();
+    let deliveries = sum(|node| node.delivered.len());
+    let possible = broadcasts * run.nodes.len();
     let algorithm = run
         .world
         .scenario()
@@ -101,7 +101,10 @@ fn headline(run: &Run<'_>) -> Headline {
         title: Text::from(SPEC.choice_label("algorithm", algorithm)).or(t!("Broadcast")),
         figures: vec![
             HeadlineMetric::new(t!("held back"), Text::from(held.to_string()).toned(tone)),
-            HeadlineMetric::new(t!("deliveries"), t!("{some} of {all}", some, all)),
+            HeadlineMetric::new(
+                t!("deliveries"),
+                t!("{some} of {all}", some = deliveries, all = possible),
+            ),
             HeadlineMetric::new(t!("broadcasts"), broadcasts.to_string()),
         ],
         alert: is_stalled.then(stalled),
@@ -128,18 +131,19 @@ fn card(run: &Run<'_>, id: NodeId) -> Card {
         }
         Algorithm::Lamport => t!("clock {clock}", clock = node.clock).into(),
     };
-    let more = node.delivered.len().saturating_sub(MAX_CELLS);
+    let hidden = node.delivered.len().saturating_sub(MAX_CELLS);
     let delivered = node
         .delivered
-        .since(more)
+        .since(hidden)
         .map(|id| cell(*id, Fill::Solid, id.name()));
     card.rows = vec![Row::Cells(Cells {
         label: t!("delivered").into(),
         cells: delivered.collect(),
-        more,
+        more: hidden,
         keep_last: true,
         ..Cells::default()
     })];
+    // Best-effort and reliable broadcast never hold a message back.
     if node.context.settings.algorithm >= Algorithm::Uniform {
         card.rows.extend(hold_back(run, node));
     }
@@ -170,21 +174,21 @@ fn hold_back(run: &Run<'_>, node: &Node) -> [Row; 2] {
             last = awaited(run, node, message).full
         )
     };
-    let entry = |message: &&Broadcast| {
-        let some = awaited(run, node, message).short;
+    let held_cell = |message: &&Broadcast| {
+        let needed = awaited(run, node, message).short;
         Cell {
-            heading: Text::from(t!("needs {some}", some)).or(format!("← {some}")),
+            heading: Text::from(t!("needs {some}", some = needed)).or(format!("← {needed}")),
             ..cell(message.id, Fill::Tentative, waits(message))
         }
     };
     let queue = Cells {
         label: t!("held back").into(),
-        cells: held.iter().map(entry).collect(),
+        cells: held.iter().map(held_cell).collect(),
         more: node.held.len() - held.len(),
         headings: true,
         ..Cells::default()
     };
-    let first = held.first().map(|message| {
+    let first_wait = held.first().map(|message| {
         let short = format!(
             "{} ← {}",
             message.id.name(),
@@ -192,11 +196,12 @@ fn hold_back(run: &Run<'_>, node: &Node) -> [Row; 2] {
         );
         Text::from(waits(message)).or(short).toned(Tone::Warn)
     });
-    [Row::Cells(queue), Row::line(first.unwrap_or_default())]
+    [Row::Cells(queue), Row::line(first_wait.unwrap_or_default())]
 }
 
 /// Describes what a held message waits for, in a long and a short form.
 fn awaited(run: &Run<'_>, node: &Node, message: &Broadcast) -> Text {
+    // Under Lamport's algorithm, a message first waits for any held message with a lower timestamp.
     let least = node
         .least()
         .filter(|_| node.context.settings.algorithm == Algorithm::Lamport);
@@ -206,6 +211,8 @@ fn awaited(run: &Run<'_>, node: &Node, message: &Broadcast) -> Text {
     ) {
         (Some(earlier), _) => earlier.id.name(),
         (_, Some(Awaited::Message(origin, number))) => {
+            // This node has not delivered the message, so its label comes from the checker's
+            // record.
             let known = run
                 .world
                 .checker::<Integrity>()

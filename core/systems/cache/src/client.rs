@@ -3,6 +3,8 @@
 //! A client learns of failures only through timeouts. When an edge cache does not answer in time,
 //! the client avoids that cache for a while and sends the GET to another server. The origin is the
 //! last resort, so an operation fails when the origin times out.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/cache.md`.
 
 use super::route::{by_distance, owner};
 use super::{Cache, How, Msg, NodeContext, ORIGIN, Timer, label, rules};
@@ -143,17 +145,17 @@ impl Client {
         // With `to_origin`, the keys of an avoided cache go to the origin instead of to another
         // cache.
         let is_eligible = |edge| settings.to_origin || is_available(edge);
-        let own = owner(
+        let responsible = owner(
             settings.routing,
             &settings.points,
             &self.edges_by_distance,
             op.key,
             is_eligible,
         );
-        if settings.to_origin && !is_available(own) {
+        if settings.to_origin && !is_available(responsible) {
             ORIGIN
         } else {
-            own
+            responsible
         }
     }
 
@@ -216,6 +218,7 @@ impl Client {
     fn remember(&mut self, Pending { op, server, .. }: Pending, version: u32) {
         self.last = (op.number, version);
         if op.read {
+            // Shift the array to drop the oldest GET.
             self.reads.copy_within(1.., 0);
             self.reads[self.reads.len() - 1] = Ended {
                 number: op.number,
@@ -236,9 +239,9 @@ impl Client {
     }
 
     pub(super) fn summary(&self) -> NodeSummary {
-        let writes = self.pending.values().any(|pending| !pending.op.read);
+        let has_pending_put = self.pending.values().any(|pending| !pending.op.read);
         NodeSummary {
-            phase: match (self.pending.is_empty(), writes) {
+            phase: match (self.pending.is_empty(), has_pending_put) {
                 (true, _) => text!("idle"),
                 (false, true) => text!("PUT pending"),
                 (false, false) => text!("GET pending"),

@@ -7,6 +7,8 @@
 //!
 //! Two settings let the cache serve an expired entry: stale-while-revalidate while it fetches in
 //! the background, and stale-if-error after a fetch has timed out.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/cache.md`.
 
 use super::lru::LruCache;
 use super::{
@@ -163,7 +165,9 @@ impl Edge {
             out.record_rule(rules::HIT, label(op));
             return self.respond((from, op), object, How::Hit, out);
         }
-        let usable = |until| now < self.context.settings.usable_until(until);
+        // No valid entry exists. Stale-while-revalidate may still allow an expired one to be
+        // served.
+        let usable = |expires_at| now < self.context.settings.usable_until(expires_at);
         match self
             .entries
             .get(op.key)
@@ -188,8 +192,8 @@ impl Edge {
 
     /// Fetches from the origin [1], or coalesces with a fetch in progress [4].
     fn fetch(&mut self, op: Op, mut waiters: Vec<Waiter>, now: i64, out: &mut Out<Cache>) {
-        let joined = self.coalescing.get(&op.key);
-        if let Some(fetch) = joined.and_then(|number| self.fetches.get_mut(*number)) {
+        let in_progress = self.coalescing.get(&op.key);
+        if let Some(fetch) = in_progress.and_then(|number| self.fetches.get_mut(*number)) {
             debug_assert!(
                 fetch.key == op.key && !fetch.invalidated,
                 "a GET joins only a fetch of its key that was not invalidated"
@@ -269,11 +273,11 @@ impl Edge {
             ]
         );
         let fetched_at = if ignores_age { now } else { fetch.sent_at };
-        let until = self.context.settings.expiry(fetched_at);
+        let expires_at = self.context.settings.expiry(fetched_at);
         let cached = self.entries.get(fetch.key);
         // A fetch sent after the entry expired wins even with a lower version: the origin may have
         // lost its disk [10].
-        let newer = cached.is_none_or(|cached| {
+        let replaces_cached = cached.is_none_or(|cached| {
             cached.object.version <= object.version || cached.expires_at <= fetch.sent_at
         });
         let invalidated = fetch.invalidated
@@ -285,14 +289,17 @@ impl Edge {
                     version = object.version
                 ]
             );
-        let keeps = now < self.context.settings.usable_until(until) && newer && !invalidated;
-        if keeps {
-            self.entries.insert(fetch.key, object, fetched_at, until);
+        let should_cache =
+            now < self.context.settings.usable_until(expires_at) && replaces_cached && !invalidated;
+        if should_cache {
+            self.entries
+                .insert(fetch.key, object, fetched_at, expires_at);
         } else if fetch.invalidated {
             out.record_rule(rules::OVERTAKEN, key_label(fetch.key, object));
         }
+        // An invalidation has already reported its fetch as closed.
         if !fetch.invalidated {
-            let stage = if keeps {
+            let stage = if should_cache {
                 stages::CACHED
             } else {
                 stages::CLOSED
@@ -306,15 +313,15 @@ impl Edge {
         {
             self.respond(first, object, How::Miss, out);
         }
-        let joined: Vec<Waiter> = waiters.collect();
-        match joined.first() {
+        let coalesced: Vec<Waiter> = waiters.collect();
+        match coalesced.first() {
             // The reply has already expired, so the coalesced GETs need a new fetch.
-            Some((_, op)) if now >= until => {
+            Some((_, op)) if now >= expires_at => {
                 out.record_rule(rules::LATE, label(*op));
-                self.fetch(*op, joined, now, out);
+                self.fetch(*op, coalesced, now, out);
             }
             _ => {
-                for waiter in joined {
+                for waiter in coalesced {
                     self.respond(waiter, object, How::Coalesced, out);
                 }
             }
@@ -366,18 +373,19 @@ impl Edge {
         }
         let grace = self.context.settings.stale_if_error.0;
         let entry = self.entries.get(fetch.key);
-        let expired = entry.filter(|entry| now < entry.expires_at.saturating_add_unsigned(grace));
-        let expired = expired.map(|entry| entry.object);
-        let Some((_, first)) = fetch.waiters.first() else {
+        let fallback = entry.filter(|entry| now < entry.expires_at.saturating_add_unsigned(grace));
+        let fallback = fallback.map(|entry| entry.object);
+        // A background fetch may have no waiting GET to answer.
+        let Some((_, first_op)) = fetch.waiters.first() else {
             return;
         };
-        let rule = if expired.is_some() {
+        let rule = if fallback.is_some() {
             rules::OLD
         } else {
             rules::NOTHING
         };
-        out.record_rule(rule, label(*first));
-        if let Some(object) = expired {
+        out.record_rule(rule, label(*first_op));
+        if let Some(object) = fallback {
             self.entries.touch(fetch.key);
             for waiter in fetch.waiters {
                 self.respond(waiter, object, How::Expired, out);
@@ -410,6 +418,8 @@ impl Edge {
 
     pub(super) fn details(&self) -> NodeDetails {
         let cell = |(key, entry): (u32, &super::lru::Entry)| {
+            // An entry that never expires has no age. Otherwise the age is in thousandths of the
+            // lifetime.
             let lifetime = (entry.expires_at < i64::MAX)
                 .then(|| (entry.expires_at - entry.fetched_at).max(1) as f64);
             let elapsed = (self.now - entry.fetched_at).max(0) as f64;

@@ -2,6 +2,8 @@
 //!
 //! Each use stamps an entry with the next value of a counter. A second map orders the keys by that
 //! stamp, so its first key is the one to evict.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/cache.md`.
 
 use super::Object;
 use litemap::LiteMap;
@@ -70,13 +72,17 @@ impl LruCache {
 
     /// Inserts or replaces an entry, evicting the least recently used one if the cache is full.
     pub(super) fn insert(&mut self, key: u32, object: Object, fetched_at: i64, expires_at: i64) {
-        let full = self.capacity.is_some_and(|capacity| self.len() >= capacity);
-        if full && self.get(key).is_none() {
-            let oldest = self.by_use.first();
-            if let Some(last) = oldest.and_then(|oldest| self.by_use.get(oldest).copied()) {
-                self.remove(last);
+        let is_full = self.capacity.is_some_and(|capacity| self.len() >= capacity);
+        if is_full && self.get(key).is_none() {
+            let oldest_stamp = self.by_use.first();
+            if let Some(evicted_key) =
+                oldest_stamp.and_then(|oldest_stamp| self.by_use.get(oldest_stamp).copied())
+            {
+                self.remove(evicted_key);
             }
         }
+        // A replaced entry keeps its stamp for now, so that `touch` can remove the stamp from
+        // `by_use`.
         let last_used = self.get(key).map_or(0, |entry| entry.last_used);
         let entry = Entry {
             object,

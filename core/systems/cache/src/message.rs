@@ -1,4 +1,6 @@
 //! The messages between clients, edge caches and the origin server.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/cache.md`.
 
 use super::{How, Object, key_label, label};
 use crate::kinds::index;

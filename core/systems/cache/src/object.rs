@@ -1,4 +1,6 @@
 //! The versions of a key, and how a GET was served.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/cache.md`.
 
 use quorumscope_engine::check::consistency::write_id;
 use quorumscope_engine::model::protocol::NodeId;

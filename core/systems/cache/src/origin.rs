@@ -5,6 +5,8 @@
 //! and old copies simply expire. With invalidation, it notifies the caches that fetched the key,
 //! and acknowledges the PUT at once. With leases, it also delays the acknowledgement until every
 //! lease on an older version has been released or has expired.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/cache.md`.
 
 use super::spec::Coherence;
 use super::{Cache, How, Msg, NodeContext, Object, Timer, flaw, key_label, label, rules};
@@ -107,6 +109,8 @@ impl Origin {
                     }
                 }
                 Msg::Invalidated { key, object } => {
+                    // The edge cache has dropped its older versions, which releases its leases on
+                    // them.
                     let older = |held: &Lease| held.version < object.version;
                     if let Some(held) = self.leases.get_mut(&key) {
                         held.retain(|held| held.edge != from.sender() || !older(held));
@@ -163,7 +167,7 @@ impl Origin {
     /// Records that an edge cache may now hold this version.
     fn grant_lease(&mut self, key: u32, edge: NodeId, version: u32, now: i64) {
         let until = self.context.settings.lease_until(now);
-        let new = Lease {
+        let lease = Lease {
             edge,
             version,
             until,
@@ -172,8 +176,9 @@ impl Origin {
             self.leases.insert(key, Vec::new());
         }
         if let Some(held) = self.leases.get_mut(&key) {
+            // Drop expired leases, and the lease that the new one renews.
             held.retain(|held| held.until > now && (held.edge, held.version) != (edge, version));
-            held.push(new);
+            held.push(lease);
         }
     }
 
@@ -196,8 +201,8 @@ impl Origin {
         });
         self.acknowledge(op.key, now, out);
         // If the PUT is still pending, check it again when the last lease expires.
-        if let Some(last) = self.puts.last().filter(|last| last.op == op) {
-            out.record_rule(rules::WAIT, label(last.op));
+        if let Some(pending) = self.puts.last().filter(|pending| pending.op == op) {
+            out.record_rule(rules::WAIT, label(pending.op));
             let held = self.leases.get(&op.key).into_iter().flatten();
             let until = held.map(|held| held.until).max().unwrap_or(now);
             let span = Span(until.saturating_sub(now).max(0) as u64);
@@ -208,18 +213,21 @@ impl Origin {
     /// Resets the deadlines of a key's pending PUTs after a lease was released, so that each PUT
     /// waits only for the leases that remain [13].
     fn advance_deadlines(&mut self, key: u32, now: i64) {
-        let held = self.leases.get(&key).map_or(&[][..], Vec::as_slice);
+        let leases = self.leases.get(&key).map_or(&[][..], Vec::as_slice);
         for put in self.puts.iter_mut().filter(|put| put.op.key == key) {
-            let purpose = (key, Some(put.version));
+            let deadline_id = (key, Some(put.version));
             if let Some(due) = put.due {
-                self.deadlines.cancel(due, purpose);
+                self.deadlines.cancel(due, deadline_id);
             }
-            let older = held.iter().filter(|lease| lease.version < put.version);
-            let last = older
+            let older = leases.iter().filter(|lease| lease.version < put.version);
+            let last_expiry = older
                 .map(|lease| lease.until)
                 .filter(|until| *until > now)
                 .max();
-            put.due = last.map(|until| self.deadlines.set(now, Span(until.abs_diff(now)), purpose));
+            put.due = last_expiry.map(|until| {
+                self.deadlines
+                    .set(now, Span(until.abs_diff(now)), deadline_id)
+            });
         }
     }
 
@@ -251,16 +259,21 @@ impl Origin {
     /// Acknowledges each PUT of a key for which no lease on an older version remains.
     fn acknowledge(&mut self, key: u32, now: i64, out: &mut Out<Cache>) {
         let held = self.leases.get(&key).map_or(&[][..], Vec::as_slice);
+        // Find the lowest version that is still leased. Without a lease, `u32::MAX` lets every PUT
+        // pass.
         let oldest = held.iter().filter(|held| held.until > now);
         let oldest = oldest.map(|held| held.version).min().unwrap_or(u32::MAX);
-        let leases = self.context.settings.coherence == Coherence::Lease;
-        let waits = leases && !self.ignores_leases(key, held, now);
-        let done = |put: &PendingPut| put.op.key == key && (!waits || oldest >= put.version);
+        let uses_leases = self.context.settings.coherence == Coherence::Lease;
+        let must_wait = uses_leases && !self.ignores_leases(key, held, now);
+        let done = |put: &PendingPut| put.op.key == key && (!must_wait || oldest >= put.version);
         for put in self.puts.iter().filter(|put| done(put)) {
             out.send(put.from, Msg::Stored { op: put.op });
         }
         self.puts.retain(|put| !done(put));
-        debug_assert!(leases || self.puts.is_empty(), "only leases delay a PUT");
+        debug_assert!(
+            uses_leases || self.puts.is_empty(),
+            "only leases delay a PUT"
+        );
     }
 
     /// Returns whether the injected bug `EARLY_ACK` acknowledges the PUTs of `key` despite the
@@ -269,8 +282,8 @@ impl Origin {
         let mut puts = self.puts.iter().filter(|put| put.op.key == key);
         self.context.flawed(flaw::EARLY_ACK)
             && puts.all(|put| {
-                let blocks = |lease: &&Lease| lease.until > now && lease.version < put.version;
-                held.iter().filter(blocks).all(|lease| {
+                let blocks_put = |lease: &&Lease| lease.until > now && lease.version < put.version;
+                held.iter().filter(blocks_put).all(|lease| {
                     skips!(
                         self.context,
                         flaw::EARLY_ACK,

@@ -1,4 +1,6 @@
 //! Routing a GET to an edge cache: the nearest [1], or by modulo or consistent hashing [8].
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/cache.md`.
 
 use super::{EDGES, ORIGIN};
 use quorumscope_engine::base::rng::mix;
@@ -25,11 +27,13 @@ pub(super) type Points = Rc<[(u64, NodeId)]>;
 /// Builds the hash ring, with `virtual_nodes` points per edge cache.
 pub(super) fn points(edges: impl Iterator<Item = NodeId>, virtual_nodes: u32) -> Points {
     let point = |edge: NodeId, k: u32| mix(u64::from(edge.0) << 32 | u64::from(k + 1));
-    let all: Vec<(u64, NodeId)> = edges
+    let unsorted: Vec<(u64, NodeId)> = edges
         .flat_map(|edge| (0..virtual_nodes).map(move |k| (point(edge, k), edge)))
         .collect();
-    let places = by((0..all.len()).collect(), &|place| [all[place].0, 0]);
-    places.into_iter().map(|place| all[place]).collect()
+    let order = by((0..unsorted.len()).collect(), &|place| {
+        [unsorted[place].0, 0]
+    });
+    order.into_iter().map(|place| unsorted[place]).collect()
 }
 
 /// Returns a key's position on the consistent-hashing ring.
@@ -45,15 +49,15 @@ pub(super) fn by_distance(
     delay: impl Fn(NodeId) -> Span,
 ) -> Rc<[NodeId]> {
     let edges = membership.nodes_of(EDGES);
-    let first = edges.start;
+    let first_edge = edges.start;
     let count = edges.len() as u64;
     // Pack the delay, the round-robin rank and the cache's index into one sortable integer.
     let sort_key = |edge: u16| {
-        let place = u64::from(edge - first);
-        let turn = (place + count - u64::from(client) % count) % count;
-        delay(NodeId(edge)).0 << 24 | turn << 12 | place
+        let place = u64::from(edge - first_edge);
+        let round_robin_rank = (place + count - u64::from(client) % count) % count;
+        delay(NodeId(edge)).0 << 24 | round_robin_rank << 12 | place
     };
-    let node = |sort_key: u64| NodeId(first + (sort_key & 0xfff) as u16);
+    let node = |sort_key: u64| NodeId(first_edge + (sort_key & 0xfff) as u16);
     ascending(edges.map(sort_key))
         .into_iter()
         .map(node)
@@ -75,8 +79,9 @@ pub(super) fn owner(
             let is_available = || near.iter().copied().filter(|edge| is_available(*edge));
             let count = is_available().count().max(1);
             // Sort by node ID, so that all clients agree regardless of distance.
-            let mut all = ascending(is_available().map(|edge| edge.0.into())).into_iter();
-            all.nth(key as usize % count)
+            let mut available_ids = ascending(is_available().map(|edge| edge.0.into())).into_iter();
+            available_ids
+                .nth(key as usize % count)
                 .map(|edge| NodeId(edge as u16))
         }
         Routing::Ring => {

@@ -1,4 +1,6 @@
 //! The specification of the caching system: roles, message kinds, settings and properties.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/cache.md`.
 
 pub(crate) mod metrics;
 pub(crate) mod properties;

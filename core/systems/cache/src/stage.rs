@@ -104,7 +104,7 @@ fn link(run: &Run<'_>, from: NodeId, to: NodeId, labelled: bool) -> Link {
         Some(regions) => {
             Some(regions.one_way_latency(from, to) + regions.one_way_latency(to, from))
         }
-        None => (run.world.scenario().latency.constant()).map(|way| way + way),
+        None => (run.world.scenario().latency.constant()).map(|one_way| one_way + one_way),
     };
     let label = round_trip.filter(|_| labelled).map(duration);
     Link {
@@ -119,18 +119,20 @@ fn arrangement(run: &Run<'_>) -> Arrangement {
     const MAX_LINKS: usize = 256;
     let membership = run.membership();
     let edges = run.membership().nodes_of(EDGES);
-    let places = regions(run).map_or(1, |regions| regions.names.len().max(1));
-    let mut client_groups = vec![Vec::new(); usize::from(membership.servers()) * places];
+    let region_count = regions(run).map_or(1, |regions| regions.names.len().max(1));
+    // Each pair of a server and a region has one group. Clients without a default server are
+    // grouped under the origin.
+    let mut client_groups = vec![Vec::new(); usize::from(membership.servers()) * region_count];
     let mut links = Vec::new();
     for edge in edges.clone() {
         links.push(link(run, ORIGIN, NodeId(edge), true));
     }
     for client in (membership.servers()..membership.total()).map(NodeId) {
-        let home = default_server(run, client);
-        let place = regions(run).map_or(0, |regions| regions.region_of(client));
-        client_groups[home.unwrap_or(ORIGIN).index() * places + place].push(client);
-        match home {
-            Some(home) => links.push(link(run, home, client, true)),
+        let server = default_server(run, client);
+        let region = regions(run).map_or(0, |regions| regions.region_of(client));
+        client_groups[server.unwrap_or(ORIGIN).index() * region_count + region].push(client);
+        match server {
+            Some(server) => links.push(link(run, server, client, true)),
             None if edges.len() * usize::from(membership.clients()) <= MAX_LINKS => {
                 links.extend(
                     edges
@@ -141,6 +143,7 @@ fn arrangement(run: &Run<'_>) -> Arrangement {
             None => {}
         }
     }
+    // Build the three tiers: the origin, the edge caches and the clients.
     let width = if is_crowded(run) { NARROW_WIDTH } else { WIDTH };
     let mut clients = Group::default();
     for nodes in client_groups.into_iter().filter(|nodes| !nodes.is_empty()) {
@@ -175,6 +178,7 @@ fn card(run: &Run<'_>, node: NodeId) -> Card {
 fn versioned(run: &Run<'_>, key: u32, object: Object) -> String {
     let key = key_name(key);
     let operations = Operations::of(run.world);
+    // Request numbers count from 1, so 0 marks the initial value.
     match object.write {
         (_, 0) => format!("{key} = {}", operations.initial_value()),
         (client, number) => format!("{key} = {}", operations.written(client, number)),

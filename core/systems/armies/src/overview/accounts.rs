@@ -159,21 +159,21 @@ fn at_dawn(world: &dyn World) -> Option<AccountStep> {
 /// (`cut`). Returns `None` unless the last sender sees the same in both.
 fn last_sender_cannot_tell([whole, cut]: [&dyn World; 2]) -> Option<Twins> {
     let sender = settings(whole).last_sender();
-    let last = lost(cut).filter(|arrow| usize::from(arrow.transit.kind) == index::LAST_ACK)?;
+    let lost_ack = lost(cut).filter(|arrow| usize::from(arrow.transit.kind) == index::LAST_ACK)?;
     let mut lead = EXCHANGE.prove(whole)?.lead;
     let are_alike = settings(whole) == settings(cut)
         && whole.scenario().script.is_empty()
         && loses_only_messages(cut)
         && arrivals(whole, sender) == arrivals(cut, sender)
         && [attacks(whole, other(sender))?, attacks(cut, sender)?] == [true; 2];
-    // The first and the last message are enough beside a second run.
+    // Keep only the first and the last step, which are enough when two runs are shown side by side.
     lead.drain(1..lead.len().max(2) - 1);
     let step = |at, template| AccountStep::new(at, about(cut, sender, template));
     lead.push(step(
-        last.ended,
+        lost_ack.ended,
         text!("In one run that messenger is lost. {Who} has seen exactly the same in both."),
     ));
-    let point = step(
+    let conclusion = step(
         dawn(cut),
         text!(
             "{Who} cannot tell the runs apart, so he attacks in both, and once alone. More acknowledgements only move the doubt to a new last message."
@@ -187,7 +187,7 @@ fn last_sender_cannot_tell([whole, cut]: [&dyn World; 2]) -> Option<Twins> {
             about(cut, sender, text!("{Who} attacks alone")),
         ),
     ];
-    are_alike.then(|| Twins::new(lead, point, sides))
+    are_alike.then(|| Twins::new(lead, conclusion, sides))
 }
 
 fn about(world: &dyn World, general: NodeId, template: &str) -> String {
@@ -219,6 +219,7 @@ fn lost(world: &dyn World) -> Option<MessageArrow> {
 
 /// Returns the times at which messages reach a general. These arrivals are all that he can observe.
 fn arrivals(world: &dyn World, general: NodeId) -> Vec<Time> {
-    let own = arrows(world).filter(|arrow| arrow.lost.is_none() && arrow.transit.to == general);
-    own.map(|arrow| arrow.ended).collect()
+    let delivered =
+        arrows(world).filter(|arrow| arrow.lost.is_none() && arrow.transit.to == general);
+    delivered.map(|arrow| arrow.ended).collect()
 }

@@ -1,5 +1,7 @@
 //! The agreement property of the two generals, the conditions under which it is guaranteed, and its
 //! checker.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/armies.md`.
 
 use super::settings::Settings;
 use super::stages::index::ATTACKS;
@@ -39,8 +41,10 @@ declare!(
 /// plus `extra`.
 fn is_in_time(faults: &FaultAssumptions, extra: Span) -> bool {
     let Settings { messages, dawn } = Settings::of(&faults.settings);
-    let longest = |trip: Span| Span(trip.0 + extra.0).times(messages.into());
-    faults.max_latency.is_some_and(|trip| longest(trip) <= dawn)
+    let longest = |latency: Span| Span(latency.0 + extra.0).times(messages.into());
+    faults
+        .max_latency
+        .is_some_and(|latency| longest(latency) <= dawn)
 }
 
 /// Stops counting slow links as a disturbance if they add only a fixed delay and the exchange still
@@ -50,6 +54,7 @@ pub(super) fn allow_for_slow_links(world: &dyn World, faults: &mut FaultAssumpti
         let is_fixed = action.fault.name == names::SLOW && action.args.span("spread_ms").is_none();
         Some(action.args.span("extra_ms").filter(|_| is_fixed)?.0)
     });
+    // The sum is `None` if any action is not a slow link with a fixed delay.
     let extra: Option<u64> = extras.sum();
     faults.disturbed &= !extra.is_some_and(|extra| is_in_time(faults, Span(extra)));
 }
@@ -89,8 +94,8 @@ impl Agreement {
         let fields = Fields::new(membership)
             .node("first", attacker)
             .node("second", other(attacker));
-        let says = say("{first} attacks, but {second} stays in camp", &fields).text;
-        Some(witness(at, &[attacker, other(attacker)], &[], says))
+        let sentence = say("{first} attacks, but {second} stays in camp", &fields).text;
+        Some(witness(at, &[attacker, other(attacker)], &[], sentence))
     }
 }
 
@@ -112,10 +117,10 @@ impl Checker for Agreement {
     /// Reports a lone attack beside a general who never decided because he was down or paused. Only
     /// the end of the run can show this case.
     fn evaluate(&mut self, present: &EvaluationContext<'_>) -> Option<Evaluation> {
-        let found = self.lone_attack(None, present.now, &present.membership);
+        let violation = self.lone_attack(None, present.now, &present.membership);
         Some(Evaluation {
             checked: self.attacks.iter().any(Option::is_some),
-            violations: Vec::from_iter(found.filter(|_| self.has_ended)),
+            violations: Vec::from_iter(violation.filter(|_| self.has_ended)),
         })
     }
 

@@ -57,25 +57,25 @@ const BURST: &[WrittenStep] = &[
 /// `None` unless the router's queue is the only fault.
 fn full_queue(world: &dyn World) -> Option<AccountStep> {
     let script = &world.scenario().script;
-    let mut others = script
+    let mut fault_actions = script
         .iter()
         .filter(|action| action.fault.name != "broadcast");
-    let capacity = others.next()?.args.number("capacity")?;
+    let capacity = fault_actions.next()?.args.number("capacity")?;
     let stats = world.stats();
     let lost = stats.dropped[DropReason::RouterQueueOverflow as usize];
-    if others.next().is_some() || stats.dropped.iter().sum::<u64>() != lost {
+    if fault_actions.next().is_some() || stats.dropped.iter().sum::<u64>() != lost {
         return None;
     }
     let arrows = world.event_log().events.iter().filter_map(MessageArrow::of);
     let delivered = arrows.filter(|arrow| arrow.lost.is_none());
-    let trips = Vec::from_iter(delivered.map(|arrow| arrow.ended.since(arrow.transit.sent)));
+    let delays = Vec::from_iter(delivered.map(|arrow| arrow.ended.since(arrow.transit.sent)));
     let sent = stats.total_sent();
     // A message that is still in flight would be slower than every delivered one, so the longest
     // delay is not known yet.
-    if trips.len() as u64 + lost != sent {
+    if delays.len() as u64 + lost != sent {
         return None;
     }
-    let time = duration(trips.into_iter().max()?);
+    let time = duration(delays.into_iter().max()?);
     let sentence = match lost {
         0 => t!(
             "With room for {capacity} in the queue, no message is lost, but the slowest takes {time}.",

@@ -56,15 +56,15 @@ pub(crate) const BROADCAST: Fault = ACTION
 
 /// Checks that `arrives_ms`, if given, holds either one time or one time for each recipient.
 pub(crate) fn check(args: &Args, membership: &Membership) -> Result<(), ValidationError> {
-    let count = usize::from(membership.total()) - 1;
-    if [0, 1, count].contains(&args.numbers("arrives_ms").len()) {
+    let recipients = usize::from(membership.total()) - 1;
+    if [0, 1, recipients].contains(&args.numbers("arrives_ms").len()) {
         Ok(())
     } else {
         Err(ValidationError::new(
             "arrives_ms",
             t!(
                 "must be one time, or one for each recipient: {count}",
-                count
+                count = recipients
             ),
         ))
     }

@@ -205,7 +205,7 @@ fn valid(faults: &FaultAssumptions) -> Guarantee {
     let Settings {
         algorithm, relays, ..
     } = settings::read(&faults.settings);
-    let stalls = |node: NodeId| match algorithm {
+    let stalls_others_by_crashing = |node: NodeId| match algorithm {
         Algorithm::Sequencer => node == SEQUENCER,
         _ => matches!(algorithm, Algorithm::Causal | Algorithm::Lamport),
     };
@@ -217,7 +217,7 @@ fn valid(faults: &FaultAssumptions) -> Guarantee {
         Guarantee::NotNow(
             t!("Uniform reliable broadcast needs a majority of nodes that never crash.").into(),
         )
-    } else if !relays && faults.may_have_crashed(stalls) {
+    } else if !relays && faults.may_have_crashed(stalls_others_by_crashing) {
         Guarantee::NotNow(
             t!("Other nodes may wait forever for a message from a node that crashed.").into(),
         )
@@ -229,7 +229,8 @@ fn valid(faults: &FaultAssumptions) -> Guarantee {
 /// Returns the guarantee of a delivery order that `weakest` and all stronger algorithms provide.
 fn ordered(faults: &FaultAssumptions, weakest: Algorithm) -> Guarantee {
     let algorithm = settings::read(&faults.settings).algorithm;
-    let loses = faults.may_have(FaultEffect::Loss) || faults.may_have(FaultEffect::Restart);
+    let may_lose_messages =
+        faults.may_have(FaultEffect::Loss) || faults.may_have(FaultEffect::Restart);
     match algorithm {
         _ if algorithm < weakest => {
             Guarantee::Never(t!("This algorithm does not provide that order.").into())
@@ -237,7 +238,7 @@ fn ordered(faults: &FaultAssumptions, weakest: Algorithm) -> Guarantee {
         Algorithm::Lamport if !faults.is_fifo => {
             Guarantee::Never(t!("Ordering by Lamport timestamps needs FIFO channels.").into())
         }
-        Algorithm::Lamport if loses => lossy(),
+        Algorithm::Lamport if may_lose_messages => lossy(),
         _ => intact(faults),
     }
 }

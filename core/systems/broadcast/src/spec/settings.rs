@@ -31,7 +31,7 @@ const ALGORITHMS: &[&str] = &[
 #[derive(Clone, Copy, Debug)]
 pub struct Settings {
     pub(crate) algorithm: Algorithm,
-    /// Whether nodes relay eagerly [2].
+    /// Whether nodes relay eagerly (rule 2 in `docs/systems/broadcast.md`).
     pub(crate) relays: bool,
     pub(crate) messages: u32,
     pub(crate) gap: Span,

@@ -11,20 +11,20 @@ use quorumscope_engine::text::template::{Fields, say};
 /// message.
 pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     let counts = run.world.checker::<Integrity>()?;
-    let holds = |node: &NodeId| {
+    let is_holding = |node: &NodeId| {
         NodeCondition::of(run.world, *node).takes_part() && run.node(*node).held.len() > 0
     };
     let holding: Vec<NodeId> = (0..run.membership().total())
         .map(NodeId)
-        .filter(holds)
+        .filter(is_holding)
         .collect();
-    let all = counts.broadcasts * run.nodes.len() as u64;
+    let possible = counts.broadcasts * run.nodes.len() as u64;
     let fields = Fields::new(run.membership())
         .number("broadcasts", counts.broadcasts)
         .number("count", counts.deliveries)
-        .number("all", all)
+        .number("all", possible)
         .nodes("who", &holding);
-    let template = if counts.deliveries > all {
+    let template = if counts.deliveries > possible {
         text!(
             "{broadcasts:# broadcast|# broadcasts} led to {count} deliveries, of which at most {all} can be first ones"
         )

@@ -33,10 +33,10 @@ const AGES: &[quorumscope_engine::declarations::chart::Key] = &[
 /// stale if its version differs from the origin's and the cache may still serve it.
 fn plot(world: &dyn World) -> Plot {
     let membership = &world.scenario().membership;
-    let newest = world.details(ORIGIN).log;
+    let origin_log = world.details(ORIGIN).log;
     let version = |slot: u64| {
-        let place = newest.binary_search_by_key(&slot, |cell| cell.slot);
-        place.map_or(Some(0), |place| newest[place].digest)
+        let place = origin_log.binary_search_by_key(&slot, |cell| cell.slot);
+        place.map_or(Some(0), |place| origin_log[place].digest)
     };
     let edges: Vec<NodeId> = membership.nodes_of(EDGES).map(NodeId).collect();
     let logs: Vec<_> = edges.iter().map(|edge| world.details(*edge).log).collect();
@@ -47,7 +47,7 @@ fn plot(world: &dyn World) -> Plot {
     // Stale-if-error and stale-while-revalidate serve expired entries, too.
     let serves_expired = settings.grace() > Span::ZERO;
     let mut entries = 0;
-    let mut old = 0;
+    let mut stale = 0;
     let mut rows = Vec::with_capacity(edges.len());
     for (edge, log) in edges.into_iter().zip(&logs) {
         let mut state = |slot: &u64| {
@@ -62,7 +62,7 @@ fn plot(world: &dyn World) -> Plot {
                 (_, 500..) => AGING,
                 _ => FRESH,
             };
-            old += usize::from(state == STALE);
+            stale += usize::from(state == STALE);
             Some(state)
         };
         let head = Head {
@@ -78,19 +78,20 @@ fn plot(world: &dyn World) -> Plot {
         };
         rows.push((head, keys.iter().map(&mut state).collect()));
     }
+    // Slots count from 1, and keys from 0.
     let column = |slot: &u64| Head {
         name: (slot - 1).to_string(),
         ..Head::default()
     };
     Plot {
-        caption: match (entries, old) {
+        caption: match (entries, stale) {
             (0, _) => t!("All edge caches are empty.").into(),
             (_, 0) => t!("No unexpired cache entry is stale.").into(),
-            (all, old) => {
+            (total, stale) => {
                 t!(
                     "{old} of {all} cache entries {old:is|are} stale and may still be served.",
-                    old,
-                    all
+                    old = stale,
+                    all = total
                 )
             }
         },

@@ -35,13 +35,13 @@ const OUTCOMES: [(How, &str, Look); 4] = [
 /// the GET failed.
 fn completed_gets(world: &dyn World) -> impl Iterator<Item = (Time, Option<u64>)> {
     let now = world.now();
-    let gets = issued_requests(world).filter(|asked| asked.op.read);
-    let end = |one: &RequestRecord| match (one.response, one.failed) {
+    let gets = issued_requests(world).filter(|request| request.op.read);
+    let ending = |one: &RequestRecord| match (one.response, one.failed) {
         (Some((at, result)), _) => Some((at, Some(result))),
         (None, Some((at, _))) => Some((at, None)),
         (None, None) => None,
     };
-    gets.filter_map(end).filter(move |(at, _)| *at <= now)
+    gets.filter_map(ending).filter(move |(at, _)| *at <= now)
 }
 
 fn has_outcome(how: How, answer: Option<u64>) -> bool {
@@ -84,26 +84,30 @@ fn plot(world: &dyn World) -> Plot {
 /// least `MIN_SAMPLE` GETs.
 fn measured_curves(world: &dyn World, stale_reads: &[Time]) -> Vec<Curve> {
     let now = world.now();
-    let length = step(now.0, MAX_POINTS);
-    // Cumulative counts per time step.
+    let step_length = step(now.0, MAX_POINTS);
+    // This closure counts, for each time step, the instants up to the end of that step.
     let cumulative = |instants: &mut dyn Iterator<Item = Time>| {
-        let mut counts = vec![0_u32; (now.0.max(1).div_ceil(length) + 1) as usize];
-        instants.for_each(|at| counts[at.0.max(1).div_ceil(length) as usize] += 1);
+        let mut counts = vec![0_u32; (now.0.max(1).div_ceil(step_length) + 1) as usize];
+        instants.for_each(|at| counts[at.0.max(1).div_ceil(step_length) as usize] += 1);
         for place in 1..counts.len() {
             counts[place] += counts[place - 1];
         }
         counts
     };
-    let all = cumulative(&mut completed_gets(world).map(|(at, _)| at));
+    let completed = cumulative(&mut completed_gets(world).map(|(at, _)| at));
     let curve = |name, look, instants: &mut dyn Iterator<Item = Time>| {
-        let some = cumulative(instants);
+        let matching_counts = cumulative(instants);
         let point = |end: usize| {
-            let enough = all[..end].partition_point(|count| count + MIN_SAMPLE <= all[end]);
-            let start = enough.saturating_sub(1);
-            let share = f64::from(some[end] - some[start]) / f64::from(all[end] - all[start]);
-            (Time(end as u64 * length).min(now).ms(), share)
+            // The window starts at the latest step that leaves `MIN_SAMPLE` GETs in it, or else at
+            // time zero.
+            let valid_starts =
+                completed[..end].partition_point(|count| count + MIN_SAMPLE <= completed[end]);
+            let start = valid_starts.saturating_sub(1);
+            let share = f64::from(matching_counts[end] - matching_counts[start])
+                / f64::from(completed[end] - completed[start]);
+            (Time(end as u64 * step_length).min(now).ms(), share)
         };
-        let ends = (1..all.len()).filter(|end| all[*end] > 0);
+        let ends = (1..completed.len()).filter(|end| completed[*end] > 0);
         Curve {
             key: key(name, look),
             stroke: Stroke::Joined,
@@ -115,11 +119,11 @@ fn measured_curves(world: &dyn World, stale_reads: &[Time]) -> Vec<Curve> {
         let matching = completed_gets(world).filter(|(_, answer)| has_outcome(how, *answer));
         curves.push(curve(name, look, &mut matching.map(|(at, _)| at)));
     }
-    let none = completed_gets(world).filter(|(_, answer)| answer.is_none());
+    let failed = completed_gets(world).filter(|(_, answer)| answer.is_none());
     curves.push(curve(
         "no response",
         Look::Faint,
-        &mut none.map(|(at, _)| at),
+        &mut failed.map(|(at, _)| at),
     ));
     // Curves other than hit and miss are drawn only if they are ever nonzero.
     curves.retain(|one| matches!(one.key.name, "hit" | "miss") || is_nonzero(one));
@@ -151,24 +155,23 @@ fn predicted_curves(theory: Prediction, now: Time) -> impl Iterator<Item = Curve
 }
 
 /// Returns the caption, which gives the shares of hits, expired entries and stale reads, and counts
-/// the failed GETs. The shares are of answered GETs only, as in the metrics. `theory` says whether
-/// predictions are drawn.
-fn caption(world: &dyn World, stale_reads: usize, theory: bool) -> String {
+/// the failed GETs. The shares are of answered GETs only, as in the metrics.
+fn caption(world: &dyn World, stale_reads: usize, has_prediction: bool) -> String {
     let count =
-        |of: &dyn Fn(Option<u64>) -> bool| completed_gets(world).filter(|one| of(one.1)).count();
-    let all = count(&|result| result.is_some());
+        |of: &dyn Fn(Option<u64>) -> bool| completed_gets(world).filter(|get| of(get.1)).count();
+    let answered = count(&|result| result.is_some());
     let failed = count(&|result| result.is_none());
-    if all == 0 {
+    if answered == 0 {
         return t!("No response yet.").into();
     }
     let [hits, expired] =
         [How::Hit, How::Expired].map(|how| count(&|result| has_outcome(how, result)));
-    let share = |part| percentage(part, all);
+    let share = |part| percentage(part, answered);
     let sentences = [
         Some(t!(
             "The hit ratio is {share} of {all:# answered GET|# answered GETs}.",
             share = share(hits),
-            all
+            all = answered
         )),
         (expired > 0).then(|| {
             t!(
@@ -178,7 +181,7 @@ fn caption(world: &dyn World, stale_reads: usize, theory: bool) -> String {
         }),
         (stale_reads > 0).then(|| t!("{share} were stale.", share = share(stale_reads))),
         (failed > 0).then(|| t!("{failed:# GET|# GETs} got no response.", failed)),
-        theory.then(|| t!("Dashed lines: theoretical prediction.").into()),
+        has_prediction.then(|| t!("Dashed lines: theoretical prediction.").into()),
     ];
     Vec::from_iter(sentences.into_iter().flatten()).join(" ")
 }

@@ -40,10 +40,10 @@ fn latency(world: &dyn World, is_local: &dyn Fn(NodeId) -> bool) -> Option<Span>
     let now = world.now();
     let mut count = 0;
     let mut sum = 0;
-    for one in issued_requests(world).filter(|one| is_local(one.op.client)) {
-        if let Some((at, _)) = one.response.filter(|(at, _)| *at <= now) {
+    for request in issued_requests(world).filter(|request| is_local(request.op.client)) {
+        if let Some((at, _)) = request.response.filter(|(at, _)| *at <= now) {
             count += 1;
-            sum += at.since(one.at).0;
+            sum += at.since(request.at).0;
         }
     }
     (count > 0).then(|| Span(sum / count).rounded())
@@ -51,12 +51,12 @@ fn latency(world: &dyn World, is_local: &dyn Fn(NodeId) -> bool) -> Option<Span>
 
 /// Draws each region, with a line to the origin's region that is labelled with the round-trip time.
 fn regional_map(world: &dyn World, regions: &Regions) -> Plot {
-    let home = regions.region_of(ORIGIN);
-    let others = (0..regions.names.len()).filter(|place| *place != home);
-    let lines = others.map(|place| Line {
-        ends: (home, place),
+    let origin_region = regions.region_of(ORIGIN);
+    let others = (0..regions.names.len()).filter(|region| *region != origin_region);
+    let lines = others.map(|region| Line {
+        ends: (origin_region, region),
         state: None,
-        label: regions.round_trip[home][place].to_string(),
+        label: regions.round_trip[origin_region][region].to_string(),
     });
     let spots = places(&regions.names).into_iter().enumerate();
     Plot {
@@ -65,7 +65,7 @@ fn regional_map(world: &dyn World, regions: &Regions) -> Plot {
             keys: KEYS,
             lines: lines.collect(),
             spots: spots
-                .map(|(place, at)| spot(world, regions, place, at))
+                .map(|(region, at)| spot(world, regions, region, at))
                 .collect(),
         }),
     }
@@ -118,6 +118,7 @@ fn uniform_map(world: &dyn World) -> Plot {
         },
     };
     let edges = membership.nodes_of(EDGES).map(NodeId).enumerate();
+    // The origin stands in the centre, with the edge caches evenly spaced on a circle around it.
     let mut spots = vec![spot(ORIGIN, (0.5, 0.5))];
     spots.extend(edges.map(|(place, edge)| spot(edge, round(place as f64 / count as f64, 1.0))));
     let lines = (1..spots.len()).map(|edge| Line {
@@ -142,15 +143,16 @@ fn uniform_map(world: &dyn World) -> Plot {
 fn caption(world: &dyn World) -> String {
     let now = world.now();
     let mean = |how: &[How]| {
-        let answers = issued_requests(world)
-            .filter(|one| one.op.read)
-            .filter_map(|one| {
-                let (at, result) = one.response.filter(|(at, _)| *at <= now)?;
+        let response_times = issued_requests(world)
+            .filter(|request| request.op.read)
+            .filter_map(|request| {
+                let (at, result) = request.response.filter(|(at, _)| *at <= now)?;
                 how.iter()
                     .any(|how| how.is_outcome_of(result))
-                    .then(|| at.since(one.at).0)
+                    .then(|| at.since(request.at).0)
             });
-        let (count, sum) = answers.fold((0, 0), |(count, sum), span| (count + 1, sum + span));
+        let (count, sum) =
+            response_times.fold((0, 0), |(count, sum), span| (count + 1, sum + span));
         (count > 0).then(|| Span(sum / count).rounded())
     };
     let parts = [

@@ -88,10 +88,12 @@ fn plot(world: &dyn World) -> Plot {
         spots: edge_spots(world, &edges),
         lines: Vec::new(),
     };
+    // Keys are drawn only if they are sharded. The edge caches come first in `spots`, so a cache's
+    // index in `edges` is also the index of its spot.
     for key in (0..owners.keys.min(MAX_KEYS)).filter(|_| sharded) {
         let state = if owners.moves(key) { MOVES } else { STAYS };
-        let now = owners.of(key, if all_up { &[] } else { &owners.failed });
-        let edge = edges.iter().position(|edge| *edge == now);
+        let current_owner = owners.of(key, if all_up { &[] } else { &owners.failed });
+        let edge = edges.iter().position(|edge| *edge == current_owner);
         map.lines.extend(edge.map(|edge| Line {
             ends: (map.spots.len(), edge),
             state: Some(state),
@@ -99,7 +101,7 @@ fn plot(world: &dyn World) -> Plot {
         }));
         let head = Head {
             name: key.to_string(),
-            note: t!("at {edge}", edge = membership.short(now)),
+            note: t!("at {edge}", edge = membership.short(current_owner)),
             ..Head::default()
         };
         let at = round(owners.position(key), 1.0);
@@ -107,8 +109,8 @@ fn plot(world: &dyn World) -> Plot {
     }
     let names = Vec::from_iter(owners.failed.iter().map(|edge| membership.short(*edge)));
     let names = list(&names);
-    let count = owners.keys;
-    let moved = || (0..count).filter(|key| owners.moves(*key)).count();
+    let key_count = owners.keys;
+    let moved = || (0..key_count).filter(|key| owners.moves(*key)).count();
     Plot {
         caption: match (sharded, all_up) {
             (false, _) => {
@@ -119,13 +121,13 @@ fn plot(world: &dyn World) -> Plot {
                 "If {names} failed, {moved} of {count} keys would move.",
                 names,
                 moved = moved(),
-                count
+                count = key_count
             ),
             (_, false) => t!(
                 "Without {names}, {moved} of {count} keys map to another cache.",
                 names,
                 moved = moved(),
-                count
+                count = key_count
             ),
         },
         shape: ChartShape::Map(map),
@@ -134,7 +136,7 @@ fn plot(world: &dyn World) -> Plot {
 
 /// Places the edge caches on an inner circle.
 fn edge_spots(world: &dyn World, edges: &[NodeId]) -> Vec<Spot> {
-    let spot = |(turn, edge): (usize, &NodeId)| Spot {
+    let spot = |(index, edge): (usize, &NodeId)| Spot {
         head: Head {
             name: world.scenario().membership.short(*edge),
             node: Some(*edge),
@@ -146,7 +148,7 @@ fn edge_spots(world: &dyn World, edges: &[NodeId]) -> Vec<Spot> {
             .into(),
             ..Head::default()
         },
-        at: round(turn as f64 / edges.len() as f64, 0.5),
+        at: round(index as f64 / edges.len() as f64, 0.5),
         state: EDGE,
     };
     edges.iter().enumerate().map(spot).collect()

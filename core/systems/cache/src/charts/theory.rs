@@ -39,8 +39,8 @@ fn popularity(keys: i64, power: f64) -> Vec<f64> {
     let weights: Vec<f64> = (1..=keys.max(1))
         .map(|k| libm::pow(k as f64, -power))
         .collect();
-    let all: f64 = weights.iter().sum();
-    weights.iter().map(|weight| weight / all).collect()
+    let total: f64 = weights.iter().sum();
+    weights.iter().map(|weight| weight / total).collect()
 }
 
 /// Predicts the steady state of a scenario, or returns `None` if the scenario does not meet the
@@ -49,8 +49,9 @@ pub(super) fn predict(scenario: &Scenario) -> Option<Prediction> {
     let args = &scenario.workload;
     let membership = &scenario.membership;
     let settings = settings(&scenario.settings, membership);
-    let near = settings.routing == Routing::Near && membership.count(EDGES) > 0;
-    if args.name("arrivals") != Some("poisson") || !near || !scenario.script.is_empty() {
+    let routes_to_nearest = settings.routing == Routing::Near && membership.count(EDGES) > 0;
+    if args.name("arrivals") != Some("poisson") || !routes_to_nearest || !scenario.script.is_empty()
+    {
         return None;
     }
     // The closed forms assume that the first GET after expiry is a miss.
@@ -58,9 +59,9 @@ pub(super) fn predict(scenario: &Scenario) -> Option<Prediction> {
         return None;
     }
     let number = |name| args.number(name).unwrap_or(0) as f64;
-    let reads = number("reads_per_mille") / 1000.0;
+    let read_share = number("reads_per_mille") / 1000.0;
     // The closed forms also assume that a write leaves the cached copies as they are.
-    if !is_ideal(scenario) || reads < 1.0 && settings.coherence != Coherence::Ttl {
+    if !is_ideal(scenario) || read_share < 1.0 && settings.coherence != Coherence::Ttl {
         return None;
     }
     // Requests per millisecond.
@@ -80,23 +81,32 @@ pub(super) fn predict(scenario: &Scenario) -> Option<Prediction> {
     // Averages a function of the GET and PUT rates over all keys and edges, weighted by traffic.
     let mean = |part: &dyn Fn(f64, f64) -> f64| {
         let of_edge = |share: f64| {
-            let gets = keys
-                .iter()
-                .map(|key| key * part(rate * reads * key * share, rate * (1.0 - reads) * key));
+            let gets = keys.iter().map(|key| {
+                key * part(
+                    rate * read_share * key * share,
+                    rate * (1.0 - read_share) * key,
+                )
+            });
             share * gets.sum::<f64>()
         };
         shares().map(of_edge).sum::<f64>()
     };
     match (settings.lifetime(), settings.capacity) {
         (Some(_), Some(_)) => None,
-        (Some(time), None) => {
-            let time = time.ms();
-            let way = one_way_delay(scenario)?;
-            let hit = |get: f64, _: f64| (get * (time - 2.0 * way)).max(0.0) / (1.0 + get * time);
-            let stale = |get: f64, change: f64| {
-                if change > 0.0 {
-                    let fresh = get * (1.0 - libm::exp(-change * time)) / change;
-                    (get * time - fresh) / (1.0 + get * time)
+        // With a lifetime and unlimited capacity, a miss starts a cycle of mean length T + 1/λ.
+        // GETs hit from the end of the fetch's round trip until the entry expires.
+        (Some(lifetime_ms), None) => {
+            let lifetime_ms = lifetime_ms.ms();
+            let one_way_ms = one_way_delay(scenario)?;
+            let hit = |get_rate: f64, _: f64| {
+                (get_rate * (lifetime_ms - 2.0 * one_way_ms)).max(0.0)
+                    / (1.0 + get_rate * lifetime_ms)
+            };
+            let stale = |get_rate: f64, put_rate: f64| {
+                if put_rate > 0.0 {
+                    // The expected number of GETs in a lifetime that come before the first PUT.
+                    let fresh = get_rate * (1.0 - libm::exp(-put_rate * lifetime_ms)) / put_rate;
+                    (get_rate * lifetime_ms - fresh) / (1.0 + get_rate * lifetime_ms)
                 } else {
                     0.0
                 }
@@ -108,7 +118,7 @@ pub(super) fn predict(scenario: &Scenario) -> Option<Prediction> {
         }
         // Che's approximation ignores the space that invalidations free, so it needs a read-only
         // workload.
-        (None, Some(capacity)) if reads == 1.0 => {
+        (None, Some(capacity)) if read_share == 1.0 => {
             let of_edge = |share: f64| share * che(&keys, capacity as f64);
             Some(Prediction {
                 hit: Some(shares().map(of_edge).sum()),
@@ -128,6 +138,7 @@ pub(crate) fn che(keys: &[f64], capacity: f64) -> f64 {
     if capacity >= keys.len() as f64 {
         return 1.0;
     }
+    // The expected number of distinct keys in a period. Time is measured in requests.
     let occupancy = |time: f64| {
         keys.iter()
             .map(|key| 1.0 - libm::exp(-key * time))
@@ -135,6 +146,8 @@ pub(crate) fn che(keys: &[f64], capacity: f64) -> f64 {
     };
     let mut low = 0.0;
     let mut high = 1.0;
+    // Double the upper bound until it encloses the solution, and then bisect. Sixty halvings
+    // exhaust the precision of an `f64`.
     while occupancy(high) < capacity {
         high *= 2.0;
     }
@@ -154,8 +167,8 @@ pub(crate) fn che(keys: &[f64], capacity: f64) -> f64 {
 /// Counts, for each edge cache, the clients to which that cache is nearest.
 fn clients_by_edge(scenario: &Scenario) -> Vec<f64> {
     let membership = &scenario.membership;
-    let first = membership.nodes_of(EDGES).start;
-    let mut edges = vec![0.0; membership.count(EDGES).into()];
+    let first_edge = membership.nodes_of(EDGES).start;
+    let mut counts = vec![0.0; membership.count(EDGES).into()];
     for client in 0..membership.clients() {
         let node = NodeId(membership.servers() + client);
         let one_way_delay = |edge| match &scenario.latency {
@@ -163,10 +176,10 @@ fn clients_by_edge(scenario: &Scenario) -> Vec<f64> {
             _ => Span::ZERO,
         };
         if let Some(edge) = by_distance(membership, client, one_way_delay).first() {
-            edges[usize::from(edge.0 - first)] += 1.0;
+            counts[usize::from(edge.0 - first_edge)] += 1.0;
         }
     }
-    edges
+    counts
 }
 
 /// Returns the mean delay from an edge cache to the origin in milliseconds, if it is the same for

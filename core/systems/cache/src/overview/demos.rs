@@ -111,11 +111,11 @@ fn three_caches(scenario: &Scenario) -> Option<Scenario> {
 /// Returns the demo's closing caption, or `None` if no sentence fits the run.
 fn conclusion(world: &dyn World) -> Option<String> {
     let requests = Requests::of(world);
-    let struck = FailedNodes::of(world);
+    let faulty = FailedNodes::of(world);
     let stale = consistency::stale(&consistency::of_run(world)).len();
-    if struck.has_client() {
+    if faulty.has_client() {
         return None;
-    } else if struck.since(ORIGIN).is_some() {
+    } else if faulty.since(ORIGIN).is_some() {
         return without_origin(world, requests);
     } else if requests.failed > 0 {
         return None;
@@ -124,7 +124,7 @@ fn conclusion(world: &dyn World) -> Option<String> {
             "{stale:A read gets|# reads get} an outdated copy",
             stale
         ));
-    } else if struck.has(EDGES) {
+    } else if faulty.has(EDGES) {
         let (slowest, ..) = requests
             .slowest
             .filter(|_| requests.answered == requests.asked)?;
@@ -141,16 +141,17 @@ fn conclusion(world: &dyn World) -> Option<String> {
         // The mean latency would include the time before the repair, so it is not reported.
         return None;
     }
-    let time = duration(Span(((LATENCY_MEAN.measure)(world)? * 1000.0) as u64));
+    // The metric is in milliseconds, and a `Span` in microseconds.
+    let latency = duration(Span(((LATENCY_MEAN.measure)(world)? * 1000.0) as u64));
     Some(match world.scenario().membership.count(EDGES) {
         0 => t!(
             "The origin is far away: a request takes {time} on average",
-            time
+            time = latency
         ),
         n => t!(
             "With {n:one cache|# caches}, a request takes {time} on average",
             n,
-            time
+            time = latency
         ),
     })
 }

@@ -30,20 +30,21 @@ pub(crate) const ALL: &[&Metric] = &[
 /// succeeded yet.
 fn share(world: &dyn World, outcomes: &[How]) -> Option<f64> {
     let now = world.now();
-    let mut all = 0u64;
+    let mut answered = 0u64;
     let mut matching = 0u64;
-    for asked in issued_requests(world).filter(|asked| asked.op.read) {
-        if let Some((_, result)) = asked.response.filter(|(at, _)| *at <= now) {
-            all += 1;
+    for request in issued_requests(world).filter(|request| request.op.read) {
+        if let Some((_, result)) = request.response.filter(|(at, _)| *at <= now) {
+            answered += 1;
             matching += u64::from(outcomes.iter().any(|how| how.is_outcome_of(result)));
         }
     }
-    (all > 0).then(|| matching as f64 / all as f64)
+    (answered > 0).then(|| matching as f64 / answered as f64)
 }
 
 /// Formats a share in whole percent, as the stage and the charts write it. The result is a dash if
 /// `all` is 0.
 pub(crate) fn percentage(part: usize, all: usize) -> String {
+    // Adding half of the divisor rounds to the nearest percent.
     let percent = (part * 100 + all / 2).checked_div(all);
     percent.map_or_else(|| "–".into(), |percent| format!("{percent} %"))
 }

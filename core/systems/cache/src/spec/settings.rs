@@ -1,4 +1,6 @@
 //! The settings of the caching system: their definitions and their parsed values.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/cache.md`.
 
 use super::super::EDGES;
 use super::super::route::{Points, Routing, points};
@@ -81,8 +83,10 @@ impl Settings {
 
     /// Returns the expiry time of an entry whose fetch was sent at the local time `asked` [2].
     pub(crate) fn expiry(&self, asked: i64) -> i64 {
-        let span = self.lifetime();
-        span.map_or(i64::MAX, |span| asked.saturating_add_unsigned(span.0))
+        let lifetime = self.lifetime();
+        lifetime.map_or(i64::MAX, |lifetime| {
+            asked.saturating_add_unsigned(lifetime.0)
+        })
     }
 
     /// Returns the time until which the origin must assume that a version fetched now may be served
@@ -268,7 +272,7 @@ pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
         Some("lease") => Coherence::Lease,
         _ => Coherence::Ttl,
     };
-    let default = (coherence == Coherence::Ttl).then_some(DEFAULT_TTL);
+    let default_ttl = (coherence == Coherence::Ttl).then_some(DEFAULT_TTL);
     let routing = match args.name(ROUTING.name) {
         Some("mod") => Routing::Mod,
         Some("ring") => Routing::Ring,
@@ -277,7 +281,7 @@ pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
     let virtual_nodes = args.number(POINTS.name).unwrap_or(1) as u32;
     let edges = membership.nodes_of(EDGES).map(NodeId);
     Settings {
-        ttl: args.span(TTL_MS.name).or(default),
+        ttl: args.span(TTL_MS.name).or(default_ttl),
         capacity: args.number(CAPACITY.name).map(|capacity| capacity as usize),
         coalesce: args.flag(COALESCE.name),
         coherence,
@@ -308,6 +312,7 @@ pub(super) fn implied_default(name: &str, args: &Args, membership: &Membership) 
 
 /// Rejects settings that have no effect with the others or conflict with them.
 pub(super) fn check(args: &Args, _: &Membership) -> Result<(), ValidationError> {
+    // A setting counts as set only if its value differs from the default.
     let set = |name: &str| {
         let parameter = PARAMETERS.iter().find(|parameter| parameter.name == name);
         let default = parameter.and_then(|parameter| parameter.default(args));

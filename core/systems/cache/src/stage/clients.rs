@@ -14,9 +14,9 @@ use quorumscope_engine::{t, text};
 
 /// Returns when a request ended and with what result, or `None` if it is still outstanding at
 /// `now`. A failed request has no result.
-pub(super) fn completion(asked: &RequestRecord, now: Time) -> Option<(Time, Option<u64>)> {
-    let answered = asked.response.map(|(at, result)| (at, Some(result)));
-    let end = answered.or(asked.failed.map(|(at, _)| (at, None)));
+pub(super) fn completion(request: &RequestRecord, now: Time) -> Option<(Time, Option<u64>)> {
+    let answered = request.response.map(|(at, result)| (at, Some(result)));
+    let end = answered.or(request.failed.map(|(at, _)| (at, None)));
     end.filter(|(at, _)| *at <= now)
 }
 
@@ -26,17 +26,19 @@ pub(super) fn is_stale(run: &Run<'_>, get: &RequestRecord, result: u64) -> bool 
     let Cache::Origin(origin) = run.node(ORIGIN) else {
         return false;
     };
-    let read = write_of(result);
+    let write_read = write_of(result);
     let now = run.now();
     let times = |write| times(run.world.event_log(), write, now);
-    let acknowledged = read.map(|write| times(write).and_then(|(_, ended)| ended));
-    let newer = origin.versions(get.op.key).map(|object| object.write);
-    let mut newer = newer
-        .take_while(|write| Some(*write) != read)
+    // The outer `None` stands for the initial value, and the inner `None` for a PUT that is not
+    // acknowledged.
+    let acknowledged = write_read.map(|write| times(write).and_then(|(_, ended)| ended));
+    let newer_writes = origin.versions(get.op.key).map(|object| object.write);
+    let mut newer_writes = newer_writes
+        .take_while(|write| Some(*write) != write_read)
         .filter_map(times);
     // A write certainly overwrote the value only if it began after that value's PUT was
     // acknowledged. Every write overwrites the initial value.
-    newer.any(|(began, ended)| {
+    newer_writes.any(|(began, ended)| {
         let overwrote = acknowledged.is_none_or(|at| at.is_some_and(|at| at < began));
         overwrote && ended.is_some_and(|ended| ended < get.at)
     })
@@ -53,41 +55,46 @@ pub(super) fn card(run: &Run<'_>, nodes: &[NodeId]) -> Card {
         [node] => run.card(*node),
         _ => run.world.shared_title(nodes),
     };
-    let mut last: Option<(Time, &RequestRecord, Option<u64>, u32)> = None;
-    let mut open = 0;
+    // Find the latest result among the clients, and count their outstanding requests.
+    let mut latest_ended: Option<(Time, &RequestRecord, Option<u64>, u32)> = None;
+    let mut outstanding = 0;
     let mut oldest = None;
     for &node in nodes {
         let Cache::Client(client) = run.node(node) else {
             continue;
         };
         if run.world.node_status(node).up {
-            open += client.pending();
+            outstanding += client.pending();
             oldest = oldest.or(client.oldest());
         }
         let (number, version) = client.last;
-        let asked =
+        // Request numbers count from 1. Before the first result, the index wraps round and finds
+        // nothing.
+        let request =
             run.world.event_log().requests[node.index()].get((number as usize).wrapping_sub(1));
-        if let Some(asked) = asked
-            && let Some((at, result)) = completion(asked, run.now())
-            && last.is_none_or(|(latest, ..)| latest <= at)
+        if let Some(request) = request
+            && let Some((at, result)) = completion(request, run.now())
+            && latest_ended.is_none_or(|(latest, ..)| latest <= at)
         {
-            last = Some((at, asked, result, version));
+            latest_ended = Some((at, request, result, version));
         }
     }
     let mut row = Row::value("–");
-    if let Some((at, asked, result, version)) = last {
-        row = last_result(run, asked, at, result);
-        card.tag = if asked.op.read && result.is_some() {
+    if let Some((at, request, result, version)) = latest_ended {
+        row = last_result(run, request, at, result);
+        card.tag = if request.op.read && result.is_some() {
             let write = result.and_then(write_of).unwrap_or_default();
-            let entry = versioned(run, asked.op.key, Object { version, write });
+            let entry = versioned(run, request.op.key, Object { version, write });
             Text::from(t!("got {entry}", entry)).or(entry)
         } else {
-            name(run, asked.op).into()
+            name(run, request.op).into()
         };
     }
     card.rows = vec![row];
-    if let Some(op) = oldest.filter(|_| open > 1 || last.is_none()) {
-        let text = match open {
+    // The tag shows the outstanding requests instead, if there are several or if no result exists
+    // yet.
+    if let Some(op) = oldest.filter(|_| outstanding > 1 || latest_ended.is_none()) {
+        let text = match outstanding {
             1 => name(run, op),
             count => t!("{count} waiting", count),
         };
@@ -100,17 +107,17 @@ pub(super) fn card(run: &Run<'_>, nodes: &[NodeId]) -> Card {
     {
         let text = format!("{} · {}", name(run, op), duration(run.now().since(began)));
         card.rows = vec![Row::value(Text::from(text).toned(Tone::Warn))];
-        card.tag = Text::from(t!("{count} waiting", count = open)).toned(Tone::Active);
+        card.tag = Text::from(t!("{count} waiting", count = outstanding)).toned(Tone::Active);
     }
     card
 }
 
 /// Returns the row that says how a request ended and how long it took.
-fn last_result(run: &Run<'_>, asked: &RequestRecord, at: Time, result: Option<u64>) -> Row {
-    let stale = asked.op.read && result.is_some_and(|result| is_stale(run, asked, result));
+fn last_result(run: &Run<'_>, request: &RequestRecord, at: Time, result: Option<u64>) -> Row {
+    let stale = request.op.read && result.is_some_and(|result| is_stale(run, request, result));
     let stale = Text::from(if stale { t!("stale") } else { "" });
-    let (word, tone) = verdict(asked.op, result);
-    let time = duration(at.since(asked.at));
+    let (word, tone) = verdict(request.op, result);
+    let time = duration(at.since(request.at));
     let value = if run.membership().count(EDGES) == 0 && result.is_some() {
         Text::from(time)
     } else {
@@ -128,13 +135,13 @@ fn verdict(op: Op, result: Option<u64>) -> (&'static str, Tone) {
     if !op.read {
         return (t(text!("card" | "written")), Tone::Plain);
     }
-    let ways = [
+    let tones = [
         (How::Hit, Tone::Good),
         (How::Miss, Tone::Warn),
         (How::Coalesced, Tone::Warn),
         (How::Expired, Tone::Warn),
     ];
-    let found = ways.into_iter().find(|(how, _)| how.is_outcome_of(result));
+    let found = tones.into_iter().find(|(how, _)| how.is_outcome_of(result));
     let (how, tone) = found.unwrap_or((How::Origin, Tone::Plain));
     (outcome(how), tone)
 }
@@ -142,14 +149,16 @@ fn verdict(op: Op, result: Option<u64>) -> (&'static str, Tone) {
 /// Returns a client's main value, which says how its last request ended. The value is drawn
 /// unfilled while another request is outstanding.
 pub(super) fn main_value(run: &Run<'_>, node: NodeId, client: &Client) -> MainValue {
-    let asked =
+    // Request numbers count from 1. Before the first result, the index wraps round and finds
+    // nothing.
+    let last_request =
         run.world.event_log().requests[node.index()].get((client.last.0 as usize).wrapping_sub(1));
-    let Some((word, tone)) =
-        asked.and_then(|request| Some(verdict(request.op, completion(request, run.now())?.1)))
+    let Some((word, tone)) = last_request
+        .and_then(|request| Some(verdict(request.op, completion(request, run.now())?.1)))
     else {
         return MainValue::default();
     };
-    let hue = match asked {
+    let hue = match last_request {
         _ if tone == Tone::Bad => Hue::RED,
         Some(request) if request.op.read => super::hue(client.last.1),
         _ => Hue::SLATE,

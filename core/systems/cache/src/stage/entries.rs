@@ -87,6 +87,8 @@ pub(super) fn edge(run: &Run<'_>, node: NodeId, edge: &Edge) -> Card {
                 .cells
                 .push(cell(run, key, cached, fetched(key), now));
         }
+        // So far, `more` has counted the entries that are shown. Turn that into the number left
+        // out.
         entries.more = edge.entries.len() - entries.more;
     }
     let lifetime = match settings.lifetime() {
@@ -110,8 +112,8 @@ pub(super) fn edge(run: &Run<'_>, node: NodeId, edge: &Edge) -> Card {
 /// Otherwise the card shows the lowest-numbered (most popular) keys that are cached or being
 /// fetched.
 fn shown_keys(run: &Run<'_>, edge: &Edge) -> Vec<u32> {
-    let fixed = Some(keys(run)).filter(|keys| *keys <= FIXED_KEYS);
-    let mut shown: Vec<u32> = (0..fixed.unwrap_or(0)).collect();
+    let fixed_key_count = Some(keys(run)).filter(|keys| *keys <= FIXED_KEYS);
+    let mut shown: Vec<u32> = (0..fixed_key_count.unwrap_or(0)).collect();
     let cached = edge.entries.iter().map(|(key, _)| key).take(MAX_CELLS);
     let fetched = edge.fetches.values().map(|fetch| fetch.key).take(MAX_CELLS);
     for key in cached.chain(fetched) {
@@ -136,9 +138,10 @@ fn cell(run: &Run<'_>, key: u32, cached: Option<&Entry>, fetched: bool, now: i64
             format!("{}, {state}", t!("key {key}", key = &name)),
         )
     };
-    let valid = cached.is_some_and(|cached| now < cached.expires_at);
-    let usable = cached.is_some_and(|cached| now < settings(run).usable_until(cached.expires_at));
-    if fetched && !usable {
+    let is_valid = cached.is_some_and(|cached| now < cached.expires_at);
+    let is_usable =
+        cached.is_some_and(|cached| now < settings(run).usable_until(cached.expires_at));
+    if fetched && !is_usable {
         return vacant(
             Text::from(format!("{name}?")).or(&name),
             Hue::SLATE,
@@ -155,23 +158,23 @@ fn cell(run: &Run<'_>, key: u32, cached: Option<&Entry>, fetched: bool, now: i64
         );
     };
     let mut cell = entry(run, key, cached.object);
-    if fetched && !valid {
+    if fetched && !is_valid {
         cell.fill = Fill::Tentative;
         cell.description = format!("{}, {}", cell.description, t!("revalidating"));
-    } else if !valid {
+    } else if !is_valid {
         cell.fill = Fill::Tentative;
         cell.description = format!("{}, {}", cell.description, t(text!("card" | "expired")));
     } else if cached.expires_at < i64::MAX {
-        let left =
+        let share_left =
             (cached.expires_at - now) as f32 / (cached.expires_at - cached.fetched_at) as f32;
-        cell.level = Some(left.min(1.0));
+        cell.level = Some(share_left.min(1.0));
     }
     // An outdated entry is flagged as stale only while the cache may still serve it.
     let grace = settings(run).grace().0;
-    let served = now < cached.expires_at.saturating_add_unsigned(grace);
-    let outdated =
+    let may_be_served = now < cached.expires_at.saturating_add_unsigned(grace);
+    let is_outdated =
         matches!(run.node(ORIGIN), Cache::Origin(origin) if origin.newest(key) != cached.object);
-    cell.flag = (served && outdated).then(|| t!("stale").into());
+    cell.flag = (may_be_served && is_outdated).then(|| t!("stale").into());
     cell
 }
 
@@ -181,12 +184,13 @@ fn status(run: &Run<'_>, edge: &Edge) -> Text {
     let fetches = edge.fetches.len();
     let count = edge.entries.len();
     let waiting: usize = edge.fetches.values().map(|fetch| fetch.waiters.len()).sum();
+    // Each fetch has one GET that is not coalesced. A background fetch has already answered that
+    // GET, so add it back before subtracting the fetches.
     let background = edge.fetches.values().filter(|fetch| fetch.background);
     let waiting = waiting + background.count();
     match settings(run).capacity {
-        Some(all) => {
-            Text::from(t!("{count} of {all} keys", count, all)).or(format!("{count}/{all}"))
-        }
+        Some(capacity) => Text::from(t!("{count} of {all} keys", count, all = capacity))
+            .or(format!("{count}/{capacity}")),
         None if keys(run) > FIXED_KEYS => t!("{count:# key|# keys}", count).into(),
         None if waiting > fetches => {
             let count = waiting - fetches;
@@ -208,6 +212,7 @@ fn load(run: &Run<'_>) -> Text {
     let count = worked.len() - worked.partition_point(|at| *at + SECOND <= now);
     if run.world.ended() && now.0 > 0 {
         let mean = worked.len() as f64 * 1000.0 / now.ms();
+        // A rate below 10 gets one decimal place.
         let rate = decimal(mean, usize::from(mean < 10.0));
         Text::from(t!("mean load {rate} /s", rate)).or(format!("{rate} /s"))
     } else {
@@ -230,17 +235,17 @@ pub(super) fn edge_main_value(run: &Run<'_>, node: NodeId, edge: &Edge) -> MainV
     if count == 0 && edge.fetches.is_empty() {
         return MainValue::default();
     } else if keys > FIXED_KEYS {
-        let room = settings(run)
+        let capacity_in_keys = settings(run)
             .capacity
             .map_or(keys as f32, |capacity| capacity as f32);
         return MainValue::new(
             status(run, edge).or(count.to_string()),
             Hue::GREEN,
-            count as f32 / room.max(1.0),
+            count as f32 / capacity_in_keys.max(1.0),
         );
     }
     let now = run.now().0 as i64 + run.world.node_status(node).ahead;
-    let first = (0..keys).find_map(|key| {
+    let first_entry = (0..keys).find_map(|key| {
         let cached = edge.entries.get(key);
         let fetched = edge.fetches.values().any(|fetch| fetch.key == key);
         let cell = cell(run, key, cached, fetched, now);
@@ -251,12 +256,12 @@ pub(super) fn edge_main_value(run: &Run<'_>, node: NodeId, edge: &Edge) -> MainV
             _ => Some(MainValue::new(t(text!("card" | "expired")), cell.hue, 0.0)),
         }
     });
-    first.unwrap_or_default()
+    first_entry.unwrap_or_default()
 }
 
 /// Turns the cell of a valid entry into a main value, filled in proportion to its remaining time to
 /// live. Versions differ in colour, so a stale copy stands out.
 fn shrunk(cell: Cell) -> MainValue {
-    let short = cell.text.full.replace(' ', "");
-    MainValue::new(cell.text.or(short), cell.hue, cell.level.unwrap_or(1.0))
+    let compact = cell.text.full.replace(' ', "");
+    MainValue::new(cell.text.or(compact), cell.hue, cell.level.unwrap_or(1.0))
 }

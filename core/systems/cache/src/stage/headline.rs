@@ -45,42 +45,43 @@ struct Recent {
 fn recent(run: &Run<'_>) -> Recent {
     let membership = run.membership();
     let now = run.now();
-    let mut sum = Recent::default();
+    let mut stats = Recent::default();
     let ended = run.world.ended();
-    let each = if ended {
+    let gets_per_client = if ended {
         usize::MAX
     } else {
         WINDOW.div_ceil(membership.clients().max(1).into())
     };
-    let searched = each.saturating_mul(SEARCHED);
+    let scan_limit = gets_per_client.saturating_mul(SEARCHED);
     for node in (membership.servers()..membership.total()).map(NodeId) {
-        let asked = &run.world.event_log().requests[node.index()][..run.world.request_count(node)];
-        sum.unserved |= asked.len() < requests::planned(run.world, node);
-        sum.partial |= asked.len() > searched;
-        let mut left = each;
-        for request in asked.iter().rev().take(searched) {
+        let issued = &run.world.event_log().requests[node.index()][..run.world.request_count(node)];
+        stats.unserved |= issued.len() < requests::planned(run.world, node);
+        stats.partial |= issued.len() > scan_limit;
+        let mut gets_left = gets_per_client;
+        for request in issued.iter().rev().take(scan_limit) {
             let end = completion(request, now);
-            sum.unserved |= end.is_none_or(|(_, result)| result.is_none());
+            stats.unserved |= end.is_none_or(|(_, result)| result.is_none());
             let Some((at, result)) = end.filter(|_| request.op.read) else {
                 continue;
             };
-            if left == 0 {
-                sum.partial = true;
+            if gets_left == 0 {
+                stats.partial = true;
                 break;
             }
-            left -= 1;
+            gets_left -= 1;
             if let Some(result) = result {
-                sum.gets += 1;
-                sum.hits += usize::from(How::Hit.is_outcome_of(result));
-                sum.stale += usize::from(!ended && is_stale(run, request, result));
-                sum.latencies.push(at.since(request.at).0);
+                stats.gets += 1;
+                stats.hits += usize::from(How::Hit.is_outcome_of(result));
+                stats.stale += usize::from(!ended && is_stale(run, request, result));
+                stats.latencies.push(at.since(request.at).0);
             }
         }
     }
+    // Once the run has ended, the stale reads are counted from the complete history.
     if ended {
-        sum.stale = consistency::stale(&consistency::of_run(run.world)).len();
+        stats.stale = consistency::stale(&consistency::of_run(run.world)).len();
     }
-    sum
+    stats
 }
 
 /// Builds the headline, with the figures that matter most in this scenario first.
@@ -98,7 +99,7 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
     let median = latencies.get(latencies.len().saturating_sub(1) / 2);
     let median = median.map_or_else(|| "–".into(), |median| duration(Span(*median)));
     let stale = Text::from(stale.to_string()).bad_if(stale > 0).observed();
-    let counted = if recent.partial {
+    let gets_text = if recent.partial {
         t!("last {gets}", gets)
     } else {
         gets.to_string()
@@ -107,9 +108,11 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
         HeadlineMetric::new(labels[0], percentage(hits, gets)),
         HeadlineMetric::new(labels[1], median),
         HeadlineMetric::new(t!("stale reads"), stale),
-        HeadlineMetric::new(t!("GETs"), counted),
+        HeadlineMetric::new(t!("GETs"), gets_text),
     ];
     let scenario = run.world.scenario();
+    // Reorder the figures. A demo leads with its own two, a run without caches with the number of
+    // GETs, and a run with writes puts stale reads second.
     if scenario.settings.name(demo::SETTING).is_some() {
         let stale = has_writes(scenario).then(|| figures.remove(2));
         figures.splice(..0, plain_figures(run, stale));
@@ -131,6 +134,7 @@ pub(super) fn has_writes(scenario: &Scenario) -> bool {
         names::REQUEST => !action.args.flag("read") && !action.prolongs_workload(),
         name => name == names::WRITE,
     };
+    // The share of reads is in thousandths.
     scenario.workload.number(workload::READS.name) < Some(1000)
         || scenario.script.iter().any(writes)
 }
@@ -149,6 +153,7 @@ fn plain_figures(run: &Run<'_>, stale: Option<HeadlineMetric>) -> [HeadlineMetri
         let failed = Text::from(failed.to_string()).toned(Tone::Bad);
         return [HeadlineMetric::new(t!("failed"), failed), second];
     }
+    // The metric is in milliseconds, and a `Span` in microseconds.
     let mean = (LATENCY_MEAN.measure)(run.world);
     let mean = mean.map_or_else(|| "–".into(), |ms| duration(Span((ms * 1000.0) as u64)));
     [HeadlineMetric::new(t!("mean latency"), mean), second]
@@ -177,9 +182,9 @@ fn alert(run: &Run<'_>) -> Option<Text> {
     let membership = run.membership();
     let origin = run.world.node_status(ORIGIN);
     let network = Connectivity::of(run.world);
-    let reached = (1..membership.total()).any(|node| network.connected(ORIGIN, NodeId(node)));
-    let full = match (origin.up, membership.count(EDGES)) {
-        (true, _) if reached => return None,
+    let is_reachable = (1..membership.total()).any(|node| network.connected(ORIGIN, NodeId(node)));
+    let sentence = match (origin.up, membership.count(EDGES)) {
+        (true, _) if is_reachable => return None,
         (true, 0) => t!("The origin is unreachable"),
         (false, 0) => t!("The origin is down"),
         (true, _) => t!("The origin is unreachable: only cached keys can be read"),
@@ -190,5 +195,5 @@ fn alert(run: &Run<'_>) -> Option<Text> {
     } else {
         t!("Origin down")
     };
-    Some(Text::from(full).or(short).toned(Tone::Bad))
+    Some(Text::from(sentence).or(short).toned(Tone::Bad))
 }

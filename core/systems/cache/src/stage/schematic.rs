@@ -40,6 +40,7 @@ pub(crate) fn build(world: &dyn World, _: &[InFlight]) -> Option<Caches> {
 /// Describes a GET that has ended: its latency, its version, and whether it was stale or went to an
 /// unusual server.
 fn read(run: &Run<'_>, client: NodeId, ended: &Ended) -> Option<Read> {
+    // Request numbers count from 1, so a record with number 0 is unused.
     let request = run.world.event_log().requests[client.index()]
         .get((ended.number as usize).checked_sub(1)?)?;
     let (at, result) = completion(request, run.now())?;
@@ -56,6 +57,7 @@ fn read(run: &Run<'_>, client: NodeId, ended: &Ended) -> Option<Read> {
 /// This latency sets the schematic's scale.
 fn longest_miss(run: &Run<'_>) -> Span {
     let Some(regions) = regions(run) else {
+        // A miss takes four trips: to the cache, to the origin, and back over both.
         let latency = &run.world.scenario().latency;
         return latency
             .upper_bound()

@@ -102,15 +102,15 @@ fn id_at(event: &Event, wanted: u8) -> Option<Id> {
 /// Returns the broadcasts that reach a stage at a node, in order.
 fn ids(world: &dyn World, node: NodeId, stage: u8) -> Vec<Id> {
     let events = world.event_log().events.iter();
-    let own = events.filter(|event| event.node == node);
-    Vec::from_iter(own.filter_map(|event| id_at(event, stage)))
+    let node_events = events.filter(|event| event.node == node);
+    Vec::from_iter(node_events.filter_map(|event| id_at(event, stage)))
 }
 
 /// Returns the question and the answer, or `None` unless the run has exactly two broadcasts.
 fn broadcasts(world: &dyn World) -> Option<[Id; 2]> {
     let events = world.event_log().events.iter();
-    let all = Vec::from_iter(events.filter_map(|event| id_at(event, BROADCAST)));
-    all.try_into().ok()
+    let ids = Vec::from_iter(events.filter_map(|event| id_at(event, BROADCAST)));
+    ids.try_into().ok()
 }
 
 /// Returns the closing step, which says which message the recipient delivered first. Returns `None`

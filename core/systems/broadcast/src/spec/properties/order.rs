@@ -36,20 +36,21 @@ impl Checker for FifoOrder {
         };
         self.0.deliver(context.node, id);
         // Numbers count from 1, so the previous broadcast is at index `number - 2`.
-        let place = (id.number() as usize).checked_sub(2);
-        let earlier = place.and_then(|place| self.0.sent[id.origin().index()].get(place));
+        let previous_index = (id.number() as usize).checked_sub(2);
+        let earlier = previous_index
+            .and_then(|previous_index| self.0.sent[id.origin().index()].get(previous_index));
         if let Some(earlier) = earlier.filter(|earlier| !self.0.has(context.node, **earlier)) {
             let node = context.membership.name(context.node);
-            let some = id.name();
-            let last = earlier.name();
-            let says = t!(
+            let message = id.name();
+            let predecessor = earlier.name();
+            let sentence = t!(
                 "{node} delivered {some} before {last}, an earlier message of the same sender",
                 node,
-                some,
-                last
+                some = message,
+                last = predecessor
             );
             let values: [&str; 2] = [&id.plain(), &earlier.plain()];
-            (context.breaks).push(witness(context.now, &[context.node], &values, says));
+            (context.breaks).push(witness(context.now, &[context.node], &values, sentence));
         }
     }
 }
@@ -109,26 +110,27 @@ impl Checker for CausalOrder {
         if stage == BROADCAST {
             self.depends_on[node.index()].push(past.len() as u32);
             return past.push(id);
+        // A node's own message is already in its past, from the broadcast.
         } else if id.origin() != node {
             past.push(id);
         }
         self.ledger.deliver(node, id);
         if let Some(earlier) = self.missing(node, id) {
             let nodes = [node, id.origin()];
-            let [node, by] = nodes.map(|node| context.membership.name(node));
-            let some = id.name();
-            let last = earlier.name();
-            let says = t!(
+            let [node, origin] = nodes.map(|node| context.membership.name(node));
+            let message = id.name();
+            let dependency = earlier.name();
+            let sentence = t!(
                 "{node} delivered {some} before {last}, which {by} knew when it broadcast {some}",
                 node,
-                some,
-                last,
-                by
+                some = message,
+                last = dependency,
+                by = origin
             );
             let values: [&str; 2] = [&id.plain(), &earlier.plain()];
             context
                 .breaks
-                .push(witness(context.now, &nodes, &values, says));
+                .push(witness(context.now, &nodes, &values, sentence));
         }
     }
 }
@@ -162,13 +164,17 @@ impl TotalOrder {
     /// ordered differently relative to `id`.
     fn deliver(&mut self, node: usize, id: Id) -> Option<(NodeId, Id)> {
         let places = &mut self.places[id.origin().index()];
-        let first = (id.number() as usize - 1) * self.nodes;
-        places.pad_to(first + self.nodes, &0);
-        let own = places.get_mut(first + node).filter(|place| **place == 0)?;
+        // Each message has a row in `places`, with one entry per node.
+        let row_start = (id.number() as usize - 1) * self.nodes;
+        places.pad_to(row_start + self.nodes, &0);
+        // A repeated delivery already has a position, and is ignored.
+        let own_position = places
+            .get_mut(row_start + node)
+            .filter(|place| **place == 0)?;
         self.counts[node] += 1;
-        *own = self.counts[node];
+        *own_position = self.counts[node];
         let mut conflict = None;
-        for (other, &place) in (0..self.nodes).zip(places.since(first)) {
+        for (other, &place) in (0..self.nodes).zip(places.since(row_start)) {
             if place == 0 || other == node {
                 continue;
             }
@@ -196,20 +202,20 @@ impl Checker for TotalOrder {
             && let Some((other, earlier)) = self.deliver(context.node.index(), id)
         {
             let nodes = [context.node, other];
-            let [node, by] = nodes.map(|node| context.membership.name(node));
-            let some = earlier.name();
-            let last = id.name();
-            let says = t!(
+            let [node, other_name] = nodes.map(|node| context.membership.name(node));
+            let first_message = earlier.name();
+            let second_message = id.name();
+            let sentence = t!(
                 "{node} delivered {some} before {last}, but {by} delivered {last} before {some}",
                 node,
-                some,
-                last,
-                by
+                some = first_message,
+                last = second_message,
+                by = other_name
             );
             let values: [&str; 2] = [&earlier.plain(), &id.plain()];
             context
                 .breaks
-                .push(witness(context.now, &nodes, &values, says));
+                .push(witness(context.now, &nodes, &values, sentence));
         }
     }
 }

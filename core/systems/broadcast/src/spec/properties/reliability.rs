@@ -51,17 +51,26 @@ impl Integrity {
             return;
         }
         let node = context.membership.name(context.node);
-        let some = id.name();
-        let says = if was_broadcast {
-            t!("{node} delivered {some} a second time", node, some)
+        let message = id.name();
+        let sentence = if was_broadcast {
+            t!(
+                "{node} delivered {some} a second time",
+                node,
+                some = message
+            )
         } else {
             t!(
                 "{node} delivered {some}, which was never broadcast",
                 node,
-                some
+                some = message
             )
         };
-        (context.breaks).push(witness(context.now, &[context.node], &[&id.plain()], says));
+        (context.breaks).push(witness(
+            context.now,
+            &[context.node],
+            &[&id.plain()],
+            sentence,
+        ));
     }
 }
 
@@ -121,11 +130,13 @@ impl Completeness {
     /// deliver it.
     fn vouches(&self, id: Id) -> Option<NodeId> {
         let mut correct = self.correct.iter().copied();
-        let has = |node: &NodeId| self.ledger.has(*node, id);
+        let has_delivered = |node: &NodeId| self.ledger.has(*node, id);
         match self.due {
             Due::BroadcastByCorrect => correct.find(|node| *node == id.origin()),
-            Due::DeliveredByCorrect => correct.find(has),
-            Due::DeliveredByAny => (0..self.ledger.sent.len() as u16).map(NodeId).find(has),
+            Due::DeliveredByCorrect => correct.find(has_delivered),
+            Due::DeliveredByAny => (0..self.ledger.sent.len() as u16)
+                .map(NodeId)
+                .find(has_delivered),
         }
     }
 
@@ -138,22 +149,22 @@ impl Completeness {
             .find(|node| !self.ledger.has(**node, id))?;
         let nodes = [lacking, by];
         let [node, by] = nodes.map(|node| present.membership.name(node));
-        let some = id.name();
-        let says = match self.due {
+        let message = id.name();
+        let sentence = match self.due {
             Due::DeliveredByCorrect | Due::DeliveredByAny => t!(
                 "{by} delivered message {some}, but {node} never did",
                 by,
-                some,
+                some = message,
                 node
             ),
             Due::BroadcastByCorrect => t!(
                 "{by} broadcast message {some}, but {node} never delivered it",
                 by,
-                some,
+                some = message,
                 node
             ),
         };
-        Some(witness(present.now, &nodes, &[&id.plain()], says))
+        Some(witness(present.now, &nodes, &[&id.plain()], sentence))
     }
 }
 
@@ -192,12 +203,12 @@ impl Checker for Completeness {
         if !self.status.is_quiescent() {
             return Some(Evaluation::default());
         }
-        let all = self
+        let broadcasts = self
             .ledger
             .sent
             .iter()
             .flat_map(|sent| sent.iter().copied());
-        let mut due = all
+        let mut due = broadcasts
             .filter_map(|id| Some((id, self.vouches(id)?)))
             .peekable();
         Some(Evaluation {

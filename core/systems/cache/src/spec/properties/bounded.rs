@@ -113,17 +113,18 @@ impl Checker for BoundedStaleness {
         self.served = true;
         let key = key_in(label);
         let now = context.now;
-        let replaced = self.changes.overwritten_at(key, write_in(label));
-        let Some((replaced, max_staleness)) = replaced.zip(self.max_staleness) else {
+        let overwritten_at = self.changes.overwritten_at(key, write_in(label));
+        // Nothing is to be checked if the version is still the latest, or if there is no bound.
+        let Some((overwritten_at, max_staleness)) = overwritten_at.zip(self.max_staleness) else {
             return;
         };
-        if replaced + max_staleness >= now {
+        if overwritten_at + max_staleness >= now {
             return;
         }
         let fields = Fields::new(&context.membership)
             .node("who", context.node)
             .number("key", key)
-            .text("ago", now.since(replaced).to_string());
+            .text("ago", now.since(overwritten_at).to_string());
         context.breaks.push(Witness {
             at: now,
             nodes: vec![context.node],

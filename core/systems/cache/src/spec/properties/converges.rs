@@ -81,8 +81,8 @@ impl Checker for Converges {
     }
 
     fn changed(&mut self, change: &EnvironmentChange<'_>) {
-        let over = change.fault_free && change.down.is_empty();
-        self.fault_free_since = over.then_some(change.now);
+        let is_fault_free = change.fault_free && change.down.is_empty();
+        self.fault_free_since = is_fault_free.then_some(change.now);
     }
 
     fn evaluate(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
@@ -113,19 +113,22 @@ impl Checker for Converges {
             return self.changes.on_claim(claim, context.now);
         };
         let key = key_in(label);
-        let replaced = self.changes.overwritten_at(key, write_in(label));
-        self.caught_up |=
-            self.fault_free_since.is_some() && replaced.is_none() && self.changes.written(key);
-        let Some((replaced, over)) = replaced.zip(self.fault_free_since) else {
+        let overwritten_at = self.changes.overwritten_at(key, write_in(label));
+        self.caught_up |= self.fault_free_since.is_some()
+            && overwritten_at.is_none()
+            && self.changes.written(key);
+        // Only an overwritten version that is served while no fault is active can be a violation.
+        let Some((overwritten_at, faults_ended_at)) = overwritten_at.zip(self.fault_free_since)
+        else {
             return;
         };
-        if replaced.max(over) + self.within >= context.now {
+        if overwritten_at.max(faults_ended_at) + self.within >= context.now {
             return;
         }
         let fields = Fields::new(&context.membership)
             .node("who", context.node)
             .number("key", key)
-            .text("ago", context.now.since(replaced).to_string());
+            .text("ago", context.now.since(overwritten_at).to_string());
         context.breaks.push(Witness {
             at: context.now,
             nodes: vec![context.node],

@@ -74,6 +74,7 @@ impl Checker for OneFetch {
             }
             stages::FETCHING => self.0.push(fetch),
             stages::SERVED => {}
+            // The remaining stages end the fetch.
             _ => self.0.retain(|known| *known != fetch),
         }
     }

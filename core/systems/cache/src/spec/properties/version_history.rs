@@ -50,6 +50,7 @@ impl VersionHistory {
         }
         if let Some(versions) = self.versions.get_mut(&op.key) {
             versions.push_back((write_id(op.client, op.number), now));
+            // The oldest version became stale when the second oldest was written.
             while versions.len() > MIN_VERSIONS && versions[1].1 + self.horizon < now {
                 versions.pop_front();
             }
