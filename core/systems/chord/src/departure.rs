@@ -3,6 +3,8 @@
 //! Unlike a node that crashes, a member that leaves tells its neighbours. The notice carries the
 //! member's pointers, so the neighbours can close the gap without waiting for a timeout. The
 //! successor also takes over the member's keys.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/chord.md`.
 
 use crate::circle::{Id, Peer, Peers};
 use crate::message::{Msg, label};
@@ -22,6 +24,7 @@ impl Node {
         }
         out.inform(&Change::Departure);
         out.claim(reached(DEPARTED, label(0, None)));
+        // A node's pointers may name the node itself, and such pointers must not be passed on.
         let is_other = |peer: &Peer| *peer != self.me;
         let successors: Peers = self.successors.iter().copied().filter(is_other).collect();
         let predecessor = self.predecessor.filter(is_other);
@@ -38,6 +41,7 @@ impl Node {
         if let Some(predecessor) = predecessor.filter(|predecessor| Some(*predecessor) != heir) {
             out.send(predecessor.node, notice(Vec::new()));
         }
+        // Only the lookup records and the serial counter survive the departure.
         *self = Self {
             records: std::mem::take(&mut self.records),
             serial: self.serial,
@@ -60,6 +64,7 @@ impl Node {
             out.cancel_timer(Timer::Query);
         }
         if let Some(&heir) = successors.first() {
+            // Finger 0 follows the first successor, which `set_successors` updates.
             for finger in self.fingers[1..]
                 .iter_mut()
                 .filter(|finger| **finger == from)

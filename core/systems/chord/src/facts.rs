@@ -15,22 +15,23 @@ pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     match violation.property {
         properties::name::CORRECT_LOOKUP => {
             let key = key_in(violation.cause_label()?.1);
-            let told = t!("was told {some}", some = violation.value(0)?);
+            let answer = t!("was told {some}", some = violation.value(0)?);
             let owner = fact(violation.last_node()?, t!("owned key {key}", key));
             Some(
                 owner
                     .or(format!("K{key}"))
-                    .but(fact(node, told).or(t!("misled"))),
+                    .but(fact(node, answer).or(t!("misled"))),
             )
         }
         properties::name::IDEAL_RING => wrong_pointer(violation, checker),
         _ => {
+            // The ring is broken. Contrast this node's cycle with a second cycle, if there is one.
             let member = |node, count: usize| fact(node, t!("in a ring of {count}", count));
             let mut cycles = checker.cycles.iter();
             let other = cycles.find(|cycle| cycle.iter().all(|peer| peer.node != node));
-            let own = member(node, violation.witness.nodes.len());
+            let own_ring = member(node, violation.witness.nodes.len());
             Some(match other {
-                Some(other) => member(other.first()?.node, other.len()).and(own),
+                Some(other) => member(other.first()?.node, other.len()).and(own_ring),
                 None if checker.cycles.is_empty() => fact(node, t!("no live successor")).alone(),
                 None => fact(node, t!("ring out of order")).alone(),
             })
@@ -51,16 +52,16 @@ fn wrong_pointer(violation: &Violation<'_>, checker: &Connected) -> Option<Facts
         .successors(id)
         .take(ring.settings.successors)
         .collect();
-    let (actual, some) = match pointers.predecessor {
+    let (actual, nodes) = match pointers.predecessor {
         _ if pointers.successors != ideal => {
-            let some = names(membership, &pointers.successors);
+            let nodes = names(membership, &pointers.successors);
             (
-                fact(node, t!("successors {some}", some)).or(some),
+                fact(node, t!("successors {some}", some = nodes)).or(nodes),
                 names(membership, &ideal),
             )
         }
-        known => {
-            let text = match known {
+        predecessor => {
+            let text = match predecessor {
                 Some(peer) => t!("predecessor {node}", node = violation.name(peer.node)),
                 None => t!("no predecessor").into(),
             };
@@ -70,5 +71,5 @@ fn wrong_pointer(violation: &Violation<'_>, checker: &Connected) -> Option<Facts
             )
         }
     };
-    Some(actual.but(fact(node, t!("should be {some}", some)).or(some)))
+    Some(actual.but(fact(node, t!("should be {some}", some = nodes)).or(nodes)))
 }

@@ -8,6 +8,8 @@
 //!
 //! The application, joins and finger refreshes all use lookups. Only the application's lookups are
 //! reported to the checkers, and only they can be recursive.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/chord.md`.
 
 use crate::circle::{Id, Peer, Peers, in_half_open, in_open, rank};
 use crate::message::{Hop, Msg, Purpose, Request, Route, answer_label, label};
@@ -49,9 +51,9 @@ impl Node {
             stored: false,
         });
         if self.is_member() {
-            self.start_lookup(key, purpose, self.me, out)
+            self.start_lookup(key, purpose, self.me, out);
         } else {
-            out.record_rule(rules::LOOKUP_FAILED, label(key, None))
+            out.record_rule(rules::LOOKUP_FAILED, label(key, None));
         }
     }
 
@@ -87,6 +89,7 @@ impl Node {
         }
         let settings = &self.context.settings;
         if request.is_reported() && settings.is_recursive {
+            // A recursive lookup has a single timer, which allows one timeout for each node.
             out.set_timer(
                 Timer::Lookup(serial),
                 settings
@@ -115,6 +118,7 @@ impl Node {
             .iter()
             .find(|successor| !dead.contains(successor))?;
         let is_owner = in_half_open(key, me, to.id);
+        // Move on to any live finger that lies between the best hop so far and the key.
         if !is_owner && self.context.settings.uses_fingers {
             for finger in &self.fingers {
                 if in_open(finger.id, to.id, key) && !dead.contains(finger) {
@@ -145,6 +149,8 @@ impl Node {
             out.record_rule(rule, label(request.key, Some(hop.to)));
             out.inform(&Progress::Routed(request, hop));
         }
+        // A recursive lookup is forwarded. An iterative lookup, or one without a next hop, is
+        // answered to its origin.
         if let (Route::Recursive { path }, Some(Hop { to, is_owner })) = (route, hop) {
             let mut path = path.clone();
             path.push(self.me);
@@ -204,6 +210,7 @@ impl Node {
         let route = Route::Iterative {
             dead: lookup.dead.clone(),
         };
+        // A member that asks itself answers at once, and needs no timeout.
         if to != self.me || !self.is_member() {
             out.set_timer(Timer::Lookup(serial), self.context.settings.timeout);
         }
@@ -234,6 +241,7 @@ impl Node {
                 .is_some_and(|asked| asked.to == from && !asked.is_owner)
             && lookup.dead.len() == avoided
         {
+            // A node that is asked again after a timeout is already at the end of the path.
             if lookup.path.last() != Some(&from) {
                 lookup.path.push(from);
             }
@@ -253,6 +261,8 @@ impl Node {
         out: &mut Out<Self>,
     ) {
         let Request { serial, key, .. } = request;
+        // A recursive lookup accepts any owner, and an iterative one only the node that it asked
+        // last.
         let is_awaited = |lookup: &Lookup| lookup.asked.is_none_or(|asked| asked.to == owner);
         if !self.lookups.get(&serial).is_some_and(is_awaited) {
             return;
@@ -292,6 +302,7 @@ impl Node {
             return;
         };
         let request = lookup.request;
+        // Only a recursive lookup has no `asked` node.
         let Some(Hop { to: silent, .. }) = lookup.asked else {
             return self.fail(request, out);
         };

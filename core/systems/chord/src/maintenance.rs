@@ -7,6 +7,8 @@
 //! A notified node rectifies its predecessor. It accepts a closer node at once, but accepts a more
 //! distant node only if the present predecessor fails to answer a ping. The node then hands any
 //! keys that it no longer owns to its predecessor.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/chord.md`.
 
 use crate::circle::{Id, Peer, Peers, in_half_open, in_open};
 use crate::message::{Msg, Purpose, label};
@@ -81,8 +83,11 @@ impl Node {
     pub(crate) fn schedule_stabilization(&self, out: &mut Out<Self>) {
         let period = self.context.settings.period;
         if period > Span::ZERO {
-            let share = Span(period.0 / u64::from(self.context.membership.total()));
-            out.set_timer(Timer::Stabilize, share.times(u64::from(self.me.node.0) + 1));
+            let spacing = Span(period.0 / u64::from(self.context.membership.total()));
+            out.set_timer(
+                Timer::Stabilize,
+                spacing.times(u64::from(self.me.node.0) + 1),
+            );
         }
     }
 
@@ -141,6 +146,7 @@ impl Node {
         };
         out.cancel_timer(Timer::Query);
         self.set_successors(self.list_from(from, successors), out);
+        // Only the first successor's predecessor is tried, so a round takes at most two queries.
         let is_closer = |peer: &Peer| query.to_successor && in_open(peer.id, self.me.id, from.id);
         if let Some(closer) = predecessor.filter(is_closer) {
             if !skips!(
@@ -163,12 +169,12 @@ impl Node {
         let Some(query) = self.stabilization.take() else {
             return;
         };
-        let first = self.successors[0];
+        let successor = self.successors[0];
         if !query.to_successor {
-            out.record_rule(rules::KEEP_SUCCESSOR, label(0, Some(first)));
-            self.call(first, Msg::Notify, out);
+            out.record_rule(rules::KEEP_SUCCESSOR, label(0, Some(successor)));
+            self.call(successor, Msg::Notify, out);
         } else if self.successors.len() > 1 {
-            out.record_rule(rules::DROP_SUCCESSOR, label(0, Some(first)));
+            out.record_rule(rules::DROP_SUCCESSOR, label(0, Some(successor)));
             self.set_successors(Peers::from(&self.successors[1..]), out);
             self.stabilize(out);
         }
@@ -176,8 +182,8 @@ impl Node {
 
     /// Returns `first` followed by its successor list `rest`, cut to the configured length r.
     fn list_from(&self, first: Peer, rest: &[Peer]) -> Peers {
-        let all = std::iter::once(first).chain(rest.iter().copied());
-        all.take(self.context.settings.successors).collect()
+        let list = std::iter::once(first).chain(rest.iter().copied());
+        list.take(self.context.settings.successors).collect()
     }
 
     /// Replaces the successor list, reports any change, and keeps the first finger equal to the
@@ -202,6 +208,8 @@ impl Node {
     /// replaces it only if a ping shows that the predecessor is dead [8].
     pub(crate) fn rectify(&mut self, candidate: Peer, out: &mut Out<Self>) {
         let me = self.me.id;
+        // Adopt the candidate at once, unless a present predecessor lies between the candidate and
+        // this node.
         let Some(predecessor) = self
             .predecessor
             .filter(|predecessor| in_open(predecessor.id, candidate.id, me))

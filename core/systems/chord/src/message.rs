@@ -1,5 +1,7 @@
 //! The messages of lookups and of ring maintenance, and the labels under which traces record keys
 //! and nodes.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/chord.md`.
 
 use crate::circle::{Id, Peer, Peers, identifiers};
 use crate::kinds::index;
@@ -162,12 +164,12 @@ impl Message for Msg {
                 is_owner,
                 route,
             } => {
-                let mut all = object!({ "key": request.key, "origin": request.origin.id, "to_owner": is_owner });
+                let mut fields = object!({ "key": request.key, "origin": request.origin.id, "to_owner": is_owner });
                 match route {
-                    Route::Iterative { dead } => all["dead"] = identifiers(dead).into(),
-                    Route::Recursive { path } => all["path"] = identifiers(path).into(),
+                    Route::Iterative { dead } => fields["dead"] = identifiers(dead).into(),
+                    Route::Recursive { path } => fields["path"] = identifiers(path).into(),
                 }
-                all
+                fields
             }
             Self::Next { request, hop, .. } => {
                 let (next, is_owner) = hop.map(|hop| (hop.to.id, hop.is_owner)).unzip();

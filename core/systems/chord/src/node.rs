@@ -102,6 +102,8 @@ impl Protocol for Node {
         let mut node = Self::outside(context);
         let me = node.me;
         let circle = &settings.initial;
+        // A node owns its own identifier exactly if it is an initial member. Such a node starts
+        // with exact pointers and its keys.
         if circle.owner(me.id) == Some(me) {
             node.status = Status::Member;
             node.successors = circle.successors(me.id).take(settings.successors).collect();
@@ -259,9 +261,9 @@ impl Node {
     /// after all other changes of state.
     pub(crate) fn call(&mut self, to: Peer, msg: Msg, out: &mut Out<Self>) {
         if to == self.me {
-            self.receive(to, &msg, out)
+            self.receive(to, &msg, out);
         } else {
-            out.send(to.node, msg)
+            out.send(to.node, msg);
         }
     }
 
@@ -315,8 +317,11 @@ impl Node {
     /// Schedules a lookup at a random time in this second of the run.
     fn schedule_lookup(&self, second: u32, moment: &Moment, out: &mut Out<Self>) {
         if second < self.context.settings.lookups {
-            let due = SECOND.times(second.into()) + moment.between(Span::ZERO, SECOND, 0);
-            let wait = due.0.saturating_sub(moment.monotonic().unsigned_abs());
+            let due_since_start =
+                SECOND.times(second.into()) + moment.between(Span::ZERO, SECOND, 0);
+            let wait = due_since_start
+                .0
+                .saturating_sub(moment.monotonic().unsigned_abs());
             out.set_timer(Timer::Workload(second), Span(wait));
         }
     }

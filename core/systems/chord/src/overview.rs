@@ -12,6 +12,7 @@ use serde_json::{Value, json};
 
 pub(super) const EXPERIMENTS: &[Experiment] = &[
     Experiment::inject(text!("Look up another key"), |scenario| {
+        // The multipliers 7 and 37 vary the node and the key from one added lookup to the next.
         let turn = scenario.script.len() as i64;
         let size = 1 << scenario.settings.number(settings::BITS.name).unwrap_or(6);
         Some(

@@ -79,9 +79,9 @@ fn state(run: &Run<'_>, node: NodeId) -> Value {
 
 fn arrangement(run: &Run<'_>) -> Arrangement {
     let nodes = Group::each(0..run.membership().total(), 200);
-    let mut all = Arrangement::new(Flow::Ring, vec![vec![nodes]]);
-    all.links = Some(Vec::new());
-    all
+    let mut arrangement = Arrangement::new(Flow::Ring, vec![vec![nodes]]);
+    arrangement.links = Some(Vec::new());
+    arrangement
 }
 
 fn headline(run: &Run<'_>) -> Headline {
@@ -97,6 +97,7 @@ fn headline(run: &Run<'_>) -> Headline {
             .filter(|member| ring.has_wrong_successor(**member))
             .count();
         let hops = lookups.mean_hops().map_or("–".into(), |mean| {
+            // Round the mean to one decimal place.
             let tenths = (mean * 10.0 + 0.5) as u32;
             format!("{}.{}", tenths / 10, tenths % 10)
         });
@@ -134,19 +135,22 @@ fn card(run: &Run<'_>, id: NodeId) -> Card {
         } else {
             value
         };
-        let first = value.split_once(' ');
+        let short_form = value.split_once(' ');
         // A list may already end in a count of further items, such as `+3`.
-        let items = |word: &str| {
+        let item_count = |word: &str| {
             word.strip_prefix('+')
                 .and_then(|rest| rest.parse().ok())
                 .unwrap_or(1)
         };
-        let first = first.map(|(first, rest)| {
-            format!("{first} (+{})", rest.split(' ').map(items).sum::<usize>())
+        let short_form = short_form.map(|(short_form, rest)| {
+            format!(
+                "{short_form} (+{})",
+                rest.split(' ').map(item_count).sum::<usize>()
+            )
         });
         Row::Line(
             label.into(),
-            Text::from(value).or(first.unwrap_or_default()),
+            Text::from(value).or(short_form.unwrap_or_default()),
         )
     };
     card.tag = t(node.sketch().phase).into();

@@ -7,6 +7,8 @@
 //!
 //! A node remembers the polls that it has answered, so that a late or duplicated adjustment cannot
 //! be applied twice.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/clocks.md`.
 
 use super::{ClockNode, Msg, Timer, flaw};
 use quorumscope_engine::base::sorted::ascending;
@@ -29,9 +31,12 @@ impl ClockNode {
     /// Answers a poll with the clock as it will read once slewing is done. Otherwise a clock that
     /// is ahead would enter the average again in every round, and drag all others along.
     pub(super) fn on_poll(&mut self, to: NodeId, sent: i64, moment: &Moment, out: &mut Out<Self>) {
-        let known = self.polled.iter().find(|one| one.round == sent);
-        let target = known.and_then(|one| one.target).unwrap_or(self.target());
-        if known.is_none() {
+        // A duplicated poll is answered with the same correction as before.
+        let earlier_answer = self.polled.iter().find(|poll| poll.round == sent);
+        let target = earlier_answer
+            .and_then(|poll| poll.target)
+            .unwrap_or(self.target());
+        if earlier_answer.is_none() {
             if self.polled.len() == MAX_POLLS {
                 self.polled.remove(0);
             }
@@ -47,12 +52,13 @@ impl ClockNode {
     /// Applies an adjustment relative to the reading of its round, so that late or duplicate
     /// adjustments do not accumulate.
     pub(super) fn on_adjust(&mut self, round: i64, by: i64, moment: &Moment, out: &mut Out<Self>) {
-        let Some(index) = self.polled.iter().position(|one| one.round == round) else {
+        let Some(index) = self.polled.iter().position(|poll| poll.round == round) else {
             return;
         };
         if let Some(target) = self.polled[index].target {
-            for one in &mut self.polled[..=index] {
-                one.target = None;
+            // This adjustment supersedes those of all earlier rounds.
+            for poll in &mut self.polled[..=index] {
+                poll.target = None;
             }
             self.set_clock(target + by, None, moment, out);
         }
@@ -73,8 +79,8 @@ impl ClockNode {
 
     /// Records a node's offset, assuming that its reading is half a round trip old.
     pub(super) fn on_reading(&mut self, from: NodeId, sent: i64, clock: i64, moment: &Moment) {
-        let known = self.round.iter().any(|(node, _)| *node == from);
-        if self.request_sent != Some(sent) || known {
+        let is_duplicate = self.round.iter().any(|(node, _)| *node == from);
+        if self.request_sent != Some(sent) || is_duplicate {
             return;
         }
         let age = (moment.local() - sent).div_euclid(2);
@@ -85,18 +91,18 @@ impl ClockNode {
     /// Sends each node its adjustment towards the average, and adjusts the coordinator's clock.
     pub(super) fn close_round(&mut self, moment: &Moment, out: &mut Out<Self>) {
         let ahead: Vec<i64> = self.round.iter().map(|(_, ahead)| *ahead).collect();
-        let goal = average(&ahead, self.context.settings.gamma);
+        let average_offset = average(&ahead, self.context.settings.gamma);
         let round = self.request_sent.take().unwrap_or_default();
         self.last_round = std::mem::take(&mut self.round);
         for &(node, ahead) in &self.last_round {
             let by = if self.context.flawed(flaw::SAME_FOR_ALL) {
-                goal
+                average_offset
             } else {
-                goal - ahead
+                average_offset - ahead
             };
             out.send(node, Msg::Adjust { round, by });
         }
-        self.set_clock(self.target() + goal, None, moment, out);
+        self.set_clock(self.target() + average_offset, None, moment, out);
     }
 }
 
@@ -118,17 +124,21 @@ pub(crate) fn average(ahead: &[i64], gamma: Option<Span>) -> i64 {
 pub(super) fn inliers(ahead: &[i64], gamma: Option<Span>) -> Vec<i64> {
     // Flipping the sign bit makes unsigned order match signed order.
     let flip_sign_bit = |number: u64| number ^ 1 << 63;
-    let all = ahead.iter().copied().chain([0]).map(i64::cast_unsigned);
-    let all = ascending(all.map(flip_sign_bit)).into_iter();
-    let all: Vec<i64> = all.map(|one| flip_sign_bit(one).cast_signed()).collect();
+    let offsets = ahead.iter().copied().chain([0]).map(i64::cast_unsigned);
+    let offsets = ascending(offsets.map(flip_sign_bit)).into_iter();
+    let offsets: Vec<i64> = offsets
+        .map(|one| flip_sign_bit(one).cast_signed())
+        .collect();
+    // Each offset starts one candidate set, which holds the offsets that are at most `gamma`
+    // higher.
     let width = gamma.map_or(u64::MAX, |gamma| gamma.0);
-    let within = |from: usize| {
-        let near = all[from..]
+    let set_starting_at = |from: usize| {
+        let near = offsets[from..]
             .iter()
-            .take_while(|other| other.abs_diff(all[from]) <= width);
-        &all[from..from + near.count()]
+            .take_while(|other| other.abs_diff(offsets[from]) <= width);
+        &offsets[from..from + near.count()]
     };
-    let sets = (0..all.len()).map(within);
+    let sets = (0..offsets.len()).map(set_starting_at);
     let better = |best: &[i64], one: &[i64]| {
         let rank = |set: &[i64]| (set.len(), set.contains(&0));
         rank(one) > rank(best)

@@ -27,24 +27,24 @@ fn plot(world: &dyn World) -> Plot {
     let dials: Vec<OffsetDial> = nodes
         .map(|node| {
             let details = world.details(node);
-            let within = details
+            let bound = details
                 .fact(ERROR_BOUND)
                 .and_then(|text| text.parse::<f64>().ok());
-            let off = error(world, node);
-            let by = duration(Span(off.unsigned_abs()));
+            let offset = error(world, node);
+            let by = duration(Span(offset.unsigned_abs()));
             OffsetDial {
                 head: Head {
                     name: membership.short(node),
                     node: Some(node),
-                    note: match off {
+                    note: match offset {
                         0 => t!("on time").into(),
                         ..0 => t!("{by} behind", by),
                         1.. => t!("{by} ahead", by),
                     },
                     ..Head::default()
                 },
-                value: off as f64 / 1000.0,
-                within: within.map(|within| within / 1000.0),
+                value: offset as f64 / 1000.0,
+                within: bound.map(|bound| bound / 1000.0),
             }
         })
         .collect();

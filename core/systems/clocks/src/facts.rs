@@ -31,18 +31,19 @@ pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
         }
         properties::name::MONOTONIC => {
             let [before, after] = [before, after].map(|reading| signed(reading, ""));
-            let read = fact(node, t!("clock at {time}", time = before)).or(before);
-            read.and(fact(node, t!("then at {time}", time = after)).or(after))
+            let reading_before = fact(node, t!("clock at {time}", time = before)).or(before);
+            reading_before.and(fact(node, t!("then at {time}", time = after)).or(after))
         }
         _ => {
+            // The skew is too large. Look up the step of the other clock.
             let other = violation.node(1)?;
-            let theirs = violation.claims().find_map(|(event, claim)| match claim {
+            let other_error = violation.claims().find_map(|(event, claim)| match claim {
                 Claim::SetClock { after, .. } if event.node == other => {
                     Some(error(other, *after, event.at))
                 }
                 _ => None,
             });
-            theirs?.but(error(node, after, now))
+            other_error?.but(error(node, after, now))
         }
     })
 }

@@ -6,6 +6,8 @@
 //! Those servers are the truechimers, and the others are falsetickers.
 //!
 //! This follows RFC 5905, sections 10 and 11.2.1, without jitter and clustering.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/clocks.md`.
 
 use super::ClockNode;
 use super::spec::SERVERS;
@@ -45,6 +47,8 @@ impl Sample {
     /// Returns the sample's correctness interval: the range of possible offsets at monotonic time
     /// `now`.
     fn interval(&self, now: i64) -> (i64, i64) {
+        // The dispersion is the drift that may have built up since the request. The extra
+        // microsecond covers rounding.
         let dispersion = (now - self.steady).max(0).saturating_mul(TOLERANCE) / MILLION + 1;
         let distance = self.half_delay() + dispersion;
         (self.offset - distance, self.offset + distance)
@@ -53,6 +57,7 @@ impl Sample {
     /// Returns a key that sorts samples by their error bound. All bounds grow at the same rate, so
     /// the order never changes.
     fn rank(&self) -> i128 {
+        // The key is the error bound times a million, without the term that all samples share.
         i128::from(self.delay) * i128::from(MILLION / 2)
             - i128::from(self.steady) * i128::from(TOLERANCE)
     }
@@ -69,8 +74,8 @@ pub(super) struct Selection {
 impl ClockNode {
     /// Returns the server's sample with the smallest error bound. The newest sample wins a tie.
     pub(super) fn best_of(&self, server: NodeId) -> Option<&Sample> {
-        let own = self.samples.iter().filter(|one| one.server == server);
-        own.rev().min_by_key(|one| one.rank())
+        let server_samples = self.samples.iter().filter(|sample| sample.server == server);
+        server_samples.rev().min_by_key(|sample| sample.rank())
     }
 
     /// Returns the best sample of each server that has replied.
@@ -84,10 +89,14 @@ impl ClockNode {
     /// no majority. Servers that have not replied count towards the total.
     pub(super) fn select(&self, now: i64) -> Option<Selection> {
         let mut truechimers = self.candidates();
-        let intervals: Vec<(i64, i64)> = truechimers.iter().map(|one| one.interval(now)).collect();
+        let intervals: Vec<(i64, i64)> = truechimers
+            .iter()
+            .map(|sample| sample.interval(now))
+            .collect();
         let interval = marzullo(&intervals, self.context.membership.count(SERVERS).into())?;
-        truechimers.retain(|one| {
-            let (low, high) = one.interval(now);
+        // Keep the servers whose interval contains the agreed one.
+        truechimers.retain(|sample| {
+            let (low, high) = sample.interval(now);
             (low..=high).contains(&interval.0)
         });
         Some(Selection {
@@ -104,6 +113,7 @@ fn marzullo(intervals: &[(i64, i64)], servers: usize) -> Option<(i64, i64)> {
         let all = intervals.iter();
         all.filter(move |(low, high)| (*low..=*high).contains(&at))
     };
+    // The largest overlap always begins at the lower end of some interval.
     let lows = || intervals.iter().map(|(low, _)| *low);
     let max_overlap = lows().map(|low| containing(low).count()).max()?;
     let begin = lows()

@@ -6,6 +6,8 @@
 //!
 //! All roles and algorithms share this one state machine. The modules `polling` and `average`
 //! estimate the correction, and pass it to `set_clock`.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/clocks.md`.
 
 use crate::average::AnsweredPoll;
 use crate::charts::Offsets;
@@ -272,7 +274,7 @@ impl ClockNode {
         out: &mut Out<Self>,
     ) {
         let before = self.reading(moment);
-        let slewing = self.slew_remaining > 0;
+        let was_slewing = self.slew_remaining > 0;
         self.estimate = Some(moment.local() + offset);
         (self.slew_remaining, self.error_bound) = (0, within);
         if offset < self.offset
@@ -289,7 +291,8 @@ impl ClockNode {
                 "slewing ends at the estimated offset"
             );
             out.record_rule(rules::SLEW, Label::default());
-            if !slewing {
+            // The timer is already running if the clock was being slewed.
+            if !was_slewing {
                 out.set_timer(Timer::Slew, TICK);
             }
             return;
@@ -301,6 +304,7 @@ impl ClockNode {
             "with slewing, a clock is never stepped back"
         );
         self.last_step = Some(offset - self.offset);
+        // A step of zero is reported only if it is the clock's first.
         if offset == self.offset && self.adjustments > 0 {
             return;
         }

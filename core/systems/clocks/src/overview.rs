@@ -55,13 +55,14 @@ fn steady_gain(world: &dyn World) -> Option<Span> {
         action.fault.name == "drift" && action.at == Time::ZERO && action.until.is_none()
     });
     let (skew, _) = skew_and_offset(world);
+    // Scale the skew to one second, in microseconds. At time zero, the division gives `None`.
     let gain = Span(
         skew.0
             .saturating_mul(1_000_000)
             .checked_div(world.now().0)?,
     );
-    let is_set = scenario.settings.span(settings::SPREAD_MS.name) == Some(Span::ZERO);
-    (is_steady && is_set && gain > Span::ZERO).then_some(gain)
+    let starts_on_time = scenario.settings.span(settings::SPREAD_MS.name) == Some(Span::ZERO);
+    (is_steady && starts_on_time && gain > Span::ZERO).then_some(gain)
 }
 
 /// Returns the closing step, which says how far apart the clocks are, if the run has no

@@ -8,6 +8,8 @@
 //!
 //! A scenario can prescribe round-trip times, as textbook exercises do. A reply that arrives early
 //! is then held back until its prescribed time.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/clocks.md`.
 
 use super::filter::{FILTER_SIZE, Sample};
 use super::spec::SERVERS;
@@ -41,7 +43,7 @@ impl ClockNode {
     pub(super) fn send_requests(&mut self, moment: &Moment, out: &mut Out<Self>) {
         let servers = self.context.membership.nodes_of(SERVERS);
         let servers = servers.map(NodeId);
-        let count = match self.context.settings.mode {
+        let recipients = match self.context.settings.mode {
             Mode::Ntp => usize::MAX,
             _ => 1,
         };
@@ -51,9 +53,9 @@ impl ClockNode {
         self.held.clear();
         if self.context.settings.mode == Mode::Ntp {
             self.samples
-                .retain(|one| self.polls - one.poll < FILTER_SIZE);
+                .retain(|sample| self.polls - sample.poll < FILTER_SIZE);
         }
-        for server in servers.take(count) {
+        for server in servers.take(recipients) {
             out.send(server, Msg::TimeRequest { sent });
         }
     }
@@ -66,6 +68,7 @@ impl ClockNode {
         moment: &Moment,
         out: &mut Out<Self>,
     ) {
+        // A new request replaces any pending request of the same node.
         self.pending_replies.retain(|(other, ..)| *other != from);
         self.pending_replies
             .push((from, sent, self.reading(moment)));
@@ -91,9 +94,12 @@ impl ClockNode {
 
     /// Returns whether a reply is its server's first answer to the latest request.
     fn awaits(&self, reply: &Reply) -> bool {
-        let known = |sample: &Sample| (sample.server, sample.sent) == (reply.from, reply.sent);
-        let held = self.held.iter().any(|other| other.from == reply.from);
-        self.request_sent == Some(reply.sent) && !held && !self.samples.iter().any(known)
+        let is_same_exchange =
+            |sample: &Sample| (sample.server, sample.sent) == (reply.from, reply.sent);
+        let is_held = self.held.iter().any(|other| other.from == reply.from);
+        self.request_sent == Some(reply.sent)
+            && !is_held
+            && !self.samples.iter().any(is_same_exchange)
     }
 
     /// Handles a reply, holding it back until the configured round-trip time, if any, has passed.
@@ -103,17 +109,18 @@ impl ClockNode {
         }
         let settings = &self.context.settings;
         // Successive requests cycle through the configured round-trip times.
-        let turn = match settings.mode {
+        let request_index = match settings.mode {
             Mode::Ntp => self.polls.saturating_sub(1) as usize,
             _ => self.samples.len(),
         };
-        let configured = turn.checked_rem(settings.round_trips.len());
+        // Without configured times, `checked_rem` gives `None`, and the reply is not held.
+        let configured = request_index.checked_rem(settings.round_trips.len());
         let configured = configured.map_or(0, |index| settings.round_trips[index].0);
         match configured.saturating_sub(moment.monotonic().abs_diff(self.request_sent_steady)) {
             0 => self.record_sample(reply, moment, out),
-            early => {
+            remaining => {
                 self.held.push(reply);
-                out.set_timer(Timer::Answer(reply.from), Span(early));
+                out.set_timer(Timer::Answer(reply.from), Span(remaining));
             }
         }
     }
@@ -131,15 +138,15 @@ impl ClockNode {
         let sent = reply.sent;
         let (received, transmitted) = reply.server;
         let now = moment.local();
-        let ntp = self.context.settings.mode == Mode::Ntp;
-        let (offset, delay) = if ntp {
+        let is_ntp = self.context.settings.mode == Mode::Ntp;
+        let (offset, delay) = if is_ntp {
             // NTP excludes the server's processing time from the delay [7].
-            let both = (received - sent) + (transmitted - now);
+            let twice_offset = (received - sent) + (transmitted - now);
             let delay = (now - sent) - (transmitted - received);
             if self.context.flawed(flaw::TAKES_DELAY) {
                 (delay, delay)
             } else {
-                (both.div_euclid(2), delay)
+                (twice_offset.div_euclid(2), delay)
             }
         } else {
             (transmitted + (now - sent).div_euclid(2) - now, now - sent)
@@ -154,10 +161,10 @@ impl ClockNode {
             delay: delay.max(0),
             used: false,
         });
-        if ntp {
-            self.sync_to_majority(moment, out)
+        if is_ntp {
+            self.sync_to_majority(moment, out);
         } else {
-            self.sync_to_fastest(moment, out)
+            self.sync_to_fastest(moment, out);
         }
     }
 
@@ -169,12 +176,13 @@ impl ClockNode {
             return self.send_requests(moment, out);
         }
         self.request_sent = None;
+        // Reversing the samples makes the newest win a tie.
         let samples = std::mem::take(&mut self.samples).into_iter().rev();
-        let recent = samples.filter(|one| one.poll == self.polls);
-        if let Some(best) = recent.min_by_key(|one| one.delay) {
+        let current_samples = samples.filter(|sample| sample.poll == self.polls);
+        if let Some(best) = current_samples.min_by_key(|sample| sample.delay) {
             self.round_trip = Some(Span(best.delay.unsigned_abs()));
-            let half = best.half_delay().unsigned_abs();
-            let within = Span(half.saturating_sub(self.context.settings.min_delay.0));
+            let half_round_trip = best.half_delay().unsigned_abs();
+            let within = Span(half_round_trip.saturating_sub(self.context.settings.min_delay.0));
             self.set_clock(best.offset, Some(within), moment, out);
         }
     }
@@ -203,23 +211,25 @@ impl ClockNode {
     /// Returns why this node's attempts to synchronize fail, or `None` if no failure is known yet.
     /// `now` is the time by the node's monotonic clock.
     pub(super) fn sync_failure(&self, now: i64) -> Option<SyncFailure> {
-        let waited = self.polls > 1;
+        let has_waited_a_period = self.polls > 1;
         match self.context.settings.mode {
             Mode::None => None,
             Mode::Cristian => {
                 (self.polls > self.last_answered_poll + 1).then_some(SyncFailure::NoReply)
             }
             Mode::Berkeley => {
-                let closed = waited || self.polls == 1 && self.request_sent.is_none();
-                (closed && self.last_round.is_empty()).then_some(SyncFailure::NoReply)
+                let has_closed_a_round =
+                    has_waited_a_period || self.polls == 1 && self.request_sent.is_none();
+                (has_closed_a_round && self.last_round.is_empty()).then_some(SyncFailure::NoReply)
             }
             Mode::Ntp => {
                 let replied = self.candidates().len();
-                let all = self.context.membership.count(SERVERS).into();
-                let failed = (waited || replied == all) && self.select(now).is_none();
+                let server_count = self.context.membership.count(SERVERS).into();
+                let failed =
+                    (has_waited_a_period || replied == server_count) && self.select(now).is_none();
                 failed.then_some(match replied {
                     0 => SyncFailure::NoReply,
-                    _ if 2 * replied <= all => SyncFailure::NoMajority,
+                    _ if 2 * replied <= server_count => SyncFailure::NoMajority,
                     _ => SyncFailure::Disagreement,
                 })
             }

@@ -117,6 +117,7 @@ fn sync_failure(run: &Run<'_>, node: NodeId) -> Option<SyncFailure> {
 /// Formats a clock reading in two parts: hours and minutes, such as `12:00`, and seconds, such as
 /// `:01.080`. `point` is the decimal sign. A run starts at noon unless a time of day is given.
 fn clock_face(run: &Run<'_>, micros: i64, point: &str) -> (String, String) {
+    /// The length of a day, in milliseconds.
     const DAY: i64 = 86_400_000;
     let start = settings(run).time_of_day;
     let start = start.map_or(DAY / 2, |start| start.0 as i64 / 1000);
@@ -158,12 +159,13 @@ fn arrangement(run: &Run<'_>) -> Arrangement {
 /// synchronization has stalled.
 fn headline(run: &Run<'_>) -> Headline {
     let mode = settings(run).mode;
-    let wrong = (0..run.membership().total()).any(|node| out_of_bounds(run, NodeId(node)));
+    let any_out_of_bounds =
+        (0..run.membership().total()).any(|node| out_of_bounds(run, NodeId(node)));
     let (skew, worst) = skew_and_offset(run.world);
     let skew_exceeded = match (mode, run.world.scenario().max_delay()) {
         // The coordinator misreads each clock by half a message delay at most.
         (Mode::Berkeley, Some(longest)) => skew > longest,
-        _ => wrong && skew > Span::ZERO,
+        _ => any_out_of_bounds && skew > Span::ZERO,
     };
     let figure = |label: &str, value, bad| {
         HeadlineMetric::new(label, Text::from(duration(value)).bad_if(bad).observed())
@@ -176,7 +178,7 @@ fn headline(run: &Run<'_>) -> Headline {
     };
     let mut figures = vec![
         figure(labels[0], skew, skew_exceeded),
-        figure(labels[1], worst, wrong),
+        figure(labels[1], worst, any_out_of_bounds),
     ];
     if ended {
         let peaks = (0..run.membership().total())
@@ -211,8 +213,9 @@ fn failing(run: &Run<'_>) -> Option<Text> {
     let nodes = followers(run).map(NodeId);
     let live = nodes.filter(|node| run.world.node_status(*node).up);
     let mut failures = live.map(|node| sync_failure(run, node));
-    let first = failures.next()??;
-    let (full, short) = match first {
+    // Give no alert if no follower is live, or if the first one synchronizes.
+    let first_failure = failures.next()??;
+    let (full, short) = match first_failure {
         SyncFailure::NoReply => (
             t!("No time reply arrives within the sync interval"),
             t!("Stalled: no reply in time"),
@@ -226,8 +229,8 @@ fn failing(run: &Run<'_>) -> Option<Text> {
             t!("Stalled: no majority"),
         ),
     };
-    let all = failures.all(|other| other.is_some());
-    all.then(|| Text::from(full).or(short))
+    let all_fail = failures.all(|other| other.is_some());
+    all_fail.then(|| Text::from(full).or(short))
 }
 
 /// Returns an alert if the sources of time are down or cut off, or if a correct node cannot reach
@@ -240,10 +243,11 @@ fn unreachable(run: &Run<'_>) -> Option<Text> {
         let silent = world.node_status(a).silent || world.node_status(b).silent;
         !silent && !world.is_link_down(a, b) && !world.is_link_down(b, a)
     };
-    let reached = |source| live(followers(run)).any(|node| exchanges(source, node));
+    let reaches_a_follower = |source| live(followers(run)).any(|node| exchanges(source, node));
     if mode == Mode::None {
         return None;
-    } else if live(sources(run)).any(reached) {
+    } else if live(sources(run)).any(reaches_a_follower) {
+        // Some followers reach a source. Give an alert only if a correct node reaches none.
         let mut correct =
             live(followers(run)).filter(|node| NodeCondition::of(world, *node).is_correct());
         let cut_off =
@@ -251,8 +255,9 @@ fn unreachable(run: &Run<'_>) -> Option<Text> {
         let node = run.membership().name(cut_off);
         return Some(Text::from(t!("{Node} cannot synchronize", node)).or(t!("Stalled")));
     }
-    let down = live(sources(run)).next().is_none();
-    let (full, short) = match (mode == Mode::Berkeley, down) {
+    // No follower reaches any source.
+    let all_sources_down = live(sources(run)).next().is_none();
+    let (full, short) = match (mode == Mode::Berkeley, all_sources_down) {
         (true, true) => (t!("The coordinator is down"), t!("Stalled: no coordinator")),
         (true, false) => (
             t!("The coordinator reaches no node"),

@@ -8,6 +8,8 @@
 //! A node logs each new phase before it sends anything, so that it can resume from its log after a
 //! crash. The running timer also says which replies a node is waiting for, and replies of any other
 //! kind are ignored. The module `three_phase` adds the extra steps of three-phase commit (3PC).
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/commit.md`.
 
 mod three_phase;
 
@@ -143,6 +145,7 @@ impl Protocol for Node {
             DiskState::Image(_) | DiskState::Nothing => 0,
         };
         node.log = self.log[..kept].to_vec();
+        // The last phase in the log wins.
         for record in &node.log {
             if let Record::Entered(phase) = record {
                 node.phase = *phase;
@@ -235,16 +238,18 @@ impl Node {
     /// Resumes after a restart, according to the phase in the log [6].
     fn recover(&mut self, out: &mut Out<Self>) {
         if self.phase == Phase::Working {
+            // The log holds neither a yes vote nor a decision, so the node may abort.
             record_rule(rules::RECOVER, out);
             if self.is_coordinator() {
-                self.decide(Phase::Aborted, out)
+                self.decide(Phase::Aborted, out);
             } else {
-                self.enter(Phase::Aborted, out)
+                self.enter(Phase::Aborted, out);
             }
         } else if self.phase.is_in_doubt() {
             out.claim(reached(self.phase.stage(), Label::default()));
             self.ask(out);
         } else if self.is_coordinator() && !self.log.contains(&Record::End) {
+            // The coordinator had decided, but some participants may not have heard.
             record_rule(rules::RESEND, out);
             out.send_to(PARTICIPANTS, self.decision());
             self.await_acks(out);
@@ -259,9 +264,9 @@ impl Node {
             (Msg::VoteYes, Some(Timer::Votes)) if self.completes(sender) => {
                 record_rule(rules::ALL_YES, out);
                 if self.context.settings.three_phases {
-                    self.precommit(PARTICIPANTS, self.participants(), out)
+                    self.precommit(PARTICIPANTS, self.participants(), out);
                 } else {
-                    self.decide(Phase::Committed, out)
+                    self.decide(Phase::Committed, out);
                 }
             }
             (Msg::VoteNo, Some(Timer::Votes)) => {
@@ -427,6 +432,7 @@ impl Node {
         if std::mem::replace(&mut self.phase, phase) == phase {
             return;
         }
+        // Only a deliberately broken rule keeps a phase out of the log.
         let is_unlogged = match phase {
             Phase::Prepared => skips!(self.context, flaw::VOTE_UNLOGGED, []),
             Phase::Committed | Phase::Aborted if self.is_coordinator() => {

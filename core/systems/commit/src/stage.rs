@@ -86,9 +86,12 @@ fn headline(run: &Run<'_>) -> Headline {
     let committed = count(Phase::Committed);
     let aborted = count(Phase::Aborted);
     let is_split = committed > 0 && aborted > 0;
-    let waits =
+    let is_live_and_in_doubt =
         |(id, node): &(NodeId, &Node)| node.phase.is_in_doubt() && run.world.node_status(*id).up;
-    let in_doubt: Vec<NodeId> = participants(run).filter(waits).map(|(id, _)| id).collect();
+    let in_doubt: Vec<NodeId> = participants(run)
+        .filter(is_live_and_in_doubt)
+        .map(|(id, _)| id)
+        .collect();
     let alert = blocked(run, &in_doubt);
     let figure = |label: &str, count: usize, is_bad| {
         HeadlineMetric::new(label, Text::from(count.to_string()).bad_if(is_bad))
@@ -114,24 +117,29 @@ fn headline(run: &Run<'_>) -> Headline {
 /// Returns an alert that says why the first participant in doubt cannot learn the decision, or
 /// `None` if it still can.
 fn blocked(run: &Run<'_>, in_doubt: &[NodeId]) -> Option<Text> {
-    let first = *in_doubt.first()?;
+    let participant = *in_doubt.first()?;
     let links = Connectivity::of(run.world);
-    let settings = &run.node(first).context.settings;
+    let settings = &run.node(participant).context.settings;
     // A reachable peer helps if it is not in doubt and may be asked, or if it can take over in 3PC.
-    let helps = |(id, peer): (NodeId, &Node)| {
+    let can_help = |(id, peer): (NodeId, &Node)| {
         let knows = settings.cooperative && !peer.phase.is_in_doubt();
-        (knows || peer.may_take_over() && peer.phase.is_in_doubt()) && links.connected(first, id)
+        (knows || peer.may_take_over() && peer.phase.is_in_doubt())
+            && links.connected(participant, id)
     };
-    let flights = run.world.in_flight_by_kind();
-    let is_coming = flights[Msg::Commit.kind()] + flights[Msg::Abort.kind()] > 0;
+    let in_flight = run.world.in_flight_by_kind();
+    let is_decision_in_flight = in_flight[Msg::Commit.kind()] + in_flight[Msg::Abort.kind()] > 0;
     let coordinator = run.node(COORDINATOR);
-    let reaches = links.connected(first, COORDINATOR);
+    let reaches_coordinator = links.connected(participant, COORDINATOR);
     let reaches_all = || participants(run).all(|(id, _)| links.connected(id, COORDINATOR));
-    let is_stuck =
+    // A coordinator that restarted in doubt must hear from every participant before it can decide.
+    let is_coordinator_stuck =
         coordinator.phase.is_in_doubt() && !coordinator.is_collecting() && !reaches_all();
-    if is_coming || reaches && !is_stuck || participants(run).any(helps) {
+    if is_decision_in_flight
+        || reaches_coordinator && !is_coordinator_stuck
+        || participants(run).any(can_help)
+    {
         return None;
-    } else if reaches {
+    } else if reaches_coordinator {
         let why = t!("The coordinator is in doubt too, and cannot reach every participant");
         return Some(Text::from(why).or(t!("Blocked in doubt")));
     }
@@ -149,6 +157,8 @@ fn card(run: &Run<'_>, id: NodeId) -> Card {
     let mut card = run.card(id);
     let is_backup = !node.is_coordinator() && node.is_collecting();
     card.central = node.is_coordinator() || is_backup;
+    // The tag shows the backup's role, a participant's locks, or the coordinator's count of
+    // replies.
     if is_backup {
         card.tag = Text::from(t!("backup coordinator")).or(t!("backup"));
     } else if !card.central && node.phase.is_in_doubt() {
@@ -188,21 +198,26 @@ fn locks(phase: Phase) -> Row {
 }
 
 fn log(node: &Node) -> Row {
-    let record = |(place, record): (u64, &Record)| {
-        let (hue, short) = match record {
+    let cell_of = |(position, cell_of): (u64, &Record)| {
+        let (hue, abbreviation) = match cell_of {
             Record::Start => (Hue::SLATE, "S"),
             Record::End => (Hue::SLATE, "E"),
             Record::Entered(phase) => look(*phase),
         };
-        let name = t(record.name());
+        let name = t(cell_of.name());
         Cell {
-            key: Some(place),
-            ..Cell::new(Text::from(name).or(short), hue, Fill::Solid, name.into())
+            key: Some(position),
+            ..Cell::new(
+                Text::from(name).or(abbreviation),
+                hue,
+                Fill::Solid,
+                name.into(),
+            )
         }
     };
     Row::Cells(Cells {
         label: t!("log").into(),
-        cells: (0..).zip(&node.log).map(record).collect(),
+        cells: (0..).zip(&node.log).map(cell_of).collect(),
         keep_last: true,
         ..Cells::default()
     })
@@ -228,6 +243,7 @@ fn tally(node: &Node) -> Row {
             Text::from(text).or(format!("{held}/{needed}")),
         )
     });
+    // A node that has never collected replies gets an empty arc.
     let (held, of, hue, text) = counted.unwrap_or_default();
     Row::Arc {
         held,

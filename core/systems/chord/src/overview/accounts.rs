@@ -78,11 +78,12 @@ fn hop(
 fn found_by_halving(world: &dyn World) -> Option<AccountStep> {
     let trail = world.checker::<Lookups>()?.latest.as_ref()?;
     let owner = trail.owner.filter(|_| !trail.is_wrong)?;
-    let (_, approach) = trail.path.split_last()?;
+    let (_, path_before_owner) = trail.path.split_last()?;
     let settings = Settings::of(world.scenario());
     let key = u32::from(trail.request.key);
+    // Distances are measured clockwise, from an identifier to the key.
     let distance = |id| (key + settings.size() - u32::from(id)) % settings.size();
-    let mut hops = approach.windows(2);
+    let mut hops = path_before_owner.windows(2);
     if !hops.all(|hop| 2 * distance(hop[1].id) <= distance(hop[0].id)) {
         return None;
     }
@@ -94,7 +95,7 @@ fn found_by_halving(world: &dyn World) -> Option<AccountStep> {
     let fields = Fields::new(&world.scenario().membership)
         .node("node", answer.node)
         .node("to", owner.node)
-        .number("hops", approach.len() as u64);
+        .number("hops", path_before_owner.len() as u64);
     let template = text!(
         "{Node} finds the owner, {to}, in {hops:# hop|# hops}. Each finger at least halved the distance to the key, so O(log n) hops suffice among n nodes."
     );

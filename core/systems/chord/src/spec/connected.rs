@@ -79,18 +79,20 @@ impl Connected {
         let ring = &self.ring;
         let members = ring.live.members().iter();
         for peer in members.filter(|member| ring.first_live_successor(**member).is_none()) {
+            // A removed rule is to blame if one of the successors that it left out is still alive.
             let mut omitted = self.omitted.get(&peer.node).into_iter().flatten();
             self.has_lost_list |= !omitted.any(|successor| ring.is_live(successor.node));
             let node = self.membership.name(peer.node);
-            let some = names(&self.membership, &ring.pointers(peer.node).successors);
-            let says = t!(
+            let listed = names(&self.membership, &ring.pointers(peer.node).successors);
+            let sentence = t!(
                 "{node} has no live successor: it lists only {some}",
                 node,
-                some
+                some = listed
             );
             self.violation
-                .get_or_insert(witness(now, &[peer.node], &[], says));
+                .get_or_insert(witness(now, &[peer.node], &[], sentence));
         }
+        // Cycles are checked only if every member has a live successor.
         self.cycles.clear();
         if self.violation.is_none() {
             self.violation = self.check_cycles(now);
@@ -106,11 +108,11 @@ impl Connected {
         let cycle = cycles.iter().min_by_key(|cycle| cycle.len())?;
         let edges = cycle.iter().zip(cycle.iter().cycle().skip(1));
         // A ring in identifier order wraps past zero exactly once.
-        let turns = edges
+        let wraps = edges
             .filter(|(from, to): &(&Peer, &Peer)| to.id <= from.id)
             .count();
         let some = || names(&self.membership, cycle);
-        let says = match (cycles.len(), turns) {
+        let sentence = match (cycles.len(), wraps) {
             (1, 1) => return None,
             (1, _) => t!("the ring is not in identifier order: {some}", some = some()),
             _ => t!(
@@ -119,7 +121,7 @@ impl Connected {
             ),
         };
         let nodes: Vec<NodeId> = cycle.iter().map(|peer| peer.node).collect();
-        Some(witness(now, &nodes, &[], says))
+        Some(witness(now, &nodes, &[], sentence))
     }
 }
 
@@ -163,6 +165,7 @@ impl Checker for Connected {
 
     fn changed(&mut self, change: &EnvironmentChange<'_>) {
         self.catch_up(change.now);
+        // The operator `|` does not short-circuit, so the flag is always cleared.
         if self.ring.set_absent(change.down) | std::mem::take(&mut self.has_restart) {
             self.check(change.now);
         }

@@ -48,33 +48,33 @@ impl IdealRing {
     fn wrong_pointer(&self, peer: Peer, context: &EvaluationContext<'_>) -> Option<Witness> {
         let live = &self.ring.live;
         let pointers = self.ring.pointers(peer.node);
-        let successors: Peers = live
+        let ideal_successors: Peers = live
             .successors(peer.id)
             .take(self.ring.settings.successors)
             .collect();
-        let predecessor = live.predecessor(peer.id)?;
+        let ideal_predecessor = live.predecessor(peer.id)?;
         let name = |peer: Peer| context.membership.name(peer.node);
-        let says = match pointers.predecessor {
-            _ if pointers.successors != successors => {
-                let [some, last] = [&pointers.successors, &successors]
+        let sentence = match pointers.predecessor {
+            _ if pointers.successors != ideal_successors => {
+                let [found, expected] = [&pointers.successors, &ideal_successors]
                     .map(|list| names(&context.membership, list));
                 t!(
                     "the successor list of {node} is still {some}, but should be {last}",
                     node = name(peer),
-                    some,
-                    last
+                    some = found,
+                    last = expected
                 )
             }
-            Some(actual) if actual == predecessor => return None,
+            Some(actual) if actual == ideal_predecessor => return None,
             Some(actual) => t!(
                 "the predecessor of {node} is still {some}, but should be {last}",
                 node = name(peer),
                 some = name(actual),
-                last = name(predecessor)
+                last = name(ideal_predecessor)
             ),
             None => t!("{node} still has no predecessor", node = name(peer)),
         };
-        Some(witness(context.now, &[peer.node], &[], says))
+        Some(witness(context.now, &[peer.node], &[], sentence))
     }
 }
 
@@ -122,6 +122,7 @@ impl Checker for IdealRing {
         }
         let mut members = self.ring.live.members().iter();
         let wrong = members.find_map(|peer| self.wrong_pointer(*peer, context));
+        // A wrong pointer is a violation only once stabilization has had its full time.
         let is_due = context.now.since(self.last_disturbance) >= self.bound;
         Some(Evaluation {
             checked: is_due || wrong.is_none(),

@@ -118,9 +118,9 @@ impl Lookups {
 
     /// Makes `trail` the latest trail. The previous trail moves to `waiting` if it has not ended.
     fn show(&mut self, trail: Trail) {
-        let earlier = self.latest.replace(trail);
+        let previous = self.latest.replace(trail);
         self.waiting
-            .extend(earlier.filter(|earlier| !earlier.has_ended));
+            .extend(previous.filter(|previous| !previous.has_ended));
         if self.waiting.len() > MAX_WAITING {
             self.waiting.remove(0);
         }
@@ -146,6 +146,7 @@ impl Lookups {
     /// crashes while its answer is in flight has still answered correctly.
     fn overlooked(&self, key: Id, named: Peer) -> Option<Peer> {
         let owner = self.ring.live.owner(key);
+        // The interval (key - 1, named) includes the key itself.
         owner.filter(|owner| in_open(owner.id, key.wrapping_sub(1), named.id))
     }
 
@@ -164,6 +165,8 @@ impl Lookups {
                 });
             }
             Progress::Routed(request, hop) => {
+                // After a timeout, an earlier node routes again, and its new hop replaces the rest
+                // of the path.
                 if let Some(Trail { path, .. }) = self.trail(request)
                     && let Some(index) = path.iter().position(|peer| peer.node == node)
                     && path.get(index + 1) != Some(&hop.to)
@@ -233,17 +236,21 @@ impl Checker for Lookups {
                     && let Some(owner) = self.overlooked(key, named)
                 {
                     let nodes = [context.node, named.node, owner.node];
-                    let [node, some, last] = nodes.map(|node| context.membership.name(node));
-                    let says = t!(
+                    let [node, named_owner, true_owner] =
+                        nodes.map(|node| context.membership.name(node));
+                    let sentence = t!(
                         "{node} is told that {some} owns key {key}, but its owner is {last}",
                         node,
-                        some,
+                        some = named_owner,
                         key,
-                        last
+                        last = true_owner
                     );
-                    context
-                        .breaks
-                        .push(witness(context.now, &nodes, &[&some, &last], says));
+                    context.breaks.push(witness(
+                        context.now,
+                        &nodes,
+                        &[&named_owner, &true_owner],
+                        sentence,
+                    ));
                 }
             }
             _ => {}

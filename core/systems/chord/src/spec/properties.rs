@@ -96,19 +96,20 @@ fn ring_guarantee(faults: &FaultAssumptions) -> Guarantee {
     {
         return Guarantee::Never(t!("A round trip may take longer than the timeout, so a live node may be treated as dead.").into());
     }
+    // Count the initial members that cannot have crashed.
     let initial = (0..nodes)
         .map(NodeId)
         .filter(|node| !args.nodes("outside").contains(node));
     let crashed = initial
         .filter(|node| faults.may_have_crashed(|crashed| crashed == *node))
         .count();
-    let stable = settings::initial_members(args, nodes)
+    let never_crashed = settings::initial_members(args, nodes)
         .saturating_sub(crashed.min(faults.ever_crashed() as usize));
-    let count = settings::successors(args, nodes) + 1;
-    if settings::initial_members(args, nodes) < count {
+    let needed = settings::successors(args, nodes) + 1;
+    if settings::initial_members(args, nodes) < needed {
         return Guarantee::Never(t!(
             "Chord needs r + 1 = {count} initial members that never crash.",
-            count
+            count = needed
         ));
     }
     // On a FIFO channel, a late duplicate holds up the messages behind it.
@@ -120,10 +121,10 @@ fn ring_guarantee(faults: &FaultAssumptions) -> Guarantee {
             t!("A member has left, and the proof covers only joins and crashes.").into()
         } else if faults.may_have(FaultEffect::LossOfSuccessors) {
             t!("All nodes in a member's successor list have crashed.").into()
-        } else if stable < count {
+        } else if never_crashed < needed {
             t!(
                 "Chord needs r + 1 = {count} initial members that never crash.",
-                count
+                count = needed
             )
         } else {
             return Guarantee::Promised;

@@ -71,6 +71,7 @@ impl Ring {
     /// member.
     pub(crate) fn apply(&mut self, node: NodeId, change: &Change) -> bool {
         let was_live = self.is_live(node);
+        // The changes of an absent node go to its saved pointers.
         let pointers = match self.absent.iter_mut().find(|(other, _)| *other == node) {
             Some((_, kept)) => kept,
             None => &mut self.pointers[node.index()],
@@ -91,20 +92,22 @@ impl Ring {
     /// Sets the nodes that are down or silent, and returns whether the members have changed.
     pub(crate) fn set_absent(&mut self, nodes: &[NodeId]) -> bool {
         let mut has_changed = false;
-        for (node, kept) in std::mem::take(&mut self.absent) {
+        // Restore the members that have returned.
+        for (node, saved) in std::mem::take(&mut self.absent) {
             if nodes.contains(&node) {
-                self.absent.push((node, kept));
-            } else if !kept.successors.is_empty() {
-                self.pointers[node.index()] = kept;
+                self.absent.push((node, saved));
+            } else if !saved.successors.is_empty() {
+                self.pointers[node.index()] = saved;
                 self.live.insert(self.settings.peer(node));
                 has_changed = true;
             }
         }
+        // Remove the nodes that have just become absent, and save their pointers.
         for &node in nodes {
             if !self.is_absent(node) {
-                let kept = self.pointers(node).clone();
+                let saved = self.pointers(node).clone();
                 has_changed |= self.remove(&[node]);
-                self.absent.push((node, kept));
+                self.absent.push((node, saved));
             }
         }
         has_changed
@@ -117,14 +120,14 @@ impl Ring {
     /// Removes nodes that have restarted or left, and returns whether any was a live member.
     pub(crate) fn remove(&mut self, nodes: &[NodeId]) -> bool {
         self.absent.retain(|(node, _)| !nodes.contains(node));
-        let before = self.live.members().len();
+        let members_before = self.live.members().len();
         for node in nodes {
             if self.is_live(*node) {
                 self.pointers[node.index()] = Pointers::default();
                 self.live.remove(*node);
             }
         }
-        self.live.members().len() < before
+        self.live.members().len() < members_before
     }
 
     pub(crate) fn first_live_successor(&self, peer: Peer) -> Option<Peer> {

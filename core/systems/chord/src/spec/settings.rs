@@ -169,18 +169,19 @@ impl Settings {
         }
     }
 
-    /// Forms the initial ring. If the scenario gives no identifiers, draws random ones and assigns
-    /// them in ascending order of node number.
+    /// Forms the initial ring. If the scenario gives no identifiers, chooses random ones and
+    /// assigns them in ascending order of node number.
     pub(crate) fn place_nodes(&mut self, seed: u64) {
         let rng = Rng::new(seed, Stream::Nodes);
-        let mut draws = 0;
+        let mut attempt = 0;
         debug_assert!(
             u32::from(self.nodes) <= self.size(),
             "the circle has room for all nodes"
         );
         while self.ids.len() < usize::from(self.nodes).min(self.size() as usize) {
-            let id = self.wrap(rng.draw(u32::MAX, 0, draws));
-            draws += 1;
+            let id = self.wrap(rng.draw(u32::MAX, 0, attempt));
+            attempt += 1;
+            // An identifier that is already taken is skipped, and the list stays sorted.
             if let Err(index) = self.ids.binary_search(&id) {
                 self.ids.insert(index, id);
             }
@@ -209,10 +210,15 @@ impl Settings {
             .map(NodeId)
             .filter(|node| *node != joiner.node);
         let members = others.clone().filter(|node| !is_outside(node));
-        let mut all = members.chain(others.filter(is_outside));
-        let first = all.clone().next();
-        let next =
-            silent.and_then(|silent| all.find(|member| *member == silent.node).and(all.next()));
+        let mut contacts = members.chain(others.filter(is_outside));
+        let first = contacts.clone().next();
+        // `find` advances the iterator past the silent contact. After the last contact, the search
+        // wraps round to the first.
+        let next = silent.and_then(|silent| {
+            contacts
+                .find(|member| *member == silent.node)
+                .and(contacts.next())
+        });
         next.or(first).map_or(joiner, |node| self.peer(node))
     }
 
@@ -273,19 +279,25 @@ pub(crate) fn node_names(args: &Args, nodes: u16, seed: u64) -> Vec<String> {
 /// Rejects settings that do not fit together, such as too few identifiers for the nodes, or a ring
 /// without members.
 pub(crate) fn check(args: &Args, membership: &Membership) -> Result<(), ValidationError> {
-    let count = membership.total();
-    let bits = bits(args, count);
-    let members = initial_members(args, count);
+    let node_count = membership.total();
+    let bits = bits(args, node_count);
+    let members = initial_members(args, node_count);
     let refuse = |name, message: &str| Err(ValidationError::new(name, message));
-    if u32::from(count) > 1 << bits {
+    if u32::from(node_count) > 1 << bits {
         return refuse(
             BITS.name,
-            &t!("gives too few identifiers for {count} nodes", count),
+            &t!(
+                "gives too few identifiers for {count} nodes",
+                count = node_count
+            ),
         );
-    } else if ![0, count.into()].contains(&args.numbers(IDS.name).len()) {
+    } else if ![0, node_count.into()].contains(&args.numbers(IDS.name).len()) {
         return refuse(
             IDS.name,
-            &t!("must have one identifier for each node: {count}", count),
+            &t!(
+                "must have one identifier for each node: {count}",
+                count = node_count
+            ),
         );
     } else if members == 0 {
         return refuse(OUTSIDE.name, t!("must leave at least one member"));

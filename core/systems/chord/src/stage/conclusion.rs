@@ -22,14 +22,16 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     if let Some(hops) = lookups.max_hops {
         fields = fields.number("hops", hops);
     }
-    let left = lookups.asked.saturating_sub(lookups.answered);
-    fields = fields.number("left", left).number("asked", lookups.asked);
+    let unanswered = lookups.asked.saturating_sub(lookups.answered);
+    fields = fields
+        .number("left", unanswered)
+        .number("asked", lookups.asked);
     let ring = text!("{right} of {all} live members {right:has|have} the right successor");
     let ring = say(ring, &fields).text;
     // Joins and fingers need lookups too, but only the application's lookups count here.
     let template = if lookups.asked == 0 {
         return Some(ring);
-    } else if left > 0 {
+    } else if unanswered > 0 {
         text!("{left} of {asked:# lookup|# lookups} got no answer")
     } else {
         text!(

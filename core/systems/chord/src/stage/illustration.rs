@@ -55,6 +55,7 @@ pub(crate) fn illustrate(world: &dyn World, selected: Option<NodeId>) -> Illustr
         .observed(),
     );
 
+    // Choose the node in focus, which must be a live member.
     let trail = world
         .checker::<Lookups>()
         .and_then(|lookups| lookups.latest.as_ref());
@@ -74,6 +75,7 @@ pub(crate) fn illustrate(world: &dyn World, selected: Option<NodeId>) -> Illustr
             circle.angle(node.me.id),
         ));
     }
+    // Draw the nodes, then the fingers, and the lookup on top.
     nodes
         .iter()
         .for_each(|node| circle.draw_node(node, &mut picture));
@@ -140,10 +142,10 @@ impl CircleView<'_> {
         if !state.keys.is_empty() {
             let tags = state.keys.keys().map(|key| format!("K{key}").into());
             picture.shapes.push(Shape::Tags(me.node, tags.collect()));
-            let some = key_names(state.keys.keys(), state.keys.len());
+            let keys = key_names(state.keys.keys(), state.keys.len());
             picture
                 .description
-                .push(t!("{node} stores {some}.", node = self.name(me), some).into());
+                .push(t!("{node} stores {some}.", node = self.name(me), some = keys).into());
         }
     }
 
@@ -151,23 +153,23 @@ impl CircleView<'_> {
     /// which is labelled with their distances.
     fn draw_fingers(&self, state: &Node, picture: &mut Illustration) {
         let mut distances = (0..).map(|index| format!("+{}", 1_u32 << index));
-        for run in state.fingers.chunk_by(|one, other| one == other) {
-            let marks: Vec<String> = distances.by_ref().take(run.len()).collect();
-            let label = match &marks[..] {
+        for equal_fingers in state.fingers.chunk_by(|one, other| one == other) {
+            let run_distances: Vec<String> = distances.by_ref().take(equal_fingers.len()).collect();
+            let label = match &run_distances[..] {
                 [first, _, .., last] => format!("{first}…{last}"),
                 few => few.join(", "),
             };
-            if run[0] != state.me {
-                let arrow = Arrow::new(state.me.node, run[0].node, Route::Inward);
+            if equal_fingers[0] != state.me {
+                let arrow = Arrow::new(state.me.node, equal_fingers[0].node, Route::Inward);
                 picture.shapes.push(Shape::LabelledArrow(arrow, label));
             }
         }
-        let some = names(self.membership, &state.fingers);
+        let fingers = names(self.membership, &state.fingers);
         picture.description.push(
             t!(
                 "The fingers of {node} are {some}.",
                 node = self.name(state.me),
-                some
+                some = fingers
             )
             .into(),
         );
@@ -183,10 +185,12 @@ impl CircleView<'_> {
             title = Text::from(t!("Fingers of {node}", node = self.name(*me))).or(self.name(*me));
             for (index, finger) in (0..).zip(fingers) {
                 let start = self.ring.settings.finger_start(me.id, index);
-                let sum = Text::from(format!("{start} (+{})", 1_u32 << index));
-                rows.push([sum.or(start.to_string()), self.name(*finger).into()]);
+                let start_text = Text::from(format!("{start} (+{})", 1_u32 << index));
+                rows.push([start_text.or(start.to_string()), self.name(*finger).into()]);
             }
             let hop = trail.and_then(|trail| trail.path.windows(2).find(|hop| hop[0] == *me));
+            // Several fingers may point to the next node. Highlight the first if that node is the
+            // successor, and otherwise the last.
             highlighted = hop.and_then(|hop| {
                 if fingers[0] == hop[1] {
                     Some(0)
@@ -238,9 +242,14 @@ impl CircleView<'_> {
             };
             disc.caption.observed = trail.is_wrong;
         }
-        let some = names(self.membership, &trail.path);
-        picture
-            .description
-            .push(t!("The lookup of key {key} takes the path {some}.", key, some).into());
+        let path = names(self.membership, &trail.path);
+        picture.description.push(
+            t!(
+                "The lookup of key {key} takes the path {some}.",
+                key,
+                some = path
+            )
+            .into(),
+        );
     }
 }

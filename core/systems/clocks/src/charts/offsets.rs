@@ -52,10 +52,13 @@ impl Offsets {
     pub(crate) fn record(&mut self, now: Time, ahead: i64) {
         const JUMPS_PER_RUN: u64 = 256;
         const SAMPLES_PER_RUN: u64 = 64;
-        let before = std::mem::replace(&mut self.latest, (now, ahead));
-        let is_jump = before.0 == now && before.1.abs_diff(ahead) > SLEW_PER_TICK.unsigned_abs();
+        let previous = std::mem::replace(&mut self.latest, (now, ahead));
+        let is_jump =
+            previous.0 == now && previous.1.abs_diff(ahead) > SLEW_PER_TICK.unsigned_abs();
+        // The minimum spacing is a fixed fraction of the time so far, so it grows with the run.
         let is_due = |last: Time, count| now.since(last).0 >= now.0 / count;
         self.peak = self.peak.max(ahead.unsigned_abs());
+        // At time zero, only the latest measurement is kept.
         if now == Time::ZERO {
             self.kept.truncate(0);
         } else if is_jump && is_due(self.jumped, JUMPS_PER_RUN) {
@@ -63,7 +66,7 @@ impl Offsets {
             while self.kept.last().is_some_and(|sample| sample.0 == now) {
                 self.kept.truncate(self.kept.len() - 1);
             }
-            self.kept.push((Time(now.0 - 1), before.1));
+            self.kept.push((Time(now.0 - 1), previous.1));
             self.jumped = now;
             if self.first_jump.is_none() {
                 (self.first_jump, self.peak) = (Some(self.kept.len()), ahead.unsigned_abs());
@@ -91,17 +94,17 @@ fn plot(world: &dyn World) -> Plot {
             .iter()
             .filter(|node| !node.is_server() || peak(node) > 0),
     );
-    let all = shown.len();
+    let candidates = shown.len();
     shown.sort_unstable_by_key(|node| (Reverse(peak(node)), node.context.id()));
     shown.truncate(LOOKS.len());
     shown.sort_unstable_by_key(|node| node.context.id());
-    let mut says = super::caption(world);
-    if shown.len() < all {
+    let mut caption_text = super::caption(world);
+    if shown.len() < candidates {
         let note = t!(
             "The chart has the {count} clocks that were furthest off.",
             count = shown.len()
         );
-        says = format!("{says} {note}");
+        caption_text = format!("{caption_text} {note}");
     }
     let mut curves = vec![Curve {
         key: Key {
@@ -122,7 +125,7 @@ fn plot(world: &dyn World) -> Plot {
         unit: Unit::Ms,
     };
     Plot {
-        caption: says,
+        caption: caption_text,
         shape: ChartShape::Curves(Curves {
             x: axis(text!("time")),
             y: axis(text!("ms ahead of true time")),
@@ -139,6 +142,8 @@ fn curve(world: &dyn World, node: &ClockNode, style: Look) -> Curve {
     let settings = &node.context.settings;
     let offsets = &node.offsets;
     let period = settings.period;
+    // Once a polling clock has settled, the curve starts after its first jump, provided that the
+    // jump came in the first period.
     let is_settled = matches!(settings.mode, Mode::Cristian | Mode::Ntp)
         && !node.is_server()
         && world.now().0 > period.times(SETTLED_PERIODS).0;
@@ -148,10 +153,10 @@ fn curve(world: &dyn World, node: &ClockNode, style: Look) -> Curve {
             .get(*index)
             .is_some_and(|sample| sample.0.0 <= period.0)
     };
-    let first = offsets
+    let first_shown = offsets
         .first_jump
         .filter(|index| is_settled && is_early(index));
-    let samples = offsets.kept.since(first.unwrap_or(0)).copied();
+    let samples = offsets.kept.since(first_shown.unwrap_or(0)).copied();
     let samples = samples.chain([(world.now(), error(world, id))]);
     // A curve's name must be a static string, and `Value::text` provides one by interning the text.
     let name = match Value::text(&node.context.membership.short(id)) {

@@ -136,7 +136,7 @@ fn with_message(mut step: AccountStep, MessageArrow { transit, .. }: MessageArro
 /// of clocks other than the server's.
 fn has_only_drift(world: &dyn World) -> bool {
     let scenario = world.scenario();
-    let own = settings(&scenario.settings);
+    let config = settings(&scenario.settings);
     let is_steady = scenario.script.iter().all(|action| {
         action.fault.name == names::DRIFT
             && action.at == Time::ZERO
@@ -145,16 +145,16 @@ fn has_only_drift(world: &dyn World) -> bool {
     });
     is_steady
         && !scenario.script.is_empty()
-        && own.mode == Mode::Cristian
-        && own.tries == 1
-        && own.min_delay == Span::ZERO
+        && config.mode == Mode::Cristian
+        && config.tries == 1
+        && config.min_delay == Span::ZERO
 }
 
 /// Returns the closing step, which compares the largest error just after a correction with the
 /// largest error that drift causes. Returns `None` unless every error bound held and drift caused
 /// the larger error.
 fn accuracy(world: &dyn World) -> Option<AccountStep> {
-    let mut nodes = Vec::new();
+    let mut corrected_nodes = Vec::new();
     let mut error = 0;
     let mut drifted = 0;
     for correction in corrections(world) {
@@ -162,10 +162,12 @@ fn accuracy(world: &dyn World) -> Option<AccountStep> {
             return None;
         }
         error = error.max(correction.after.unsigned_abs());
-        if nodes.contains(&correction.node) {
+        // A node's first correction removes its initial offset, so only later corrections measure
+        // drift.
+        if corrected_nodes.contains(&correction.node) {
             drifted = drifted.max(correction.behind()?.0);
         } else {
-            nodes.push(correction.node);
+            corrected_nodes.push(correction.node);
         }
     }
     // A clock that is ahead is slewed, so it is still wrong just after its synchronization. The

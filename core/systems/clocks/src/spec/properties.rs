@@ -91,6 +91,7 @@ declare!(
                     t!("Slewing corrects a clock that is ahead only gradually.").into()
                 }));
             }
+            // The coordinator waits half a period for a round trip of two messages.
             let late = |max_delay: Span| max_delay.times(4) > settings.period;
             if settings.mode == Mode::Berkeley && assumptions.max_latency.is_some_and(late) {
                 return Guarantee::Never(
@@ -164,14 +165,16 @@ fn never_stepped(mode: Mode, slew: bool) -> String {
 fn max_skew(settings: &Config, max_delay: Option<Span>) -> Option<Span> {
     // Slack for integer division.
     let rounding = Span(4);
-    let given = settings.round_trips.iter().copied().max();
+    let longest_configured = settings.round_trips.iter().copied().max();
     max_delay.map(|max_delay| match settings.mode {
         Mode::Berkeley => max_delay + rounding,
         mode => {
-            let round_trip = (max_delay.times(2) + settings.process).max(given.unwrap_or_default());
-            // NTP may use a sample of up to 8 polls ago, whose interval has grown by 15 ppm each way.
-            let aged = Span(settings.period.0 / 4000 * u64::from(mode == Mode::Ntp));
-            round_trip + aged + rounding
+            let round_trip =
+                (max_delay.times(2) + settings.process).max(longest_configured.unwrap_or_default());
+            // NTP may use a sample of up to 8 polls ago, whose interval has grown by 15 ppm each
+            // way. The total, 8 × 2 × 15 ppm of a period, is just under 1/4000 of it.
+            let dispersion = Span(settings.period.0 / 4000 * u64::from(mode == Mode::Ntp));
+            round_trip + dispersion + rounding
         }
     })
 }
@@ -204,8 +207,8 @@ impl Checker for BoundedSkew {
         let error = after - context.now.0 as i64;
         self.last[context.node.index()] = Some((now, error));
         let others = (0..).map(NodeId).zip(&self.last);
-        let same_round = others.filter_map(|(node, set)| {
-            let (at, other) = (*set)?;
+        let same_round = others.filter_map(|(node, last_step)| {
+            let (at, other) = (*last_step)?;
             let skew = Span(error.abs_diff(other));
             (node != context.node && now <= at + self.round).then_some((node, skew))
         });

@@ -1,4 +1,6 @@
 //! The settings of clock synchronization: their definitions and their parsed values.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/clocks.md`.
 
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::parameter::{
@@ -174,30 +176,33 @@ declare!(
 /// Returns the default number of samples: one for each given round-trip time, or else one.
 fn default_tries(args: &Args) -> Value {
     let given = args.name(ROUND_TRIPS.name).and_then(round_trips);
-    Value::Number(given.map_or(1, |all| all.len() as i64))
+    Value::Number(given.map_or(1, |times| times.len() as i64))
 }
 
 /// Parses a whole number of one to six digits.
 fn digits(text: &str) -> Option<u64> {
-    let plain = text.len() <= 6 && text.bytes().all(|byte| byte.is_ascii_digit());
-    text.parse().ok().filter(|_| plain)
+    let is_plain = text.len() <= 6 && text.bytes().all(|byte| byte.is_ascii_digit());
+    text.parse().ok().filter(|_| is_plain)
 }
 
 /// Parses a number with up to three decimals, and returns it in thousandths.
 fn thousandths(text: &str) -> Option<u64> {
     let (whole, fraction) = text.split_once('.').unwrap_or((text, "0"));
-    let missing = 3usize.checked_sub(fraction.len())?;
-    Some(digits(whole)? * 1000 + digits(fraction)? * 10u64.pow(missing as u32))
+    let missing_decimals = 3usize.checked_sub(fraction.len())?;
+    Some(digits(whole)? * 1000 + digits(fraction)? * 10u64.pow(missing_decimals as u32))
 }
 
 /// Parses a list of round-trip times in milliseconds, such as `22, 25, 20`.
 fn round_trips(text: &str) -> Option<Vec<Span>> {
     let parts = text.split(|c: char| c == ',' || c.is_whitespace());
     let parts = parts.filter(|part| !part.is_empty());
+    // A thousandth of a millisecond is a microsecond, the unit of a `Span`.
     let spans = parts.map(|part| thousandths(part).map(Span));
     let spans = spans.map(|span| span.filter(|span| *span <= MAX_ROUND_TRIP));
-    let all: Vec<Span> = spans.collect::<Option<_>>()?;
-    (1..=MAX_TRIES).contains(&(all.len() as i64)).then_some(all)
+    let times: Vec<Span> = spans.collect::<Option<_>>()?;
+    (1..=MAX_TRIES)
+        .contains(&(times.len() as i64))
+        .then_some(times)
 }
 
 /// Parses a time of day, such as `10:54`, `10:54:28` or `10:54:28.285`, into the time since

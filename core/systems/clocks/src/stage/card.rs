@@ -61,6 +61,7 @@ fn usual_offset(run: &Run<'_>) -> f64 {
     let scenario = run.world.scenario();
     let settings = settings(run);
     let delay = scenario.max_delay().unwrap_or_default();
+    // Without synchronization, drift is counted over the whole run, but for at most a minute.
     let (initial, drifts_for) = match settings.mode {
         Mode::None => (settings.spread.0, scenario.until.0.min(60_000_000)),
         Mode::Berkeley => (settings.spread.0, settings.period.0),
@@ -75,6 +76,7 @@ fn usual_offset(run: &Run<'_>) -> f64 {
         .map(i64::unsigned_abs)
         .max();
     let drifted = ppm.unwrap_or(0) as f64 * drifts_for as f64 / 1e6;
+    // Take the largest of the drift, a round trip, `LEAST` and the initial offset.
     drifted.max(delay.times(2).max(LEAST).0.max(initial) as f64)
 }
 
@@ -82,6 +84,7 @@ fn usual_offset(run: &Run<'_>) -> f64 {
 /// to the `usual` difference, and always stays below half a turn.
 fn angle(micros: i64, usual: f64) -> f32 {
     let ratio = micros as f64 / usual;
+    // The function x / √(1 + x²) stays between -1 and 1, so the angle stays within 0.48 turns.
     (0.48 * ratio / (1.0 + ratio * ratio).sqrt()) as f32
 }
 
@@ -142,8 +145,8 @@ fn status(run: &Run<'_>, id: NodeId) -> Text {
     let answered = |sent| node.samples.iter().any(|sample| sample.sent == sent);
     if !up {
         Text::default()
-    } else if let Some(obstacle) = sync_failure(run, id) {
-        let text = match obstacle {
+    } else if let Some(failure) = sync_failure(run, id) {
+        let text = match failure {
             SyncFailure::NoReply => t!("no reply"),
             SyncFailure::NoMajority | SyncFailure::Disagreement => t!("no majority"),
         };
@@ -181,12 +184,12 @@ fn correction(node: &ClockNode) -> Text {
 /// highlighted. With several servers, the row shows only the best samples.
 fn samples(node: &ClockNode) -> Row {
     let membership = &node.context.membership;
-    let several = membership.count(SERVERS) > 1;
+    let has_several_servers = membership.count(SERVERS) > 1;
     let mut cells = Vec::new();
     for server in membership.nodes_of(SERVERS).map(NodeId) {
         let own = || node.samples.iter().filter(|one| one.server == server);
         let best = node.best_of(server);
-        for sample in own().filter(|one| !several || Some(*one) == best) {
+        for sample in own().filter(|one| !has_several_servers || Some(*one) == best) {
             let delay = Span(sample.delay.unsigned_abs());
             let time = duration(delay);
             let server = membership.short(server);
@@ -195,6 +198,7 @@ fn samples(node: &ClockNode) -> Row {
             } else {
                 (Fill::Tentative, format!("{server}: {time}"))
             };
+            // Round to whole milliseconds.
             let ms = ((delay.0 + 500) / 1000).to_string();
             cells.push(Cell {
                 key: Some(sample.sent.cast_unsigned() << 3 | u64::from(sample.server.0)),
@@ -214,11 +218,15 @@ fn samples(node: &ClockNode) -> Row {
 /// Builds the Berkeley coordinator's rows: how far it found each clock ahead of its own, and the
 /// average that it chose.
 fn poll(run: &Run<'_>, node: &ClockNode) -> [Row; 2] {
-    let open = node.request_sent.is_some();
-    let round = if open { &node.round } else { &node.last_round };
+    let is_polling = node.request_sent.is_some();
+    let round = if is_polling {
+        &node.round
+    } else {
+        &node.last_round
+    };
     let ahead: Vec<i64> = round.iter().map(|(_, ahead)| *ahead).collect();
     let gamma = node.context.settings.gamma;
-    let counted = inliers(&ahead, gamma);
+    let averaged = inliers(&ahead, gamma);
     let cell = |peer: NodeId| {
         let name = run.membership().short(peer);
         let cell = match round.iter().find(|(node, _)| *node == peer) {
@@ -226,7 +234,7 @@ fn poll(run: &Run<'_>, node: &ClockNode) -> [Row; 2] {
             Some((_, ahead)) => {
                 let by = signed(*ahead);
                 let text = by.trim_end_matches(" ms").replace(' ', "");
-                if open || counted.contains(ahead) {
+                if is_polling || averaged.contains(ahead) {
                     Cell::new(text, Hue::SKY, Fill::Solid, format!("{name}: {by}"))
                 } else {
                     let description = t!("{name}: {by}, outlier", name, by);
@@ -240,7 +248,7 @@ fn poll(run: &Run<'_>, node: &ClockNode) -> [Row; 2] {
             ..cell
         }
     };
-    let result = if !open {
+    let result = if !is_polling {
         t!("average {by}", by = signed(average(&ahead, gamma)))
     } else if run.world.node_status(node.context.id()).up {
         t!("polling offsets (ms)").into()
@@ -271,12 +279,17 @@ fn drift(run: &Run<'_>, id: NodeId) -> Option<Text> {
     }
     let ppm: i64 = total?;
     let sign = if ppm < 0 { "−" } else { "+" };
-    let size = ppm.unsigned_abs();
-    let rate = match size {
+    let magnitude = ppm.unsigned_abs();
+    // A drift of 1000 ppm is one millisecond per second.
+    let rate = match magnitude {
         0 => return Some(Text::default()),
-        1..1000 => format!("{sign}{size} ppm"),
-        _ if size % 1000 == 0 => format!("{sign}{} ms/s", size / 1000),
-        _ => numeral(&format!("{sign}{}.{} ms/s", size / 1000, size % 1000 / 100)),
+        1..1000 => format!("{sign}{magnitude} ppm"),
+        _ if magnitude.is_multiple_of(1000) => format!("{sign}{} ms/s", magnitude / 1000),
+        _ => numeral(&format!(
+            "{sign}{}.{} ms/s",
+            magnitude / 1000,
+            magnitude % 1000 / 100
+        )),
     };
     Some(Text::from(t!("drift {rate}", rate)).or(rate))
 }

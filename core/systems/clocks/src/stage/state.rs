@@ -35,9 +35,9 @@ pub(super) fn state(run: &Run<'_>, id: NodeId) -> Value {
         (Mode::Ntp, false) => state["servers"] = servers(run, id),
         (Mode::Berkeley, _) if id.0 == 0 => {
             let readings = node.last_round.iter();
-            let one =
+            let reading_json =
                 |&(node, ahead): &(NodeId, i64)| object!({ "node": node, "ahead_ms": ms(ahead) });
-            state["readings"] = readings.map(one).collect();
+            state["readings"] = readings.map(reading_json).collect();
         }
         _ => {}
     }
@@ -47,12 +47,12 @@ pub(super) fn state(run: &Run<'_>, id: NodeId) -> Value {
 /// Returns the keyword that reports use for a node's state of synchronization.
 fn status(run: &Run<'_>, id: NodeId) -> &'static str {
     let node = run.node(id);
-    let reference = node.context.settings.mode != Mode::Berkeley && sources(run).contains(&id.0);
+    let is_reference = node.context.settings.mode != Mode::Berkeley && sources(run).contains(&id.0);
     match sync_failure(run, id) {
         Some(SyncFailure::NoReply) => "no-reply",
         Some(SyncFailure::NoMajority) => "no-majority",
         Some(SyncFailure::Disagreement) => "servers-disagree",
-        None if reference => "reference",
+        None if is_reference => "reference",
         None if node.slew_remaining > 0 => "slewing",
         None if node.estimate.is_some() => "synchronized",
         None => "unsynchronized",

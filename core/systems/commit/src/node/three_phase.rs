@@ -6,6 +6,8 @@
 //! A participant that times out in doubt becomes the backup coordinator, and asks the others for
 //! their phases. It adopts any decision that it finds. Otherwise it commits if some participant is
 //! precommitted, and aborts if none is.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/commit.md`.
 
 use super::{Msg, Node, PARTICIPANTS, Phase, Timer, record_rule, rules};
 use quorumscope_engine::model::protocol::{AuthenticatedSender, NodeId, Out, To};
@@ -75,6 +77,7 @@ impl Node {
         if let Some(decision) = phases().find(|phase| phase.is_final()) {
             self.decide(decision, out);
         } else if phases().any(|phase| phase == Phase::Precommitted) {
+            // Before committing, precommit the participants that are only prepared.
             record_rule(rules::SOME_PRECOMMITTED, out);
             let participants = self.context.membership.nodes_of(1).map(NodeId);
             let is_behind = |node: &NodeId| reports.contains(&(*node, Phase::Prepared));

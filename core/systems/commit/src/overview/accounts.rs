@@ -69,12 +69,13 @@ fn restarts_only_the_coordinator(world: &dyn World) -> bool {
 
 /// Returns the step for the coordinator's crash, if every participant had voted yes by then.
 fn crash_after_all_votes(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
-    let mut votes = world.checker::<Termination>()?.in_doubt_since[1..].iter();
+    // Skip node 0, the coordinator.
+    let mut vote_times = world.checker::<Termination>()?.in_doubt_since[1..].iter();
     let sentence = t!(
         "The coordinator crashes. The participants have all voted yes, so they are in doubt and must wait."
     );
-    votes
-        .all(|vote| vote.is_some_and(|since| since <= at))
+    vote_times
+        .all(|vote_time| vote_time.is_some_and(|since| since <= at))
         .then(|| AccountStep::new(at, sentence))
 }
 

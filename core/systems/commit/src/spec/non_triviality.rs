@@ -40,11 +40,11 @@ pub(super) const NON_TRIVIALITY: Declared<Property> = Property::builder(text!("n
 /// Promises non-triviality only if no timeout can expire in a run without faults. The votes arrive
 /// within two message delays, `prepare` within one, and `precommit` within three.
 fn timeouts_fit(faults: &FaultAssumptions) -> Guarantee {
-    let own = settings::read(&faults.settings);
-    let delays = if own.three_phases { 3 } else { 1 };
+    let config = settings::read(&faults.settings);
+    let participant_delays = if config.three_phases { 3 } else { 1 };
     let fits = |delay: Span| {
-        suffices(own.timeout, Span::ZERO, 2, delay)
-            && suffices(own.doubt, Span::ZERO, delays, delay)
+        suffices(config.timeout, Span::ZERO, 2, delay)
+            && suffices(config.doubt, Span::ZERO, participant_delays, delay)
     };
     if faults.max_latency.is_some_and(fits) {
         intact_logs(faults)
@@ -85,8 +85,8 @@ impl Checker for NonTriviality {
                 self.has_aborted = true;
                 self.violation = (!self.may_abort).then(|| {
                     let node = context.membership.name(context.node);
-                    let says = t!("{node} aborted, although nothing had failed and no participant had voted no", node);
-                    witness(context.now, &[context.node], &[], says)
+                    let sentence = t!("{node} aborted, although nothing had failed and no participant had voted no", node);
+                    witness(context.now, &[context.node], &[], sentence)
                 });
             }
             _ => {}

@@ -87,10 +87,10 @@ pub(super) fn intact_logs(faults: &FaultAssumptions) -> Guarantee {
 /// Promises a property of 3PC only if the network is synchronous, because 3PC treats every timeout
 /// as a crash.
 fn synchronous(faults: &FaultAssumptions) -> Guarantee {
-    let own = settings::read(&faults.settings);
+    let config = settings::read(&faults.settings);
     let fits = |delay: Span| {
-        suffices(own.timeout, Span::ZERO, 2, delay)
-            && suffices(own.doubt, own.timeout.times(2), 2, delay)
+        suffices(config.timeout, Span::ZERO, 2, delay)
+            && suffices(config.doubt, config.timeout.times(2), 2, delay)
     };
     if !faults.max_latency.is_some_and(fits) {
         Guarantee::Never(t!("Three-phase commit needs timeouts that only a crash lets expire: T ≥ 2d and D ≥ 2T + 2d, where d is the maximum latency.").into())
@@ -104,12 +104,12 @@ fn synchronous(faults: &FaultAssumptions) -> Guarantee {
 
 /// Returns whether every live participant is guaranteed to decide under these faults.
 fn terminates(faults: &FaultAssumptions) -> Guarantee {
-    let is_cut_off =
+    let may_lack_coordinator =
         faults.down_among(|node| node == COORDINATOR) > 0 || faults.may_have(FaultEffect::Ongoing);
-    let may_be_back = faults.may_have(FaultEffect::Restart)
+    let participant_may_have_restarted = faults.may_have(FaultEffect::Restart)
         && faults.may_have_crashed(|node| node != COORDINATOR);
     if settings::read(&faults.settings).three_phases {
-        if may_be_back && faults.down_among(|_| true) > 0 {
+        if participant_may_have_restarted && faults.down_among(|_| true) > 0 {
             Guarantee::NotNow(
             t!("Three-phase commit guarantees a decision to a restarted participant only when all nodes are up.")
                 .into(),
@@ -117,7 +117,7 @@ fn terminates(faults: &FaultAssumptions) -> Guarantee {
         } else {
             synchronous(faults)
         }
-    } else if is_cut_off {
+    } else if may_lack_coordinator {
         Guarantee::NotNow(
             t!("Two-phase commit blocks while the coordinator is down or unreachable.").into(),
         )
@@ -154,21 +154,25 @@ impl Checker for Agreement {
         if self.first[side].len() < 2 && !self.first[side].contains(&node) {
             self.first[side].push(node);
         }
-        let other = self.first[1 - side].iter().find(|other| **other != node);
-        if let Some(&other) = other.filter(|_| !self.is_violated) {
+        // Look for another node that took the opposite decision.
+        let opponent = self.first[1 - side]
+            .iter()
+            .find(|opponent| **opponent != node);
+        if let Some(&opponent) = opponent.filter(|_| !self.is_violated) {
             self.is_violated = true;
+            // The evidence names the node that committed first.
             let nodes = if side == 0 {
-                [node, other]
+                [node, opponent]
             } else {
-                [other, node]
+                [opponent, node]
             };
             let [node, by] = nodes.map(|node| context.membership.name(node));
-            let says = t!("{node} committed, but {by} aborted", node, by);
+            let sentence = t!("{node} committed, but {by} aborted", node, by);
             (context.breaks).push(witness(
                 context.now,
                 &nodes,
                 &["committed", "aborted"],
-                says,
+                sentence,
             ));
         }
     }
@@ -187,15 +191,15 @@ impl Checker for Stability {
         let Some(decision) = entered(claim).filter(|phase| phase.is_final()) else {
             return;
         };
-        let first = *self.0[context.node.index()].get_or_insert(decision);
-        if first != decision {
+        let first_decision = *self.0[context.node.index()].get_or_insert(decision);
+        if first_decision != decision {
             let node = context.membership.name(context.node);
-            let says = match decision {
+            let sentence = match decision {
                 Phase::Aborted => t!("{node} aborted after it had committed", node),
                 _ => t!("{node} committed after it had aborted", node),
             };
-            let values = [first.name(), decision.name()];
-            (context.breaks).push(witness(context.now, &[context.node], &values, says));
+            let values = [first_decision.name(), decision.name()];
+            (context.breaks).push(witness(context.now, &[context.node], &values, sentence));
         }
     }
 }
@@ -218,13 +222,15 @@ impl Checker for Validity {
             Some(Phase::Committed) if (self.prepared.count() as usize) < participants.len() => {
                 let missing = participants.find(|node| !self.prepared.contains(*node));
                 let nodes = [context.node, missing.unwrap_or_default()];
-                let [node, by] = nodes.map(|node| context.membership.name(node));
-                let says = t!(
+                let [node, non_voter] = nodes.map(|node| context.membership.name(node));
+                let sentence = t!(
                     "{node} committed, although {by} had not voted yes",
                     node,
-                    by
+                    by = non_voter
                 );
-                context.breaks.push(witness(context.now, &nodes, &[], says));
+                context
+                    .breaks
+                    .push(witness(context.now, &nodes, &[], sentence));
             }
             _ => {}
         }
@@ -249,18 +255,26 @@ pub(crate) struct Termination {
 
 impl Termination {
     fn new(scenario: &Scenario) -> Self {
-        let own = settings::read(&scenario.settings);
-        let nodes = scenario.total_nodes();
+        let config = settings::read(&scenario.settings);
+        let node_count = scenario.total_nodes();
         // In 3PC, the participants time out one after another, so the deadline allows a turn for
         // every node.
-        let turns = if own.three_phases { nodes.into() } else { 2 };
+        let turns = if config.three_phases {
+            node_count.into()
+        } else {
+            2
+        };
         Self {
-            deadline: Deadline::new(scenario, own.doubt.times(turns) + own.timeout.times(2), 4),
-            needs_coordinator: !own.three_phases,
-            is_cooperative: own.cooperative,
+            deadline: Deadline::new(
+                scenario,
+                config.doubt.times(turns) + config.timeout.times(2),
+                4,
+            ),
+            needs_coordinator: !config.three_phases,
+            is_cooperative: config.cooperative,
             status: RunStatus::default(),
-            decided: vec![false; nodes.into()],
-            in_doubt_since: vec![None; nodes.into()],
+            decided: vec![false; node_count.into()],
+            in_doubt_since: vec![None; node_count.into()],
             last_decision: None,
             is_cut_short: false,
         }
@@ -276,6 +290,8 @@ impl Termination {
         let down = &self.deadline.down;
         let can_tell = |node| !down.contains(&node) && !self.is_in_doubt(node);
         let is_in_flight = |msg: &Msg| self.status.has_cut_off(msg.kind());
+        // The decision can come from the coordinator, from a message still in flight, or from a
+        // live participant that is not in doubt.
         let may_learn = !down.contains(&COORDINATOR)
             || [Msg::Commit, Msg::Abort].iter().any(is_in_flight)
             || self.is_cooperative && participants.any(can_tell);
@@ -319,8 +335,8 @@ impl Checker for Termination {
     fn evaluate(&mut self, present: &EvaluationContext<'_>) -> Option<Evaluation> {
         let down = &self.deadline.down;
         let participants = present.membership.nodes_of(1).map(NodeId);
-        let waits = |node: &NodeId| !self.decided[node.index()] && !down.contains(node);
-        let waiting: Vec<NodeId> = participants.clone().filter(waits).collect();
+        let is_waiting = |node: &NodeId| !self.decided[node.index()] && !down.contains(node);
+        let waiting: Vec<NodeId> = participants.clone().filter(is_waiting).collect();
         let is_blocked =
             waiting.iter().any(|node| self.is_in_doubt(*node)) && self.is_blocked(participants);
         let is_violated =
@@ -328,11 +344,11 @@ impl Checker for Termination {
         self.is_cut_short = !waiting.is_empty();
         let violation = is_violated.then(|| {
             let fields = Fields::new(&present.membership).nodes("who", &waiting);
-            let says = say(
+            let sentence = say(
                 "{who} {who:has|have} not decided at the end of the run",
                 &fields,
             );
-            witness(present.now, &waiting, &[], says.text)
+            witness(present.now, &waiting, &[], sentence.text)
         });
         Some(Evaluation {
             checked: is_violated || waiting.is_empty() && self.last_decision.is_some(),

@@ -80,14 +80,19 @@ declare!(
 /// Returns the default of a timeout setting, long enough to outlast a round trip at the given
 /// `delay`. In 3PC, D also outlasts the two rounds of a coordinator.
 pub(crate) fn default_timeout(name: &str, args: &Args, delay: Span) -> Option<Span> {
-    let own = read(args);
-    let (preferred_ms, timers) = match name {
+    let config = read(args);
+    let (preferred_ms, nested_timeouts) = match name {
         name::TIMEOUT_MS => (100, Span::ZERO),
-        name::DOUBT_MS if own.three_phases => (250, own.timeout.times(2)),
+        name::DOUBT_MS if config.three_phases => (250, config.timeout.times(2)),
         name::DOUBT_MS => (250, Span::ZERO),
         _ => return None,
     };
-    Some(fitting(Span::from_ms(preferred_ms), timers, 2, delay))
+    Some(fitting(
+        Span::from_ms(preferred_ms),
+        nested_timeouts,
+        2,
+        delay,
+    ))
 }
 
 pub(crate) fn read(args: &Args) -> Settings {

@@ -34,14 +34,14 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
             "{committed} of {all} participants committed, but {aborted} aborted[, and {open:the other one has|the other # have} not decided][. {Who} {who:stays|stay} in doubt]"
         ),
     };
-    let all = participants(run).count() as u64;
+    let total = participants(run).count() as u64;
     let mut fields = Fields::new(run.membership())
         .number("committed", committed)
         .number("aborted", aborted)
-        .number("all", all)
+        .number("all", total)
         .nodes("who", &in_doubt);
     // The participants in doubt are named anyway, so the count is needed only if there are others.
-    let undecided = all - committed - aborted;
+    let undecided = total - committed - aborted;
     if undecided > in_doubt.len() as u64 {
         fields = fields.number("open", undecided);
     }

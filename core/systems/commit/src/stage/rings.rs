@@ -88,6 +88,7 @@ fn note(run: &Run<'_>, id: NodeId) -> Text {
             ),
             _ => t!("Backup · {held} of {needed} acks", held, needed),
         };
+        // Where space is short, a decision matters more than the count.
         let short = if node.phase.is_final() {
             phase
         } else {
