@@ -58,16 +58,20 @@ fn matrix(world: &dyn World) -> Plot {
         .into(),
         ..Head::default()
     };
-    let mut wrong = 0;
-    let mut right = 0;
-    let rows = nodes.iter().map(|by| {
-        let log = world.details(*by).log;
+    let mut false_count = 0;
+    let mut correct_count = 0;
+    let rows = nodes.iter().map(|observer| {
+        let log = world.details(*observer).log;
         let mut state = |node: &NodeId| {
+            // A node's details have one slot per monitored peer, numbered from 1. Stage 1 means
+            // that the peer is suspected.
             let cell = log.iter().find(|cell| cell.slot == u64::from(node.0) + 1)?;
             let suspects = cell.stage == Some(1);
             let up = NodeCondition::of(world, *node).takes_part();
-            wrong += u32::from(suspects && up && NodeCondition::of(world, *by).takes_part());
-            right += u32::from(suspects && !up && NodeCondition::of(world, *by).takes_part());
+            false_count +=
+                u32::from(suspects && up && NodeCondition::of(world, *observer).takes_part());
+            correct_count +=
+                u32::from(suspects && !up && NodeCondition::of(world, *observer).takes_part());
             Some(match (suspects, up) {
                 (false, true) => TRUSTS,
                 (false, false) => UNDETECTED,
@@ -75,24 +79,24 @@ fn matrix(world: &dyn World) -> Plot {
                 (true, true) => FALSE_POSITIVE,
             })
         };
-        (head(by), nodes.iter().map(&mut state).collect())
+        (head(observer), nodes.iter().map(&mut state).collect())
     });
     let rows = rows.collect();
     Plot {
-        caption: match (right, wrong) {
+        caption: match (correct_count, false_count) {
             (0, 0) => t!("No node is suspected.").into(),
-            (right, 0) => t!(
+            (correct_count, 0) => t!(
                 "{right:# suspicion|# suspicions}, and no false positives.",
-                right
+                right = correct_count
             ),
-            (0, wrong) => t!(
+            (0, false_count) => t!(
                 "{wrong:# suspicion, a false positive|# suspicions, all false positives}.",
-                wrong
+                wrong = false_count
             ),
-            (right, wrong) => t!(
+            (correct_count, false_count) => t!(
                 "{right:# correct suspicion|# correct suspicions} and {wrong:# false positive|# false positives}.",
-                right,
-                wrong
+                right = correct_count,
+                wrong = false_count
             ),
         },
         shape: ChartShape::Matrix(Matrix {
@@ -119,18 +123,18 @@ fn timeline(world: &dyn World) -> Plot {
         key("false positive", Look::Bad),
     ];
     let membership = &world.scenario().membership;
-    let all = suspicions(world);
+    let all_suspicions = suspicions(world);
     let mut rows: Vec<(Head, Vec<Piece>)> = Vec::new();
-    for one in &all {
-        let by = membership.short(one.by);
-        let node = membership.short(one.node);
+    for suspicion in &all_suspicions {
+        let by = membership.short(suspicion.by);
+        let node = membership.short(suspicion.node);
         let name = t!("{by} on {node}", by, node);
-        let known = rows.iter().position(|(head, _)| head.name == name);
-        let index = known.unwrap_or_else(|| {
+        let existing_lane = rows.iter().position(|(head, _)| head.name == name);
+        let index = existing_lane.unwrap_or_else(|| {
             rows.push((
                 Head {
                     name,
-                    node: Some(one.by),
+                    node: Some(suspicion.by),
                     ..Head::default()
                 },
                 Vec::new(),
@@ -138,22 +142,26 @@ fn timeline(world: &dyn World) -> Plot {
             rows.len() - 1
         });
         rows[index].1.push(Piece {
-            from: one.at,
-            to: one.until.unwrap_or(world.now()),
-            state: if one.is_false { WRONG } else { RIGHT },
+            from: suspicion.at,
+            to: suspicion.until.unwrap_or(world.now()),
+            state: if suspicion.is_false { WRONG } else { RIGHT },
             name: t!("suspects {node}", node),
             ticks: Vec::new(),
         });
     }
-    let wrong = all.iter().filter(|one| one.is_false).count();
+    let wrong = all_suspicions
+        .iter()
+        .filter(|suspicion| suspicion.is_false)
+        .count();
     rows.truncate(MAX_LANES);
+    // Comparing lengths before names puts node 9 before node 10.
     rows.sort_by_cached_key(|(head, _)| (head.node, head.name.len(), head.name.clone()));
     Plot {
-        caption: match all.len() {
+        caption: match all_suspicions.len() {
             0 => t!("No node has been suspected so far.").into(),
-            some => t!(
+            count => t!(
                 "{some:# suspicion|# suspicions} so far, including {wrong:# false positive|# false positives}.",
-                some,
+                some = count,
                 wrong
             ),
         },

@@ -7,6 +7,8 @@
 //! Each node has an incarnation number, which only that node raises, to refute a suspicion. An
 //! update with a higher number overrides an update with a lower number (Das, Gupta & Motivala 2002,
 //! section 4).
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/detector.md`.
 
 use super::{Algorithm, Monitor, flaw, rules};
 use quorumscope_engine::base::json::object::object;
@@ -52,6 +54,7 @@ pub(super) fn with_gossip(mut fields: Value, gossip: Gossip) -> Value {
 
 /// Returns how many times each update is piggybacked: about 3 log2(n) for n nodes.
 const fn transmission_limit(total: usize) -> u32 {
+    // The number of binary digits of `total` stands in for its logarithm.
     3 * (usize::BITS - total.leading_zeros())
 }
 
@@ -63,14 +66,15 @@ pub(super) fn select_updates(
     to: NodeId,
 ) -> Gossip {
     let accused = suspects[to.index()].then_some(to);
-    let all = (0..).map(NodeId).zip(members.iter());
-    let fresh =
-        all.filter(|(node, member)| member.transmissions_left > 0 && Some(*node) != accused);
-    // The sender's own refutation has priority.
-    let fresh = fresh
+    let entries = (0..).map(NodeId).zip(members.iter());
+    let pending =
+        entries.filter(|(node, member)| member.transmissions_left > 0 && Some(*node) != accused);
+    // The sender's own refutation has priority. Next comes the update with the most transmissions
+    // left, and then the lowest node number.
+    let pending = pending
         .max_by_key(|(node, member)| (*node == own, member.transmissions_left, u16::MAX - node.0));
-    let fresh = fresh.map(|(node, _)| node);
-    [accused, fresh].map(|node| {
+    let pending = pending.map(|(node, _)| node);
+    [accused, pending].map(|node| {
         let node = node?;
         let member = &mut members[node.index()];
         member.transmissions_left = member.transmissions_left.saturating_sub(1);
@@ -96,9 +100,9 @@ impl Monitor {
     pub(super) fn on_gossip(&mut self, gossip: Gossip, out: &mut Out<Self>) {
         for update in gossip.into_iter().flatten() {
             if update.node == self.context.id() {
-                self.refute(update, out)
+                self.refute(update, out);
             } else {
-                self.apply_update(update, out)
+                self.apply_update(update, out);
             }
         }
     }
@@ -109,20 +113,22 @@ impl Monitor {
         let Algorithm::Probes(probe) = &mut self.algorithm else {
             return;
         };
-        let all = probe.members.len();
-        let Some(own) = probe.members.get_mut(update.node.index()) else {
+        let member_count = probe.members.len();
+        let Some(own_entry) = probe.members.get_mut(update.node.index()) else {
             return;
         };
         if !update.suspected {
             return;
         }
-        own.transmissions_left = transmission_limit(all);
-        if update.incarnation >= own.incarnation {
-            own.incarnation = update.incarnation + u32::from(!keeps_incarnation);
-            out.record_rule(rules::DENIES, super::period_label(own.incarnation));
+        // Even an outdated suspicion shows that the refutation has not reached every node, so
+        // spread it again.
+        own_entry.transmissions_left = transmission_limit(member_count);
+        if update.incarnation >= own_entry.incarnation {
+            own_entry.incarnation = update.incarnation + u32::from(!keeps_incarnation);
+            out.record_rule(rules::DENIES, super::period_label(own_entry.incarnation));
         }
         debug_assert!(
-            keeps_incarnation || own.incarnation > update.incarnation,
+            keeps_incarnation || own_entry.incarnation > update.incarnation,
             "a refutation overrides the suspicion"
         );
     }
@@ -133,21 +139,21 @@ impl Monitor {
         let Algorithm::Probes(probe) = &mut self.algorithm else {
             return;
         };
-        let all = probe.members.len();
+        let member_count = probe.members.len();
         let index = update.node.index();
         let (Some(member), Some(suspected)) =
             (probe.members.get_mut(index), self.suspects.get(index))
         else {
             return;
         };
-        let worse = update.suspected && !suspected;
+        let is_new_suspicion = update.suspected && !suspected;
         let overrides = update.incarnation > member.incarnation
-            || update.incarnation == member.incarnation && worse;
+            || update.incarnation == member.incarnation && is_new_suspicion;
         if !overrides {
             return;
         }
         (member.incarnation, member.transmissions_left) =
-            (update.incarnation, transmission_limit(all));
+            (update.incarnation, transmission_limit(member_count));
         if update.suspected != *suspected {
             self.set_suspected(update.node, update.suspected, out);
         }

@@ -9,6 +9,8 @@
 //! suspicion is withdrawn. Phi accrual estimates the distribution of recent gaps between
 //! heartbeats, and sets the timeout to the silence at which the suspicion level phi reaches its
 //! threshold.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/detector.md`.
 
 use super::{Algorithm, Config, Monitor, Msg, Timer, flaw, rules};
 use crate::spec::Mode;
@@ -40,14 +42,14 @@ struct Peer {
 
 impl Heartbeats {
     pub(super) fn new(total: u16, settings: &Config) -> Self {
-        let other = Peer {
+        let peer = Peer {
             last: None,
             timeout: settings.timeout + settings.pause,
             deadline: 0,
             gaps: VecDeque::new(),
         };
         Self {
-            peers: vec![other; total.into()],
+            peers: vec![peer; total.into()],
             armed: None,
         }
     }
@@ -58,20 +60,20 @@ impl Heartbeats {
 
     /// Returns the time since a peer's last heartbeat, or since this node's start if none has come.
     pub(super) fn silence(&self, peer: NodeId, now: i64) -> Span {
-        let known = &self.peers[peer.index()];
+        let peer_state = &self.peers[peer.index()];
         // Before the node starts, it has no deadline yet.
-        let since = (known.deadline - known.timeout.0 as i64).max(0);
-        Span(now.saturating_sub(since).max(0).unsigned_abs())
+        let last_heard = (peer_state.deadline - peer_state.timeout.0 as i64).max(0);
+        Span(now.saturating_sub(last_heard).max(0).unsigned_abs())
     }
 
     /// Returns the statistics of a peer's inter-arrival times, or `None` unless phi accrual has
     /// measured a gap. The mean includes the acceptable pause.
     pub(super) fn arrival_stats(&self, other: NodeId, settings: &Config) -> Option<ArrivalStats> {
-        let known = &self.peers[other.index()];
-        let (_, last) = known.last?;
-        let learns = settings.mode == Mode::Phi && !known.gaps.is_empty();
-        learns.then(|| {
-            let (mean, sigma) = mean_and_deviation(&known.gaps);
+        let peer_state = &self.peers[other.index()];
+        let (_, last) = peer_state.last?;
+        let has_estimate = settings.mode == Mode::Phi && !peer_state.gaps.is_empty();
+        has_estimate.then(|| {
+            let (mean, sigma) = mean_and_deviation(&peer_state.gaps);
             let sigma = sigma.max(settings.min_sigma.0 as f64);
             let mean = mean + settings.pause.0 as f64;
             ArrivalStats { mean, sigma, last }
@@ -95,20 +97,21 @@ impl Monitor {
         let now = self.clock(moment);
         // After a lost disk, derive the heartbeat number from the clock, or peers would ignore the
         // heartbeats as old.
-        let passed = now.max(0).unsigned_abs() / self.context.settings.heartbeat_interval.0.max(1);
-        self.count = self.count.max(passed as u32);
+        let elapsed_intervals =
+            now.max(0).unsigned_abs() / self.context.settings.heartbeat_interval.0.max(1);
+        self.count = self.count.max(elapsed_intervals as u32);
         if let Algorithm::Heartbeats(heartbeats) = &mut self.algorithm {
-            for (peer, other) in (0..).map(NodeId).zip(&mut heartbeats.peers) {
+            for (peer, peer_state) in (0..).map(NodeId).zip(&mut heartbeats.peers) {
                 let is_untimed = skips!(
                     self.context,
                     flaw::FIRST_GAP,
                     self.context.settings.monitors(self.context.id(), peer),
                     [peer]
                 );
-                other.deadline = if is_untimed {
+                peer_state.deadline = if is_untimed {
                     i64::MAX
                 } else {
-                    now + other.timeout.0 as i64
+                    now + peer_state.timeout.0 as i64
                 };
             }
         }
@@ -141,22 +144,24 @@ impl Monitor {
         out: &mut Out<Self>,
     ) {
         let now = self.clock(moment);
-        let suspected = self.suspects[from.index()];
+        let was_suspected = self.suspects[from.index()];
         let (context, Algorithm::Heartbeats(heartbeats)) = (&self.context, &mut self.algorithm)
         else {
             return;
         };
         let settings = &context.settings;
         let other = &mut heartbeats.peers[from.index()];
-        let newer = other.last.is_none_or(|(last, _)| number > last);
-        if !newer && !context.flawed(flaw::OLD_BEATS) {
+        let is_newer = other.last.is_none_or(|(last, _)| number > last);
+        if !is_newer && !context.flawed(flaw::OLD_BEATS) {
             return;
         }
-        let first = other.last.is_none();
+        let is_first = other.last.is_none();
         // With `skip_outages`, a gap that led to a suspicion stays out of phi accrual's history.
-        let outage = suspected && settings.skip_outages;
-        if let (Mode::Phi, Some((_, before)), false) = (settings.mode, other.last, outage) {
-            other.gaps.push_back(now.abs_diff(before));
+        let skips_gap = was_suspected && settings.skip_outages;
+        if let (Mode::Phi, Some((_, previous_arrival)), false) =
+            (settings.mode, other.last, skips_gap)
+        {
+            other.gaps.push_back(now.abs_diff(previous_arrival));
             if other.gaps.len() > settings.window as usize {
                 other.gaps.pop_front();
             }
@@ -166,8 +171,9 @@ impl Monitor {
             "the heartbeat history stays within its window"
         );
         other.last = Some((number, now));
+        // Update the timeout, and then the deadline.
         match settings.mode {
-            Mode::Adaptive if suspected => {
+            Mode::Adaptive if was_suspected => {
                 other.timeout = other.timeout + settings.adapt;
             }
             Mode::Phi if !other.gaps.is_empty() => {
@@ -185,8 +191,9 @@ impl Monitor {
         if !(other.gaps.is_empty() && skips!(context, flaw::FIRST_GAP, [peer = from])) {
             other.deadline = now + other.timeout.0 as i64;
         }
-        if suspected || first {
-            if suspected {
+        // Trust is reported after a peer's first heartbeat, and whenever a suspicion ends.
+        if was_suspected || is_first {
+            if was_suspected {
                 out.record_rule(rules::MISTAKE, super::period_label(number));
             }
             self.set_suspected(from, false, out);
@@ -202,14 +209,15 @@ impl Monitor {
         };
         // The timer has fired, so treat its deadline as reached despite clock rounding.
         let now = heartbeats.armed.take().unwrap_or(now).max(now);
-        let own = self.context.id();
+        let own_id = self.context.id();
         let peers = (0..).map(NodeId).zip(&heartbeats.peers);
         let silent = peers.filter(|(other, known)| {
-            self.context.settings.monitors(own, *other)
+            self.context.settings.monitors(own_id, *other)
                 && known.deadline <= now
                 && !self.suspects[other.index()]
         });
         let silent: Vec<NodeId> = silent.map(|(other, _)| other).collect();
+        // This loop only records the effect of the bug `wall-clock`.
         for &peer in &silent {
             let known = &heartbeats.peers[peer.index()];
             let jump = Span(moment.local().abs_diff(moment.monotonic()));
@@ -233,7 +241,7 @@ impl Monitor {
     /// Sets the one suspicion timer to the earliest deadline of a trusted peer.
     fn arm_timer(&mut self, moment: &Moment, out: &mut Out<Self>) {
         let now = self.clock(moment);
-        let own = self.context.id();
+        let own_id = self.context.id();
         let Algorithm::Heartbeats(heartbeats) = &mut self.algorithm else {
             return;
         };
@@ -243,12 +251,12 @@ impl Monitor {
         }
         let peers = (0..).map(NodeId).zip(&heartbeats.peers);
         let trusted = peers.filter(|(other, _)| {
-            self.context.settings.monitors(own, *other) && !self.suspects[other.index()]
+            self.context.settings.monitors(own_id, *other) && !self.suspects[other.index()]
         });
-        let next = trusted.map(|(_, known)| known.deadline).min();
-        if next.is_some_and(|next| heartbeats.armed.is_none_or(|armed| next < armed)) {
-            heartbeats.armed = next;
-            let wait = next.map_or(0, |next| next.saturating_sub(now).max(0));
+        let earliest = trusted.map(|(_, peer_state)| peer_state.deadline).min();
+        if earliest.is_some_and(|earliest| heartbeats.armed.is_none_or(|armed| earliest < armed)) {
+            heartbeats.armed = earliest;
+            let wait = earliest.map_or(0, |earliest| earliest.saturating_sub(now).max(0));
             out.set_timer(Timer::Silence, Span(wait.unsigned_abs()));
         }
     }
@@ -272,6 +280,7 @@ fn mean_and_deviation(gaps: &VecDeque<u64>) -> (f64, f64) {
 pub(super) fn phi(silence: f64, arrival_stats: &ArrivalStats) -> f64 {
     let z = (silence - arrival_stats.mean) / arrival_stats.sigma;
     let probability = libm::erfc(z / std::f64::consts::SQRT_2) / 2.0;
+    // The lower limit keeps phi finite when the probability underflows.
     -libm::log10(probability.max(1e-300))
 }
 

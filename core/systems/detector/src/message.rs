@@ -1,4 +1,6 @@
 //! The messages that nodes exchange.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/detector.md`.
 
 use crate::gossip;
 use crate::gossip::Gossip;

@@ -131,6 +131,7 @@ impl Protocol for Monitor {
         let others = (0..self.context.membership.total()).map(NodeId);
         let others =
             others.filter(|other| self.context.settings.monitors(self.context.id(), *other));
+        // The charts read these slots: stage 1 marks a suspected peer.
         let cell = |other: NodeId| LogSlot {
             slot: u64::from(other.0) + 1,
             name: Some(self.context.membership.name(other)),

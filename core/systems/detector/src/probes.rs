@@ -6,6 +6,8 @@
 //! any ack.
 //!
 //! Every message also carries updates from the module `gossip`.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/detector.md`.
 
 use super::gossip::{Gossip, Member};
 use super::{Algorithm, Monitor, Msg, Timer, flaw, rules};
@@ -42,6 +44,8 @@ impl Monitor {
     /// 1 periods.
     fn next_target(&self) -> Option<NodeId> {
         let total = self.context.membership.total();
+        // The distance cycles through 1 to n - 1. `max(2)` avoids a division by zero for a single
+        // node.
         let distance = 1 + (self.count % u32::from(total.max(2) - 1)) as u16;
         (total > 1).then(|| NodeId((self.context.id().0 + distance) % total))
     }
@@ -94,9 +98,10 @@ impl Monitor {
             return self.suspect(whom, out);
         }
         let total = self.context.membership.total();
-        let own = self.context.id();
-        let ring = (1..total).map(|distance| NodeId((whom.0 + distance) % total));
-        let helpers = ring.filter(|other| *other != own);
+        let own_id = self.context.id();
+        // The helpers are the k nodes that follow the target in node order, without this node.
+        let after_target = (1..total).map(|distance| NodeId((whom.0 + distance) % total));
+        let helpers = after_target.filter(|other| *other != own_id);
         let helpers: Vec<NodeId> = helpers.take(self.context.settings.k as usize).collect();
         if helpers.is_empty() {
             return;
@@ -116,14 +121,14 @@ impl Monitor {
     /// Applies a message's gossip, and then answers a ping, probes on another node's behalf, relays
     /// an ack, or accepts an ack.
     pub(super) fn on_swim_message(&mut self, from: NodeId, msg: Msg, out: &mut Out<Self>) {
-        let own = self.context.id();
+        let own_id = self.context.id();
         self.on_gossip(msg.gossip(), out);
         match msg {
             Msg::Ping { period, by, .. } => {
                 let news = self.gossip(from);
                 let ack = Msg::Ack {
                     period,
-                    whom: own,
+                    whom: own_id,
                     by,
                     news,
                 };
@@ -139,7 +144,7 @@ impl Monitor {
                 whom,
                 by: Some(by),
                 ..
-            } if by != own => {
+            } if by != own_id => {
                 let ack = Msg::Ack {
                     period,
                     whom,
@@ -155,8 +160,8 @@ impl Monitor {
 
     /// Completes the current probe. Acks from earlier periods are ignored.
     fn on_ack(&mut self, from: NodeId, period: u32, whom: NodeId, out: &mut Out<Self>) {
-        let late = period != self.count && !self.context.flawed(flaw::OLD_ACKS);
-        if late || self.unacked_target() != Some(whom) {
+        let is_late = period != self.count && !self.context.flawed(flaw::OLD_ACKS);
+        if is_late || self.unacked_target() != Some(whom) {
             return;
         }
         let Algorithm::Probes(probe) = &mut self.algorithm else {
@@ -173,11 +178,11 @@ impl Monitor {
 
     /// Returns the updates to piggyback on a message to the node `to`.
     fn gossip(&mut self, to: NodeId) -> Gossip {
-        let own = self.context.id();
+        let own_id = self.context.id();
         let suspects = &self.suspects;
         match &mut self.algorithm {
             Algorithm::Probes(probe) => {
-                super::gossip::select_updates(&mut probe.members, suspects, own, to)
+                super::gossip::select_updates(&mut probe.members, suspects, own_id, to)
             }
             Algorithm::Heartbeats(_) => Gossip::default(),
         }

@@ -77,36 +77,37 @@ fn quality(world: &dyn World) -> (Option<Span>, u64, u64) {
     // Find the nodes that were down when the window began, by undoing its crashes and restarts.
     let nodes = (0..world.scenario().membership.total()).map(NodeId);
     let mut down: Vec<bool> = nodes.map(|node| !world.node_status(node).up).collect();
-    for past in recent.iter().rev() {
-        if let Annotation::Down | Annotation::Up = past.annotation {
-            down[past.node.index()] = past.annotation == Annotation::Up;
+    for entry in recent.iter().rev() {
+        if let Annotation::Down | Annotation::Up = entry.annotation {
+            down[entry.node.index()] = entry.annotation == Annotation::Up;
         }
     }
     let mut crashed_at: Vec<Option<Time>> = vec![None; down.len()];
-    let mut total = 0;
+    let mut total_detection_time = 0;
     let mut detections = 0;
     let mut false_positives = 0;
     let was_silent = silences(world);
-    for past in recent {
-        match past.annotation {
+    for entry in recent {
+        match entry.annotation {
             Annotation::Down | Annotation::Up => {
-                down[past.node.index()] = past.annotation == Annotation::Down;
-                crashed_at[past.node.index()] = Some(past.at);
+                down[entry.node.index()] = entry.annotation == Annotation::Down;
+                crashed_at[entry.node.index()] = Some(entry.at);
             }
             Annotation::Suspects(peer, true) if !down[peer.index()] => {
                 false_positives +=
-                    u64::from(!was_silent(peer, past.at) && !was_silent(past.node, past.at));
+                    u64::from(!was_silent(peer, entry.at) && !was_silent(entry.node, entry.at));
             }
             Annotation::Suspects(peer, true) => {
+                // A crash from before the window has no recorded time, and is not counted.
                 if let Some(crash) = crashed_at[peer.index()] {
-                    total += past.at.since(crash).0;
+                    total_detection_time += entry.at.since(crash).0;
                     detections += 1;
                 }
             }
             _ => {}
         }
     }
-    let mean = total.checked_div(detections).map(Span);
+    let mean = total_detection_time.checked_div(detections).map(Span);
     (mean, detections, false_positives)
 }
 
@@ -121,35 +122,35 @@ fn headline(run: &Run<'_>) -> Headline {
     let (detection, detections, false_positives) = quality(run.world);
     // With several detections, call the figure a mean. A caption may give the time of the last
     // detection, which is a different number.
-    let measured = if detections > 1 {
+    let detection_label = if detections > 1 {
         t!("mean detection")
     } else {
         t!("detection time")
     };
     let detection = Text::from(detection.map_or_else(|| "–".into(), duration));
     let count = Text::from(false_positives.to_string()).bad_if(false_positives > 0);
-    let counted = if first_counted(run.world) > 0 {
+    let false_positives_label = if first_counted(run.world) > 0 {
         t!("recent false positives")
     } else {
         t!("false positives")
     };
     let mut nodes = (0..run.membership().total()).map(NodeId);
-    let stalled = nodes.all(|node| !run.world.node_status(node).up);
+    let all_down = nodes.all(|node| !run.world.node_status(node).up);
     let system = t(SPEC.title);
     Headline {
         title: Text::from(format!("{system}: {variant}")).or(system),
         figures: vec![
-            HeadlineMetric::new(measured, detection.observed()),
-            HeadlineMetric::new(counted, count.observed()),
+            HeadlineMetric::new(detection_label, detection.observed()),
+            HeadlineMetric::new(false_positives_label, count.observed()),
         ],
-        alert: stalled.then(|| t!("All nodes are down").into()),
+        alert: all_down.then(|| t!("All nodes are down").into()),
     }
 }
 
 /// Labels a message in flight with its purpose and its first piggybacked update, if any.
 fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
     let name = |node| run.membership().short(node);
-    let (text, routine) = match *msg {
+    let (text, is_routine) = match *msg {
         Msg::Heartbeat(_) => return heartbeat(run, transit),
         Msg::Ping { by: None, .. } => (t!("ping").into(), false),
         Msg::Ping { by: Some(by), .. } => (t!("ping for {node}", node = name(by)), false),
@@ -160,7 +161,7 @@ fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
     let Some(update) = msg.gossip().into_iter().flatten().next() else {
         let short = run.world.default_label(transit).text.full;
         return MessageLabel {
-            faint: routine,
+            faint: is_routine,
             ..MessageLabel::new(Text::from(text).or(short))
         };
     };

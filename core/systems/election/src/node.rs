@@ -7,6 +7,8 @@
 //! This module also detects the failure of a leader. An idle follower pings its leader
 //! periodically, and starts a new election if no reply comes in time. A node that restarts has
 //! forgotten its leader, and starts an election too.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/election.md`.
 
 mod bully;
 mod chang_roberts;
@@ -122,6 +124,8 @@ impl Protocol for Node {
 
     fn step(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>) {
         match input {
+            // The first `starters` nodes start an election at once, and so does any node that has
+            // restarted.
             Input::Start => {
                 self.schedule_probe(out);
                 if self.has_restarted || self.context.id().0 < self.context.settings.starters {

@@ -73,12 +73,13 @@ fn has_settled(world: &dyn World) -> bool {
     let mut live = (0..scenario.servers())
         .map(NodeId)
         .filter(|node| is_up(*node));
-    let mut changes = scenario
+    let mut crashes_and_restarts = scenario
         .script
         .iter()
         .filter(|action| matches!(action.fault.name, names::CRASH | names::RESTART));
     live.all(|node| world.summary(node).leader.is_some_and(is_up))
-        && changes.all(|action| action.at < world.now() || action.at > world.now() + Span(1))
+        && crashes_and_restarts
+            .all(|action| action.at < world.now() || action.at > world.now() + Span(1))
 }
 
 /// Returns whether nodes probe their leader. Without probes, no node notices that its leader has

@@ -58,6 +58,7 @@ fn live<'a>(run: &Run<'a>) -> Vec<&'a Node> {
 fn listed(identifiers: &[Identifier], separator: &str) -> String {
     let mut texts: Vec<String> = identifiers.iter().map(ToString::to_string).collect();
     if texts.len() > MAX_LISTED {
+        // Keep the first two and the last three, with an ellipsis between them.
         texts.drain(3..texts.len() - 3);
         texts[2] = "…".into();
     }
@@ -78,12 +79,12 @@ fn headline(run: &Run<'_>) -> Headline {
         .filter(|node| node.leads())
         .map(|node| node.identifier);
     let leaders: Vec<Identifier> = leaders.collect();
-    let highest = leaders.iter().copied().max();
+    let highest_leader = leaders.iter().copied().max();
     let informed = live
         .iter()
-        .filter(|node| highest.is_some() && node.leader_identifier() == highest);
-    let some = informed.count();
-    let all = live.len();
+        .filter(|node| highest_leader.is_some() && node.leader_identifier() == highest_leader);
+    let informed_count = informed.count();
+    let live_count = live.len();
     let leader = match leaders.len() {
         0 => "–".into(),
         count => Text::from(listed(&leaders, ", ")).bad_if(count > 1),
@@ -98,7 +99,10 @@ fn headline(run: &Run<'_>) -> Headline {
                 counts_messages: true,
                 ..HeadlineMetric::new(t!("messages"), messages.to_string())
             },
-            HeadlineMetric::new(t!("known to"), t!("{some} of {all}", some, all)),
+            HeadlineMetric::new(
+                t!("known to"),
+                t!("{some} of {all}", some = informed_count, all = live_count),
+            ),
         ],
         alert: is_stalled
             .then(|| Text::from(t!("The run has ended without a leader")).or(t!("No leader"))),

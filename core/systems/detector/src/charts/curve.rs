@@ -54,14 +54,15 @@ fn timeout(scenario: &Scenario, step: u64) -> Span {
 /// Returns the runs of the sweep, each with two nodes and message loss. All timeouts are run with
 /// one seed before the next seed, so that a rough curve appears early.
 fn runs(scenario: &Scenario) -> Vec<Scenario> {
-    let beat = spec::settings(&scenario.settings).heartbeat_interval;
-    let fixed = scenario
+    let interval = spec::settings(&scenario.settings).heartbeat_interval;
+    // Removing the setting `mode` restores its default, the fixed timeout.
+    let fixed_timeout_settings = scenario
         .spec
         .with(&scenario.settings, settings::MODE.name, None);
     let mut base = Scenario {
         membership: scenario.membership.with(0, 2),
         script: Vec::new(),
-        until: Time::ZERO + beat.times(HEARTBEATS),
+        until: Time::ZERO + interval.times(HEARTBEATS),
         ..scenario.clone()
     };
     let loss = action_from_value(
@@ -76,9 +77,11 @@ fn runs(scenario: &Scenario) -> Vec<Scenario> {
         let timeout = Value::Span(timeout(scenario, step));
         Scenario {
             seed: scenario.seed.wrapping_add(seed),
-            settings: scenario
-                .spec
-                .with(&fixed, settings::TIMEOUT_MS.name, Some(timeout)),
+            settings: scenario.spec.with(
+                &fixed_timeout_settings,
+                settings::TIMEOUT_MS.name,
+                Some(timeout),
+            ),
             ..base.clone()
         }
     };
@@ -89,10 +92,12 @@ fn runs(scenario: &Scenario) -> Vec<Scenario> {
 /// when a delivered heartbeat is followed by as many consecutive losses as fit in the timeout.
 fn predicted_rate(run: &Scenario, per_mille: u64) -> f64 {
     let settings = spec::settings(&run.settings);
-    let lost = per_mille as f64 / 1000.0;
-    let beats = settings.timeout.0 / settings.heartbeat_interval.0;
-    let hour = 3_600_000.0 / settings.heartbeat_interval.ms();
-    hour * (1.0 - lost) * libm::pow(lost, beats as f64)
+    let loss_probability = per_mille as f64 / 1000.0;
+    let losses_needed = settings.timeout.0 / settings.heartbeat_interval.0;
+    let heartbeats_per_hour = 3_600_000.0 / settings.heartbeat_interval.ms();
+    heartbeats_per_hour
+        * (1.0 - loss_probability)
+        * libm::pow(loss_probability, losses_needed as f64)
 }
 
 pub(crate) const CLOSED_FORMS: &[ClosedForm] =
@@ -114,29 +119,36 @@ fn closed_form(run: &Scenario) -> Option<f64> {
         && loss.args.0.len() == 1
         && loss.at == Time::ZERO
         && loss.until.is_none();
-    let own = spec::settings(&run.settings);
-    let slack = own.timeout.0 % own.heartbeat_interval.0;
-    let is_clear = own.timeout > own.heartbeat_interval
-        && jitter < slack.min(own.heartbeat_interval.0 - slack);
+    let config = spec::settings(&run.settings);
+    // The timeout must be further than the jitter from the nearest multiple of the heartbeat
+    // interval.
+    let slack = config.timeout.0 % config.heartbeat_interval.0;
+    let is_jitter_harmless = config.timeout > config.heartbeat_interval
+        && jitter < slack.min(config.heartbeat_interval.0 - slack);
     let per_mille = loss.args.number("per_mille")?.unsigned_abs();
-    (is_uniform && is_clear && own.mode == Mode::Fixed).then(|| predicted_rate(run, per_mille))
+    (is_uniform && is_jitter_harmless && config.mode == Mode::Fixed)
+        .then(|| predicted_rate(run, per_mille))
 }
 
 /// Plots the measured and the predicted rates. `results` holds the rates of the runs that have
 /// finished so far.
 fn plot(scenario: &Scenario, runs: &[Scenario], results: &[f64]) -> Plot {
-    let own = spec::settings(&scenario.settings);
+    let config = spec::settings(&scenario.settings);
     let max_delay = scenario.latency.upper_bound().unwrap_or_default();
     // The worst case: a crash just after a heartbeat was sent.
     let detection_time = |run: &Scenario| (spec::settings(&run.settings).timeout + max_delay).ms();
-    let first = &runs[..runs.len().min(TIMEOUTS as usize)];
+    let first_seed_runs = &runs[..runs.len().min(TIMEOUTS as usize)];
+    // The results of one timeout are a whole sweep of timeouts apart, one for each seed.
     let mean = |index: usize| {
-        let all = results.iter().skip(index).step_by(first.len().max(1));
-        let (count, sum) = all.fold((0u32, 0.0), |(count, sum), one| (count + 1, sum + one));
+        let rates = results
+            .iter()
+            .skip(index)
+            .step_by(first_seed_runs.len().max(1));
+        let (count, sum) = rates.fold((0u32, 0.0), |(count, sum), rate| (count + 1, sum + rate));
         (count > 0).then(|| sum / f64::from(count))
     };
-    let counted = first.iter().enumerate();
-    let counted = counted.filter_map(|(index, run)| Some((detection_time(run), mean(index)?)));
+    let measured = first_seed_runs.iter().enumerate();
+    let measured = measured.filter_map(|(index, run)| Some((detection_time(run), mean(index)?)));
     let curve = |name, look, stroke, points| Curve {
         key: key(name, look),
         stroke,
@@ -172,19 +184,19 @@ fn plot(scenario: &Scenario, runs: &[Scenario], results: &[f64]) -> Plot {
                     text!("measured"),
                     Look::Main,
                     Stroke::Joined,
-                    counted.collect(),
+                    measured.collect(),
                 ),
                 curve(
                     "in theory",
                     Look::Second,
                     Stroke::Theory,
-                    first
+                    first_seed_runs
                         .iter()
                         .map(|run| (detection_time(run), predicted_rate(run, LOSS_PER_MILLE)))
                         .collect(),
                 ),
             ],
-            marks: vec![((own.timeout + max_delay).ms(), t!("this run").into())],
+            marks: vec![((config.timeout + max_delay).ms(), t!("this run").into())],
         }),
     }
 }

@@ -27,28 +27,30 @@ fn plot(world: &dyn World) -> Plot {
     let limit = f64::from(settings.phi);
     let membership = &scenario.membership;
     let mut rows = Vec::new();
-    for by in (0..membership.total()).map(NodeId) {
-        let known = world.details(by).log;
-        let known = known.into_iter().filter_map(|cell| {
+    for observer in (0..membership.total()).map(NodeId) {
+        let peers = world.details(observer).log;
+        let peers = peers.into_iter().filter_map(|cell| {
+            // Slots count from 1, and nodes from 0.
             let node = NodeId(cell.slot.checked_sub(1)? as u16);
             Some((node, cell.arrival_stats?))
         });
-        rows.extend(known.map(|(node, stats)| {
-            let level = phi(silence(world, by, &stats), &stats).min(limit);
+        rows.extend(peers.map(|(node, stats)| {
+            let level = phi(silence(world, observer, &stats), &stats).min(limit);
             let head = Head {
                 name: t!(
                     "{by} on {node}",
-                    by = membership.short(by),
+                    by = membership.short(observer),
                     node = membership.short(node)
                 ),
-                node: Some(by),
-                group: by.0.into(),
+                node: Some(observer),
+                group: observer.0.into(),
                 note: if level < limit { "" } else { t!("suspected") }.into(),
                 is_lost: false,
             };
             (head, vec![level, limit - level])
         }));
     }
+    // The second part of a bar is the margin that is left to the threshold.
     let suspected = rows.iter().filter(|(_, parts)| parts[1] <= 0.0).count();
     rows.truncate(MAX_GAUGES);
     Plot {

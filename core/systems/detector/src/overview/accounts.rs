@@ -132,11 +132,11 @@ const TWO_SIDES: &[WrittenStep] = &[
 
 /// Builds a step about the central monitor, `{who}`, and its only peer, `{node}`.
 fn of_peer(world: &dyn World, at: Time, template: &str) -> Option<AccountStep> {
-    let own = settings(&world.scenario().settings);
+    let config = settings(&world.scenario().settings);
     let fields = Fields::new(&world.scenario().membership)
-        .node("who", own.central_monitor()?)
+        .node("who", config.central_monitor()?)
         .node("node", PEER)
-        .text("beat", duration(own.heartbeat_interval));
+        .text("beat", duration(config.heartbeat_interval));
     Some(AccountStep::naming(at, say(template, &fields)))
 }
 
@@ -174,7 +174,8 @@ fn one_peer(world: &dyn World) -> Option<AccountStep> {
     let fields = Fields::new(&scenario.membership)
         .node("who", monitor)
         .node("node", PEER);
-    let Some(first) = suspicions(world).first().copied() else {
+    // No suspicion arose. The sentence fits only if a heartbeat was really delayed.
+    let Some(first_suspicion) = suspicions(world).first().copied() else {
         let template =
             text!("{Who} waits long enough for the late heartbeats, and never suspects {node}.");
         let mut arrows = world.event_log().events.iter().filter_map(MessageArrow::of);
@@ -185,48 +186,63 @@ fn one_peer(world: &dyn World) -> Option<AccountStep> {
         return (is_slow && arrows.any(is_late))
             .then(|| AccountStep::naming(world.now(), say(template, &fields)));
     };
-    let Some(crash) = first.down else {
+    // The peer was alive when the suspicion began.
+    let Some(crash) = first_suspicion.down else {
         let template = text!("{Who} hears nothing, and suspects {node}: wrongly, for it is alive.");
         // With a slow peer, only the rest of the run shows that the suspicion was wrong, so the
         // step comes at the end. If a crash follows the suspicion instead, the step cannot wait.
-        let at = if is_slow { world.now() } else { first.at };
+        let at = if is_slow {
+            world.now()
+        } else {
+            first_suspicion.at
+        };
         return Some(AccountStep::naming(at, say(template, &fields)));
     };
-    let fields = fields.text("time", duration(first.at.since(crash)));
+    let fields = fields.text("time", duration(first_suspicion.at.since(crash)));
     let template =
         text!("{Who} hears nothing, and suspects {node}: rightly, {time} after the crash.");
-    Some(AccountStep::naming(first.at, say(template, &fields)))
+    Some(AccountStep::naming(
+        first_suspicion.at,
+        say(template, &fields),
+    ))
 }
 
 /// Returns the closing step for a partition of all nodes into two sides, if the partition explains
 /// every suspicion.
 fn partition(world: &dyn World) -> Option<AccountStep> {
     let fault = only_fault(world, &[names::PARTITION])?;
-    let [one, other] = fault.args.groups("groups") else {
+    let [one_side, other_side] = fault.args.groups("groups") else {
         return None;
     };
-    let all = suspicions(world);
-    let is_explained = all.iter().all(|suspicion| {
-        suspicion.at >= fault.at && one.contains(&suspicion.by) != one.contains(&suspicion.node)
+    let all_suspicions = suspicions(world);
+    let is_explained = all_suspicions.iter().all(|suspicion| {
+        suspicion.at >= fault.at
+            && one_side.contains(&suspicion.by) != one_side.contains(&suspicion.node)
     });
-    if !is_explained || one.len() + other.len() != world.nodes() {
+    if !is_explained || one_side.len() + other_side.len() != world.nodes() {
         return None;
     }
-    let Some(last) = all.last() else {
+    let Some(last_suspicion) = all_suspicions.last() else {
         let sentence = t!("The network heals before a timeout expires, so nobody is suspected.");
         let healed = fault.until.filter(|until| *until <= world.now())?;
         return Some(AccountStep::new(healed, sentence));
     };
-    let is_mutual = all.len() == 2 * one.len() * other.len()
-        && (all.iter()).all(|suspicion| suspicion.until.is_none_or(|until| until > last.at));
+    // Every node suspects every node of the other side, and all the suspicions are in force at the
+    // same time.
+    let is_mutual = all_suspicions.len() == 2 * one_side.len() * other_side.len()
+        && (all_suspicions.iter()).all(|suspicion| {
+            suspicion
+                .until
+                .is_none_or(|until| until > last_suspicion.at)
+        });
     // A suspicion counts as brief if it lasts no longer than the first suspicion took to arise.
-    let moment = all.first()?.at.since(fault.at);
-    let is_brief = all.iter().all(|suspicion| {
-        (suspicion.until).is_some_and(|until| until.since(suspicion.at) <= moment)
+    let first_detection_time = all_suspicions.first()?.at.since(fault.at);
+    let is_brief = all_suspicions.iter().all(|suspicion| {
+        (suspicion.until).is_some_and(|until| until.since(suspicion.at) <= first_detection_time)
     });
     let fields = Fields::new(&world.scenario().membership)
-        .nodes("who", one)
-        .nodes("others", other);
+        .nodes("who", one_side)
+        .nodes("others", other_side);
     let template = if is_mutual {
         text!(
             "All nodes are alive, but {who} {who:suspects|suspect} {others}, and the other way round."
@@ -236,7 +252,7 @@ fn partition(world: &dyn World) -> Option<AccountStep> {
             "The partition is brief: some timeouts expire, and live nodes are suspected for a moment."
         )
     };
-    (is_mutual || is_brief).then(|| AccountStep::naming(last.at, say(template, &fields)))
+    (is_mutual || is_brief).then(|| AccountStep::naming(last_suspicion.at, say(template, &fields)))
 }
 
 /// Returns the closing step for a partition that causes suspicions and is then healed, if all the
@@ -251,13 +267,14 @@ fn healed(world: &dyn World) -> Option<AccountStep> {
     let mut last_withdrawal = None;
     for suspicion in suspicions(world) {
         let is_explained = (cut.at..=heal.at).contains(&suspicion.at);
+        // Give up unless the suspicion began during the partition and ended after the healing.
         let withdrawal = (suspicion.until).filter(|until| is_explained && *until >= heal.at)?;
         last_withdrawal = last_withdrawal.max(Some(withdrawal));
     }
     let sentence = t!(
         "The partition has healed, and heartbeats cross again. Every suspicion was wrong, and is now withdrawn."
     );
-    let mut point = AccountStep::new(last_withdrawal?, sentence);
-    point.is_recovery = true;
-    Some(point)
+    let mut step = AccountStep::new(last_withdrawal?, sentence);
+    step.is_recovery = true;
+    Some(step)
 }

@@ -24,17 +24,22 @@ pub(super) const CRASH_OR_DELAY: WrittenAccount =
 /// Builds the captioned steps of the comparison, or returns `None` if the two runs do not support
 /// it.
 fn crash_or_delay([crashed, slow]: [&dyn World; 2]) -> Option<Twins> {
-    let (monitor, fault) = monitored([crashed, slow])?;
+    let (monitor, fault_at) = monitored([crashed, slow])?;
     let detected = suspicions(crashed).first()?.at;
     let mistake = suspicions(slow).first().copied();
-    let heard = arrivals(crashed, monitor);
-    let late = arrivals(slow, monitor);
-    let first_late = late.strip_prefix(&heard[..])?.first().copied();
-    if heard.is_empty() || detected <= fault {
+    let arrivals_with_crash = arrivals(crashed, monitor);
+    let arrivals_with_delay = arrivals(slow, monitor);
+    // The slow run must begin with the same arrivals as the crashed one. The next arrival, if any,
+    // is the first late heartbeat.
+    let first_late = arrivals_with_delay
+        .strip_prefix(&arrivals_with_crash[..])?
+        .first()
+        .copied();
+    if arrivals_with_crash.is_empty() || detected <= fault_at {
         return None;
     }
     let scenario = crashed.scenario();
-    let time = duration(detected.since(fault));
+    let time = duration(detected.since(fault_at));
     let fields = Fields::new(&scenario.membership)
         .node("who", monitor)
         .node("node", PEER)
@@ -44,7 +49,7 @@ fn crash_or_delay([crashed, slow]: [&dyn World; 2]) -> Option<Twins> {
         )
         .text("time", &time);
     let step = |at, template| AccountStep::new(at, say(template, &fields).text);
-    let (turn, point) = match mistake {
+    let (turning_point, conclusion) = match mistake {
         Some(mistake) if mistake.at == detected && first_late.is_none_or(|at| at >= detected) => (
             step(
                 detected,
@@ -77,21 +82,25 @@ fn crash_or_delay([crashed, slow]: [&dyn World; 2]) -> Option<Twins> {
         ),
     };
     // A delay cannot be seen before a heartbeat is on its way.
-    let held_up = first_send(slow, fault).filter(|at| *at < turn.at);
+    let held_up = first_send(slow, fault_at).filter(|at| *at < turning_point.at);
     let lead = vec![
         step(
             Time::ZERO,
             text!("{Node} sends {who} a heartbeat every {beat}."),
         ),
         step(
-            held_up.unwrap_or(fault),
+            held_up.unwrap_or(fault_at),
             text!(
                 "In one run, {node} crashes. In the other, its heartbeats are correct, but the network makes them late: a timing failure."
             ),
         ),
-        turn,
+        turning_point,
     ];
-    Some(Twins::new(lead, point, sides(&time, mistake.is_some())))
+    Some(Twins::new(
+        lead,
+        conclusion,
+        sides(&time, mistake.is_some()),
+    ))
 }
 
 /// Returns the titles and verdicts of the two runs. `time` is how long the crash went unnoticed,
@@ -114,12 +123,12 @@ fn sides(time: &str, is_mistaken: bool) -> [Side; 2] {
 fn monitored([crashed, slow]: [&dyn World; 2]) -> Option<(NodeId, Time)> {
     let crash = only_fault(crashed, &[names::CRASH])?;
     let delay = only_fault(slow, &[names::SLOW])?;
-    let own = &crashed.scenario().settings;
-    let are_alike = *own == slow.scenario().settings
+    let shared_settings = &crashed.scenario().settings;
+    let are_alike = *shared_settings == slow.scenario().settings
         && [crashed.nodes(), slow.nodes()] == [2; 2]
         && [crash.args.node("node"), delay.args.node("from")] == [Some(PEER); 2]
         && (crash.at, crash.until) == (delay.at, None);
-    let monitor = settings(own).central_monitor()?;
+    let monitor = settings(shared_settings).central_monitor()?;
     (are_alike && has_heartbeats(crashed)).then_some((monitor, crash.at))
 }
 

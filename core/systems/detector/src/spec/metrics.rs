@@ -42,48 +42,54 @@ pub(crate) struct Suspicion {
 pub(crate) fn suspicions(world: &dyn World) -> Vec<Suspicion> {
     let total = world.nodes();
     let was_silent = silences(world);
-    let mut down: Vec<Option<Time>> = vec![None; total];
-    let mut open: Vec<Option<usize>> = vec![None; total * total];
-    let mut all: Vec<Suspicion> = Vec::new();
-    for past in world.history() {
-        let index = |node: NodeId| past.node.index() * total + node.index();
-        match past.annotation {
-            Annotation::Down => down[past.node.index()] = Some(past.at),
-            Annotation::Up => down[past.node.index()] = None,
+    let mut down_since: Vec<Option<Time>> = vec![None; total];
+    // For each pair of observer and peer, the position in `list` of the suspicion that is in force.
+    let mut ongoing: Vec<Option<usize>> = vec![None; total * total];
+    let mut list: Vec<Suspicion> = Vec::new();
+    for entry in world.history() {
+        let index = |node: NodeId| entry.node.index() * total + node.index();
+        match entry.annotation {
+            Annotation::Down => down_since[entry.node.index()] = Some(entry.at),
+            Annotation::Up => down_since[entry.node.index()] = None,
             Annotation::Suspects(node, true) => {
-                open[index(node)] = Some(all.len());
-                all.push(Suspicion {
-                    by: past.node,
+                ongoing[index(node)] = Some(list.len());
+                list.push(Suspicion {
+                    by: entry.node,
                     node,
-                    at: past.at,
+                    at: entry.at,
                     until: None,
-                    down: down[node.index()],
-                    is_false: down[node.index()].is_none()
-                        && !was_silent(node, past.at)
-                        && !was_silent(past.node, past.at),
+                    down: down_since[node.index()],
+                    is_false: down_since[node.index()].is_none()
+                        && !was_silent(node, entry.at)
+                        && !was_silent(entry.node, entry.at),
                 });
             }
             Annotation::Suspects(node, false) => {
-                if let Some(known) = open[index(node)].take() {
-                    all[known].until = Some(past.at);
+                if let Some(position) = ongoing[index(node)].take() {
+                    list[position].until = Some(entry.at);
                 }
             }
             _ => {}
         }
     }
-    all
+    list
 }
 
 /// Returns how long each observer took to notice each crash, shortest first.
 fn detection_times(world: &dyn World) -> Vec<Span> {
-    let all = suspicions(world);
-    let took = all.iter().filter_map(|one| Some(one.at.since(one.down?).0));
-    ascending(took).into_iter().map(Span).collect()
+    let all_suspicions = suspicions(world);
+    let times = all_suspicions
+        .iter()
+        .filter_map(|suspicion| Some(suspicion.at.since(suspicion.down?).0));
+    ascending(times).into_iter().map(Span).collect()
 }
 
 pub(crate) fn false_positives(world: &dyn World) -> f64 {
-    let all = suspicions(world);
-    all.iter().filter(|one| one.is_false).count() as f64
+    let all_suspicions = suspicions(world);
+    all_suspicions
+        .iter()
+        .filter(|suspicion| suspicion.is_false)
+        .count() as f64
 }
 
 const DETECTION_MEAN: Metric = Metric::new("detection_mean_ms", Unit::Ms, |world| {

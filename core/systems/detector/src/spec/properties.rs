@@ -6,6 +6,8 @@
 //! A finite run cannot refute "eventually" directly. The checkers therefore derive a time limit
 //! from the settings and the maximum message delay, and report a violation only once that limit has
 //! passed. Each checker keeps a `Tracker` of crashes and suspicions.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/detector.md`.
 
 use super::settings::{self, Config, Mode, Settings};
 use quorumscope_engine::base::time::{Span, Time};
@@ -107,7 +109,7 @@ pub(crate) fn allow_for_minimum_delay(world: &dyn World, assumptions: &mut Fault
     ) else {
         return;
     };
-    let shared = match latency {
+    let min_delay = match latency {
         Latency::Constant(min) | Latency::Uniform { min, .. } | Latency::Pareto { min, .. } => {
             max.min(*min)
         }
@@ -118,14 +120,14 @@ pub(crate) fn allow_for_minimum_delay(world: &dyn World, assumptions: &mut Fault
         _ => Span::ZERO,
     };
     if suffices(
-        settings.timeout + shared,
+        settings.timeout + min_delay,
         settings.heartbeat_interval,
         1,
         slowest,
     ) {
         assumptions.add_effect(FaultEffect::SparesProgress);
     }
-    let interval = settings.heartbeat_interval - shared.min(settings.heartbeat_interval);
+    let interval = settings.heartbeat_interval - min_delay.min(settings.heartbeat_interval);
     assumptions
         .settings
         .0
@@ -191,6 +193,8 @@ fn accuracy_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
             return Guarantee::Never(t(why).into());
         }
     };
+    // A ping and its ack take two message delays. A heartbeat takes one, and is sent up to an
+    // interval after the previous one.
     let (interval, delays) = match settings.mode {
         Mode::Swim => (Span::ZERO, 2),
         _ => (settings.heartbeat_interval, 1),
@@ -271,7 +275,7 @@ impl Tracker {
     fn observers(&self) -> impl Iterator<Item = usize> {
         let central = self.settings.central_monitor();
         (0..self.suspected_by.len())
-            .filter(move |node| central.is_none_or(|only| only.index() == *node))
+            .filter(move |node| central.is_none_or(|monitor| monitor.index() == *node))
             .filter(|node| self.down[*node].is_none() && self.honest[*node])
     }
 
@@ -288,7 +292,7 @@ impl Tracker {
         let mut live = (0..self.suspected_by.len()).filter(|node| self.down[*node].is_none());
         live.any(|node| {
             self.observers()
-                .any(|who| self.suspected_by[node][who].is_some())
+                .any(|observer| self.suspected_by[node][observer].is_some())
         })
     }
 
@@ -298,12 +302,13 @@ impl Tracker {
         self.stable_since = change
             .fault_free
             .then(|| self.stable_since.unwrap_or(change.now));
-        for (index, since) in self.down.iter_mut().enumerate() {
-            let down = change.down.contains(&NodeId(index as u16));
-            match (down, *since) {
-                (true, None) => *since = Some(change.now),
+        for (index, down_since) in self.down.iter_mut().enumerate() {
+            let is_down = change.down.contains(&NodeId(index as u16));
+            match (is_down, *down_since) {
+                (true, None) => *down_since = Some(change.now),
+                // The node has come back up.
                 (false, Some(_)) => {
-                    (*since, self.up[index], self.only_crashes) = (None, change.now, false);
+                    (*down_since, self.up[index], self.only_crashes) = (None, change.now, false);
                 }
                 _ => {}
             }
@@ -343,13 +348,13 @@ impl Tracker {
             min_sigma,
             ..
         } = **self.settings;
-        let others = self.suspected_by.len() as u64;
+        let nodes = self.suspected_by.len() as u64;
         let base = self.max_delay? + heartbeat_interval.times(2);
         Some(match mode {
             Mode::Fixed => base + timeout,
             Mode::Adaptive => base + timeout + adapt.times(self.trust_claims),
             // Round robin probes each peer once in n - 1 periods.
-            Mode::Swim => base + heartbeat_interval.times(2 * others + 2),
+            Mode::Swim => base + heartbeat_interval.times(2 * nodes + 2),
             // The estimated timeout is bounded only while inter-arrival times are.
             Mode::Phi => self
                 .only_crashes
@@ -404,9 +409,10 @@ impl Checker for EventualChecker {
 /// Checks that every observer detects each crash within the detector's longest detection time.
 fn evaluate_completeness(tracker: &Tracker, present: &EvaluationContext<'_>) -> Evaluation {
     let bound = tracker.max_detection_time();
+    // This closure tests whether an instant lies further back than the detection bound.
     let long = |since: Time| bound.is_some_and(|bound| present.now > since + bound);
     let mut violations = Vec::new();
-    let mut detected = true;
+    let mut all_detected = true;
     for (index, since) in tracker.down.iter().enumerate() {
         let Some(since) = *since else {
             continue;
@@ -416,7 +422,9 @@ fn evaluate_completeness(tracker: &Tracker, present: &EvaluationContext<'_>) -> 
                 .observers()
                 .filter(|who| tracker.suspected_by[index][*who].is_none())
         };
-        detected &= unaware().next().is_none();
+        all_detected &= unaware().next().is_none();
+        // An observer is at fault only if both the crash and its own start lie further back than
+        // the bound.
         let unaware = unaware().find(|who| long(since) && long(tracker.up[*who]));
         let Some(unaware) = unaware else {
             continue;
@@ -439,9 +447,10 @@ fn evaluate_completeness(tracker: &Tracker, present: &EvaluationContext<'_>) -> 
             says: says.text,
         });
     }
-    let applies = tracker.down.iter().any(Option::is_some) && tracker.observers().next().is_some();
+    let has_crash_and_observer =
+        tracker.down.iter().any(Option::is_some) && tracker.observers().next().is_some();
     Evaluation {
-        checked: applies && detected || !violations.is_empty(),
+        checked: has_crash_and_observer && all_detected || !violations.is_empty(),
         violations,
     }
 }
@@ -463,11 +472,14 @@ fn evaluate_eventual_accuracy(tracker: &Tracker, present: &EvaluationContext<'_>
     let limit = tracker
         .max_false_positive_duration()
         .zip(tracker.stable_since);
+    // This closure returns the time of a node's last start, or `None` if the node is down.
     let up = |node: usize| tracker.down[node].is_none().then(|| tracker.up[node]);
     let mut violations = Vec::new();
     for (index, suspected_by) in tracker.suspected_by.iter().enumerate() {
-        let mut wrong = suspected_by.iter().enumerate().filter_map(|(who, since)| {
+        let mut overdue_observers = suspected_by.iter().enumerate().filter_map(|(who, since)| {
             let (bound, stable_since) = limit?;
+            // Count from the latest of the suspicion, the end of the faults and the starts of the
+            // two nodes. A node that is down is skipped.
             let since = since
                 .as_ref()?
                 .max(&stable_since)
@@ -476,7 +488,7 @@ fn evaluate_eventual_accuracy(tracker: &Tracker, present: &EvaluationContext<'_>
                 .0;
             (present.now > Time(since) + bound).then_some(who)
         });
-        let Some(who) = wrong.next() else {
+        let Some(who) = overdue_observers.next() else {
             continue;
         };
         let node = NodeId(index as u16);
@@ -492,6 +504,7 @@ fn evaluate_eventual_accuracy(tracker: &Tracker, present: &EvaluationContext<'_>
             says: say("{who} still suspects {node}, which is alive", &fields).text,
         });
     }
+    // Next, decide whether the run has shown that false positives cease.
     let stable_since = tracker.stable_since.unwrap_or(Time::ZERO);
     let observed = present.now.since(stable_since);
     let halfway = stable_since + Span(observed.0 / 2);
@@ -501,11 +514,12 @@ fn evaluate_eventual_accuracy(tracker: &Tracker, present: &EvaluationContext<'_>
         timeout,
         ..
     } = **tracker.settings;
-    let long = observed > heartbeat_interval.times(3) + timeout + tracker.settings.pause;
-    let ceased =
+    let is_long_enough = observed > heartbeat_interval.times(3) + timeout + tracker.settings.pause;
+    let has_ceased =
         tracker.last_false_positive.is_none_or(|at| at <= halfway) && !tracker.has_false_positive();
     Evaluation {
-        checked: long && ceased && tracker.observers().next().is_some() || !violations.is_empty(),
+        checked: is_long_enough && has_ceased && tracker.observers().next().is_some()
+            || !violations.is_empty(),
         violations,
     }
 }

@@ -1,4 +1,6 @@
 //! The settings of the failure detectors: their definitions and their parsed values.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/detector.md`.
 
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::declarations::meaning::Meaning;

@@ -67,13 +67,13 @@ pub(crate) fn timeout_left(run: &Run<'_>, id: NodeId) -> Option<f32> {
 
 impl<'a> View<'a> {
     fn of(run: &'a Run<'a>, id: NodeId) -> Self {
-        let all = (0..run.membership().total()).map(NodeId);
+        let nodes = (0..run.membership().total()).map(NodeId);
         let node = run.node(id);
         let is_monitored = |peer: &NodeId| node.context.settings.monitors(id, *peer);
         Self {
             run,
             node,
-            peers: all.filter(is_monitored).collect(),
+            peers: nodes.filter(is_monitored).collect(),
             now: (run.world.node_status(id).up).then(|| run.monotonic_time(id)),
         }
     }
@@ -90,6 +90,7 @@ impl<'a> View<'a> {
     fn named(&self, test: &dyn Fn(NodeId) -> bool) -> Option<String> {
         let mut found = self.peers.iter().filter(|peer| test(**peer));
         let first = self.run.membership().short(*found.next()?);
+        // The count covers the peers after the second.
         Some(match (found.next(), found.count()) {
             (None, _) => first,
             (Some(second), 0) => format!("{first}, {}", self.run.membership().short(*second)),
@@ -164,8 +165,8 @@ impl<'a> View<'a> {
         let silence = beats.silence(peer, now);
         let level = self.level(beats, peer);
         // Jitter alone seldom delays a heartbeat by half its interval.
-        let overdue = silence.0 > settings.heartbeat_interval.0 * 3 / 2;
-        let mut tone = if overdue { Tone::Warn } else { Tone::Plain };
+        let is_overdue = silence.0 > settings.heartbeat_interval.0 * 3 / 2;
+        let mut tone = if is_overdue { Tone::Warn } else { Tone::Plain };
         let note = if self.suspects(peer) {
             tone = Tone::Bad;
             t!("suspected").into()
@@ -175,7 +176,7 @@ impl<'a> View<'a> {
         } else if settings.mode == Mode::Adaptive {
             let time = duration(beats.timeout(peer));
             Text::from(t!("timeout {time}", time)).or(time)
-        } else if overdue {
+        } else if is_overdue {
             let time = duration(silence);
             Text::from(t!("silent {time}", time)).or(time)
         } else {
@@ -229,11 +230,15 @@ impl<'a> View<'a> {
     /// Builds a row with a cell for each peer. If the cells do not all fit in two lines, the
     /// suspected peers come first.
     fn cells(&self) -> Row {
-        let crowded = self.peers.len() > 2 * CELLS_PER_LINE;
+        let is_crowded = self.peers.len() > 2 * CELLS_PER_LINE;
         let mut cells = Vec::new();
-        for first in [true, false] {
+        // The first pass adds the suspected peers of a crowded row, and the second pass adds the
+        // rest.
+        for is_suspected_pass in [true, false] {
             for peer in &self.peers {
-                if (crowded && self.suspects(*peer)) == first && cells.len() < MAX_CELLS {
+                if (is_crowded && self.suspects(*peer)) == is_suspected_pass
+                    && cells.len() < MAX_CELLS
+                {
                     cells.push(self.cell(*peer));
                 }
             }

@@ -10,8 +10,8 @@ use serde_json::Value;
 /// SWIM, its incarnation number.
 pub(super) fn state(run: &Run<'_>, id: NodeId) -> Value {
     let node = run.node(id);
-    let all = (0..run.membership().total()).map(NodeId);
-    let peers = all.filter(|peer| node.context.settings.monitors(id, *peer));
+    let nodes = (0..run.membership().total()).map(NodeId);
+    let peers = nodes.filter(|peer| node.context.settings.monitors(id, *peer));
     let suspected = |peer: &NodeId| node.suspects[peer.index()];
     let suspects: Vec<NodeId> = peers.clone().filter(suspected).collect();
     let entry = |peer: NodeId| {
@@ -23,10 +23,10 @@ pub(super) fn state(run: &Run<'_>, id: NodeId) -> Value {
             Algorithm::Heartbeats(beats) => {
                 let config = &node.context.settings;
                 entry["timeout_ms"] = beats.timeout(peer).ms().into();
-                if let Some(rhythm) = beats.arrival_stats(peer, config) {
+                if let Some(arrivals) = beats.arrival_stats(peer, config) {
                     let ms = |micros: f64| libm::round(micros) / 1000.0;
-                    entry["mean_interval_ms"] = ms(rhythm.mean - config.pause.0 as f64).into();
-                    entry["deviation_ms"] = ms(rhythm.sigma).into();
+                    entry["mean_interval_ms"] = ms(arrivals.mean - config.pause.0 as f64).into();
+                    entry["deviation_ms"] = ms(arrivals.sigma).into();
                 }
             }
         }

@@ -6,6 +6,8 @@
 //!
 //! A node that has received an `ok` waits for the winner, and starts again if no winner is
 //! announced in time.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/election.md`.
 
 use super::{Node, Status, Timer};
 use crate::message::{Msg, label};

@@ -7,6 +7,8 @@
 //!
 //! A node that receives its own identifier has won. It then sends a `coordinator` message on a
 //! second lap, so that every node learns the result.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/election.md`.
 
 use super::{Node, Status};
 use crate::kinds::index::ELECTION;

@@ -29,6 +29,7 @@ impl SeenLaps {
             self.0.resize(starter + 1, Default::default());
         }
         let window = &mut self.0[starter][usize::from(lap.kind == COORDINATOR)];
+        // Slide the window forward, so that bit 0 stands for the new serial number.
         if lap.serial > window.latest {
             window.bits = window.bits.unbounded_shl(lap.serial - window.latest);
             window.latest = lap.serial;

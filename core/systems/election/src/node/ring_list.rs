@@ -7,6 +7,8 @@
 //!
 //! Every hop is acknowledged. A node that gets no acknowledgement skips the silent node and tries
 //! the next, so a list can pass crashed nodes.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/election.md`.
 
 use super::{Node, Status, Timer};
 use crate::kinds::index::ELECTION;
@@ -59,15 +61,15 @@ impl Node {
         if !self.seen.insert(lap) {
             return;
         }
-        let is_back = lap.starter == self.context.id();
-        match (lap.kind, is_back) {
+        let is_back_at_starter = lap.starter == self.context.id();
+        match (lap.kind, is_back_at_starter) {
             // This node has restarted since it added itself, and so has forgotten the lap. Drop the
             // list.
             (ELECTION, false) if list.contains(&self.identifier) => {}
             (ELECTION, false) => {
                 out.record_rule(rules::APPEND, label(self.identifier));
-                let longer = list.iter().copied().chain([self.identifier]).collect();
-                self.send_list(self.successor(), lap, longer, out);
+                let extended_list = list.iter().copied().chain([self.identifier]).collect();
+                self.send_list(self.successor(), lap, extended_list, out);
             }
             (ELECTION, true) => {
                 out.record_rule(rules::LIST_COMPLETE, label(highest(list)));
@@ -88,6 +90,7 @@ impl Node {
     }
 
     pub(super) fn on_ack(&mut self, from: NodeId, lap: Lap, out: &mut Out<Self>) {
+        // A late `ack` from a node that has already been skipped does not count.
         if self
             .unacknowledged
             .get(&lap)

@@ -65,6 +65,8 @@ impl Setup {
         let delay = scenario.latency.constant()?;
         let mut live: Vec<NodeId> = settings.nodes().collect();
         let mut starters: Vec<NodeId> = (0..settings.starters).map(NodeId).collect();
+        // Each action must crash a node or start an election at time zero, and no node may do more
+        // than one of these.
         for action in &scenario.script {
             let node = action.args.node("node")?;
             if action.at > Time::ZERO || !live.contains(&node) || starters.contains(&node) {
@@ -76,6 +78,8 @@ impl Setup {
                 _ => return None,
             }
         }
+        // A timeout shorter than a round trip would expire without a crash, which the formulas do
+        // not cover.
         let has_timeouts =
             settings.algorithm != Algorithm::ChangRoberts || settings.probe.is_some();
         let is_regular = removed(&scenario.settings).is_none()
@@ -98,7 +102,7 @@ impl Setup {
         self.live
             .iter()
             .copied()
-            .max_by_key(|node| self.settings.identifier(*node))
+            .max_by_key(|candidate| self.settings.identifier(*candidate))
     }
 
     /// Predicts Chang-Roberts without crashes, either for a single starter, which is k hops before
@@ -106,7 +110,7 @@ impl Setup {
     fn chang_roberts(&self) -> Option<Prediction> {
         let n = self.size();
         let ids = &self.settings.ids;
-        let (k, messages, formula) = match self.starters[..] {
+        let (k, messages, time_formula) = match self.starters[..] {
             _ if self.live.len() < ids.len() => return None,
             [starter] => {
                 let k = (u64::from(self.winner()?.0) + n - u64::from(starter.0)) % n;
@@ -117,7 +121,11 @@ impl Setup {
                 }
             }
             _ if self.starters.len() < ids.len() => return None,
+            // Ascending identifiers are the best case, since each but the highest is dropped after
+            // one hop.
             _ if ids.is_sorted() => (0, (3 * n - 1, "3n − 1"), "(2n − 1)d"),
+            // Descending identifiers are the worst case, since each travels on until it reaches the
+            // highest node.
             _ if ids.iter().rev().is_sorted() => {
                 (0, (n * (n + 1) / 2 + n, "n(n + 1)/2 + n"), "(2n − 1)d")
             }
@@ -125,7 +133,7 @@ impl Setup {
         };
         Some(Prediction {
             messages,
-            elected: Some((self.delay.times(k + 2 * n - 1), formula)),
+            elected: Some((self.delay.times(k + 2 * n - 1), time_formula)),
             end: self.delay.times(k + 2 * n),
         })
     }
@@ -134,14 +142,17 @@ impl Setup {
     /// costs a timeout per lap.
     fn ring_list(&self) -> Option<Prediction> {
         let n = self.size();
-        let live = self.live.len() as u64;
-        let starters = self.starters.len() as u64;
-        let lap = self.delay.times(live) + self.settings.timeout.times(n - live);
-        (live > 1).then(|| Prediction {
-            messages: (2 * n * starters, if starters == 1 { "2n" } else { "2ns" }),
-            elected: (starters == 1 && live == n)
+        let live_count = self.live.len() as u64;
+        let starter_count = self.starters.len() as u64;
+        let lap_time = self.delay.times(live_count) + self.settings.timeout.times(n - live_count);
+        (live_count > 1).then(|| Prediction {
+            messages: (
+                2 * n * starter_count,
+                if starter_count == 1 { "2n" } else { "2ns" },
+            ),
+            elected: (starter_count == 1 && live_count == n)
                 .then(|| (self.delay.times(2 * n - 1), "(2n − 1)d")),
-            end: lap.times(2),
+            end: lap_time.times(2),
         })
     }
 
@@ -151,7 +162,7 @@ impl Setup {
         let settings = &self.settings;
         let n = self.size();
         let winner = self.winner()?;
-        let lowest = self
+        let lowest_starter = self
             .starters
             .iter()
             .map(|starter| settings.identifier(*starter))
@@ -159,17 +170,22 @@ impl Setup {
         let electing = self
             .live
             .iter()
-            .filter(|node| settings.identifier(**node) >= lowest);
+            .filter(|node| settings.identifier(**node) >= lowest_starter);
         let a = electing.clone().count() as u64;
         let elections: usize = electing.map(|node| settings.above(*node).count()).sum();
+        // Add up the `election`, `coordinator` and `ok` messages.
         let messages = (elections + settings.below(winner).count()) as u64 + a * (a - 1) / 2;
-        let formula = match settings.above(winner).count() {
+        // The written formula depends on how many nodes above the winner have crashed. Other cases
+        // have no short formula.
+        let message_formula = match settings.above(winner).count() {
             0 if a == n => "n² − 1",
             1 if a == n - 1 => "n² − n − 1",
             _ if a == 1 => "n − 1",
             _ => "",
         };
-        let (delays, duration) = if !self.starters.contains(&winner) {
+        // The winner waits T. A challenge takes one delay to reach a winner that is no starter, and
+        // the announcement takes another.
+        let (delays, time_formula) = if !self.starters.contains(&winner) {
             (2, "T + 2d")
         } else if self.live.len() == 1 {
             (0, "T")
@@ -178,8 +194,8 @@ impl Setup {
         };
         let end = settings.timeout + self.delay.times(delays);
         (settings.wait > end).then_some(Prediction {
-            messages: (messages, formula),
-            elected: Some((end, duration)),
+            messages: (messages, message_formula),
+            elected: Some((end, time_formula)),
             end,
         })
     }

@@ -38,8 +38,8 @@ fn unsuitable_setting(settings: &Settings, faults: &FaultAssumptions) -> Option<
     if settings.algorithm == Algorithm::ChangRoberts {
         return (!faults.is_fifo).then(|| t!("Chang-Roberts assumes FIFO channels."));
     }
-    let covers_round_trip = |timeout, timers| {
-        let suffices = |delay| suffices(timeout, timers, 2, delay);
+    let covers_round_trip = |timeout, nested_timeouts| {
+        let suffices = |delay| suffices(timeout, nested_timeouts, 2, delay);
         faults.max_latency.is_some_and(suffices)
     };
     if !covers_round_trip(settings.timeout, Span::ZERO) {

@@ -88,8 +88,10 @@ impl Checker for OneLeader {
     }
 
     fn changed(&mut self, change: &EnvironmentChange<'_>) {
-        let before = std::mem::replace(&mut self.absent, change.down.to_vec());
-        let returned = self.leaders().find(|node| before.contains(node));
+        let previously_absent = std::mem::replace(&mut self.absent, change.down.to_vec());
+        // A leader that returns from silence makes no new claim, so a conflict with another leader
+        // must be detected here.
+        let returned = self.leaders().find(|node| previously_absent.contains(node));
         let rival = self.leaders().find(|node| Some(*node) != returned);
         self.rivals = self
             .rivals
@@ -113,12 +115,14 @@ impl Checker for OneLeader {
                 {
                     let nodes = [other, node];
                     let [other, node] = nodes.map(|node| context.membership.name(node));
-                    let says = t!(
+                    let sentence = t!(
                         "{node} became leader while {other} still considered itself the leader",
                         node,
                         other
                     );
-                    context.breaks.push(witness(context.now, &nodes, &[], says));
+                    context
+                        .breaks
+                        .push(witness(context.now, &nodes, &[], sentence));
                 }
                 self.claimants.push(node);
             }
@@ -129,12 +133,12 @@ impl Checker for OneLeader {
     fn evaluate(&mut self, context: &EvaluationContext<'_>) -> Option<Evaluation> {
         let violation = self.rivals.map(|(at, nodes)| {
             let [node, other] = nodes.map(|node| context.membership.name(node));
-            let says = t!(
+            let sentence = t!(
                 "{node} ended its silence as a leader while {other} was one too",
                 node,
                 other
             );
-            witness(at, &nodes, &[], says)
+            witness(at, &nodes, &[], sentence)
         });
         Some(Evaluation {
             checked: self.has_claim,
@@ -197,6 +201,8 @@ impl Agreement {
         let settings = &self.settings;
         let status = &self.status;
         let two_laps = settings.timeout.times(2 * self.nodes.len() as u64);
+        // Allow time for a probe, for the wait for a winner, and for two laps with a timeout on
+        // every hop.
         let bound = settings.probe.unwrap_or_default() + settings.wait + two_laps;
         // No timeout bounds the duration of Chang-Roberts.
         let is_cut_off = settings.algorithm == Algorithm::ChangRoberts
@@ -248,16 +254,18 @@ impl Agreement {
             .live()
             .map(|(node, _)| self.settings.identifier(node))
             .max()?;
-        let named = self
+        let wrong_leader = self
             .live()
             .map(|(_, observed)| observed.leader)
             .find(|leader| *leader != Some(highest))?;
-        let mistaken = self.live().filter(|(_, observed)| observed.leader == named);
+        let mistaken = self
+            .live()
+            .filter(|(_, observed)| observed.leader == wrong_leader);
         let mistaken: Vec<NodeId> = mistaken.map(|(node, _)| node).collect();
         let fields = Fields::new(&context.membership)
             .nodes("who", &mistaken)
             .number("highest", highest);
-        let says = match named {
+        let sentence = match wrong_leader {
             Some(id) => say(
                 "{who} {who:names|name} {id} as leader, but the highest live identifier is {highest}",
                 &fields.number("id", id),
@@ -267,7 +275,7 @@ impl Agreement {
                 &fields,
             ),
         };
-        Some(witness(context.now, &mistaken, &[], says.text))
+        Some(witness(context.now, &mistaken, &[], sentence.text))
     }
 }
 
@@ -286,13 +294,14 @@ impl Checker for Agreement {
 
     fn changed(&mut self, change: &EnvironmentChange<'_>) {
         // An election that starts at this instant has reached no other node yet.
-        let is_circling = self
+        let is_list_in_flight = self
             .nodes
             .iter()
             .any(|node| node.open > 0 && node.open_since < change.now);
         for (id, node) in (0..).map(NodeId).zip(&mut self.nodes) {
             let is_down = change.down.contains(&id);
-            self.has_crash_during_lap |= is_down && !node.is_down && (is_circling || node.open > 0);
+            self.has_crash_during_lap |=
+                is_down && !node.is_down && (is_list_in_flight || node.open > 0);
             node.is_down = is_down;
         }
     }

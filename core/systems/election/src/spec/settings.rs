@@ -109,9 +109,9 @@ declare!(
 
 impl Settings {
     pub(crate) fn read(args: &Args, membership: &Membership) -> Self {
-        let given = args.numbers(IDS.name);
+        let given_ids = args.numbers(IDS.name);
         let identifier = |node| {
-            given
+            given_ids
                 .get(usize::from(node))
                 .map_or(node, |id| *id as Identifier)
         };

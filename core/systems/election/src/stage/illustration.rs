@@ -129,17 +129,19 @@ fn draw_hop(run: &Run<'_>, node: &Node, picture: &mut Illustration) {
         let sentence = say("{Who} skips ahead to {to}.", &fields().nodes("to", &[to]));
         picture.description.push(sentence.text.into());
     }
-    if let Some((dropped, at)) = node.recent.dropped {
+    if let Some((dropped, dropped_at)) = node.recent.dropped {
         let delay = run.world.scenario().latency.upper_bound();
-        let fade = delay
+        let fade_time = delay
             .unwrap_or(node.context.settings.timeout)
             .times(FADE_DELAYS);
-        let monotonic = run.now().0 as i64 + status.ahead - status.set_ahead;
-        let age = (monotonic - at) as f32 / fade.0.max(1) as f32;
-        if age < 1.0 {
+        // The drop was timed by the node's monotonic clock, which includes its drift but not its
+        // jumps.
+        let monotonic_now = run.now().0 as i64 + status.ahead - status.set_ahead;
+        let faded_share = (monotonic_now - dropped_at) as f32 / fade_time.0.max(1) as f32;
+        if faded_share < 1.0 {
             picture
                 .shapes
-                .push(Shape::Discarded(id, dropped.to_string(), age));
+                .push(Shape::Discarded(id, dropped.to_string(), faded_share));
             let sentence = say(
                 "{Who} has dropped the identifier {id}.",
                 &fields().number("id", dropped),

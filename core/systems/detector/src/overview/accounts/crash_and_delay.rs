@@ -62,8 +62,9 @@ impl Plot {
 
     /// Returns when the monitor detects the crash, and how long the detection took, as text.
     fn detection(&self, world: &dyn World) -> Option<(Time, String)> {
-        let mut all = suspicions(world).into_iter();
-        let first = all.find(|other| (other.by, other.node) == (self.monitor, self.crashed))?;
+        let mut all_suspicions = suspicions(world).into_iter();
+        let first = all_suspicions
+            .find(|suspicion| (suspicion.by, suspicion.node) == (self.monitor, self.crashed))?;
         Some((first.at, duration(first.at.since(first.down?))))
     }
 
@@ -84,12 +85,12 @@ impl Plot {
 }
 
 fn heartbeats(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
-    let own = settings(&world.scenario().settings);
+    let config = settings(&world.scenario().settings);
     let sentence = t!(
         "Each node sends the others a heartbeat every {beat}.",
-        beat = duration(own.heartbeat_interval)
+        beat = duration(config.heartbeat_interval)
     );
-    (own.central_monitor().is_none()).then(|| AccountStep::new(at, sentence))
+    (config.central_monitor().is_none()).then(|| AccountStep::new(at, sentence))
 }
 
 fn crash(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
