@@ -110,12 +110,12 @@ fn describe(_: &Audit<'_>, statement: &Statement) -> String {
 
 /// Describes a double order in a sentence, given the two conflicting statements.
 fn two_orders(audit: &Audit<'_>, statements: &[&Statement]) -> String {
-    let [one, other] = statements else {
+    let [first_statement, second_statement] = statements else {
         return String::new();
     };
-    let who = audit.scenario().membership.name(one.signer);
-    let first = t(order_of(one).name());
-    let second = t(order_of(other).name());
+    let who = audit.scenario().membership.name(first_statement.signer);
+    let first = t(order_of(first_statement).name());
+    let second = t(order_of(second_statement).name());
     if audit.is_signed() {
         t!(
             "{Who} signed two orders as commander: {first} and {second}.",
@@ -127,8 +127,8 @@ fn two_orders(audit: &Audit<'_>, statements: &[&Statement]) -> String {
         t!(
             "{Who} sent two orders on the path {path} in round {round}: {first} and {second}.",
             who,
-            path = path_of(one).to_string(),
-            round = one.view,
+            path = path_of(first_statement).to_string(),
+            round = first_statement.view,
             first,
             second
         )

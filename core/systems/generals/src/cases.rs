@@ -69,10 +69,10 @@ fn two_orders(dice: &mut Dice, nodes: u16, m: u16, traitors: usize) -> Draft {
 /// so.
 fn who_lied(dice: &mut Dice, nodes: u16) -> Draft {
     let lieutenants = dice.shuffled(1, nodes);
-    let outvoted = lieutenants[0];
+    let dissenter = lieutenants[0];
     let others = &lieutenants[1..];
     let scripts = [
-        vec![corrupt(outvoted, "flip", json!({}))],
+        vec![corrupt(dissenter, "flip", json!({}))],
         vec![corrupt(0, "split", json!({ "attack": others }))],
     ];
     Draft::either(dice, oral(nodes), scripts, &others[..log_count(nodes)])

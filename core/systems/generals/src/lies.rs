@@ -45,9 +45,10 @@ pub(super) fn lie(
             Order::Retreat
         }
     };
+    // Bit i of the mask selects `Order::ALL[i]`, so `0b11` means ATTACK and RETREAT.
     let several = |mask: u64| {
-        let all = Order::ALL.into_iter();
-        let listed = all.filter(|order| mask >> order.index() & 1 == 1);
+        let orders = Order::ALL.into_iter();
+        let listed = orders.filter(|order| mask >> order.index() & 1 == 1);
         listed
             .filter_map(|order| with_order(order, msg, accomplices))
             .collect()
@@ -71,8 +72,8 @@ pub(super) fn lie(
 /// or cannot be signed.
 pub(super) fn alternative(choice: &str, msg: &Msg, accomplices: &[&General]) -> Option<Msg> {
     let order = Order::named(choice)?;
-    let other = (order != msg.order || is_placeholder(msg)).then_some(order)?;
-    with_order(other, msg, accomplices)
+    let new_order = (order != msg.order || is_placeholder(msg)).then_some(order)?;
+    with_order(new_order, msg, accomplices)
 }
 
 /// Returns the message with another order, or `None` if that needs a loyal general's signature.

@@ -1,4 +1,6 @@
 //! The message that generals exchange: an order with its relay path.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/generals.md`.
 
 use super::order;
 use super::path::Path;
@@ -107,8 +109,8 @@ where
         let content = object!({ "order": self.order.to_string(), "path": self.path.to_string() });
         match &self.signatures {
             None => content,
-            Some(seals) => {
-                let by: Vec<NodeId> = seals.iter().map(Signed::by).collect();
+            Some(signatures) => {
+                let by: Vec<NodeId> = signatures.iter().map(Signed::by).collect();
                 object!({ "order": self.order.to_string(), "sealed_by": by })
             }
         }

@@ -6,6 +6,8 @@
 //!
 //! For interactive consistency, every general is the commander in turn, and the algorithm starts
 //! afresh for each commander.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/generals.md`.
 
 use crate::algorithms::oral::Tree;
 use crate::algorithms::phase_king::{PhaseKing, Step};
@@ -163,8 +165,8 @@ impl Protocol for General {
         };
         let (step, _) = algorithms::phase_king::step(&self.context.settings, self.round.max(1));
         let me = self.context.id();
-        let silent = step == Step::Proposals && phase_king.received_from(me).is_none();
-        silent.then(|| {
+        let has_no_proposal = step == Step::Proposals && phase_king.received_from(me).is_none();
+        has_no_proposal.then(|| {
             (
                 To::Role(0),
                 lies::placeholder(phase_king.value, self.round, me),
@@ -216,18 +218,23 @@ impl General {
         let is_commander = self.is_commander();
         match &mut self.state {
             AlgorithmState::King(phase_king) => {
-                let first = self.context.settings.initial_attackers.is_none();
-                if self.round == 1 + u32::from(first) {
+                // Report the starting value in the first round that exchanges values, which follows
+                // the commander's order if there is one.
+                let starts_with_order = self.context.settings.initial_attackers.is_none();
+                if self.round == 1 + u32::from(starts_with_order) {
                     let stage = phase_king.value.initial_stage();
                     out.claim(reached(stage, self.commander, 1));
                 }
                 phase_king.begin_round(self.round, &self.context, out);
             }
+            // In OM and SM, the commander sends only in round 1, and the lieutenants only
+            // afterwards.
             _ if self.round == 1 && is_commander => self.send_order(out),
             _ if self.round == 1 || is_commander => {}
             AlgorithmState::Oral(tree) => tree.relay(self.round, out),
             AlgorithmState::Signed(orders) => orders.relay(self.round, &self.context, out),
         }
+        // Retry the buffered messages. Any that are still early return to the buffer.
         for (from, msg) in std::mem::take(&mut self.early) {
             self.receive(from, &msg, out);
         }
@@ -253,6 +260,7 @@ impl General {
     /// Handles a message: buffers it if early, drops it if late, and otherwise passes it to the
     /// algorithm. Signed messages check their own deadline.
     pub(crate) fn receive(&mut self, from: AuthenticatedSender, msg: &Msg, out: &mut Out<Self>) {
+        // Ignore the message after a restart, or if its path does not end with its real sender.
         if self.round == 0 || msg.path.last() != Some(from.sender()) {
             return;
         }
@@ -267,8 +275,8 @@ impl General {
         if is_early {
             return self.early.push((from, msg.clone()));
         }
-        let late = msg.round < self.round && !matches!(self.state, AlgorithmState::Signed(_));
-        if late {
+        let is_late = msg.round < self.round && !matches!(self.state, AlgorithmState::Signed(_));
+        if is_late {
             if self.context.flawed(flaw::RELAYS_LATE) {
                 out.multicast(Msg {
                     round: msg.round + 1,
@@ -313,22 +321,23 @@ impl General {
             return self.begin_round(out);
         }
         match &self.state {
+            // In OM and SM, the commander makes no decision on his own order.
             _ if self.is_commander() && !matches!(self.state, AlgorithmState::King(_)) => {
                 self.next_commander(out);
             }
             AlgorithmState::Oral(_) => self.resolve_tree(out),
             AlgorithmState::Signed(orders) => {
-                let (order, seen) = orders.choice();
-                self.decide(order, seen, out);
+                let (order, order_count) = orders.choice();
+                self.decide(order, order_count, out);
             }
             AlgorithmState::King(phase_king) => {
-                let count = phase_king.phases.last().map_or(1, |phase| phase.count);
+                let votes = phase_king.phases.last().map_or(1, |phase| phase.count);
                 skipped!(
                     self.context,
                     flaw::KING_TOO_FEW,
                     [order = phase_king.value.name(), m = self.context.settings.m]
                 );
-                self.decide(phase_king.value, count, out);
+                self.decide(phase_king.value, votes, out);
             }
         }
     }
@@ -356,8 +365,8 @@ impl General {
         if !Rc::make_mut(tree).resolve_level(&self.context) {
             return out.set_timer(Timer::Resolve, Span::ZERO);
         }
-        if let Some(verdict) = tree.decision() {
-            self.decide(verdict.order, verdict.votes.0.into(), out);
+        if let Some(majority) = tree.decision() {
+            self.decide(majority.order, majority.votes.0.into(), out);
         }
     }
 

@@ -27,11 +27,14 @@ impl General {
             }
             _ => self.commander,
         };
-        let done = self.decisions.len() as u64;
-        let held = self.decisions.iter().any(|entry| entry.1 == Order::Hold);
-        let base = 2 + u64::from(held);
-        let state = |state: u64, (_, order, _): &(NodeId, Order, u32)| {
-            state.wrapping_mul(base).wrapping_add(order.index() as u64)
+        let decision_count = self.decisions.len() as u64;
+        let has_decided_hold = self.decisions.iter().any(|entry| entry.1 == Order::Hold);
+        // The decisions are the digits of one number, which is binary unless HOLD occurs.
+        let base = 2 + u64::from(has_decided_hold);
+        let fingerprint = |fingerprint: u64, (_, order, _): &(NodeId, Order, u32)| {
+            fingerprint
+                .wrapping_mul(base)
+                .wrapping_add(order.index() as u64)
         };
         NodeSummary {
             leads: leader == self.context.id(),
@@ -41,8 +44,8 @@ impl General {
                 None => text!("idle"),
             },
             round: self.round,
-            done,
-            state: self.decisions.iter().fold(1, state),
+            done: decision_count,
+            state: self.decisions.iter().fold(1, fingerprint),
             leader: Some(leader),
             ..NodeSummary::default()
         }
@@ -64,8 +67,8 @@ impl General {
             AlgorithmState::Oral(_) if self.is_commander() => Vec::new(),
             AlgorithmState::Oral(tree) => tree_cells(tree),
             AlgorithmState::Signed(orders) => seen(orders),
-            AlgorithmState::King(subject) => {
-                let phases = subject.phases.iter().zip(0..);
+            AlgorithmState::King(king_state) => {
+                let phases = king_state.phases.iter().zip(0..);
                 phases
                     .map(|(result, number)| phase(result, number, &self.context.membership))
                     .collect()
@@ -98,15 +101,15 @@ fn tree_cells(tree: &Tree) -> Vec<LogSlot> {
         }
         let paths = tree.paths(level + 1).into_iter().zip(received);
         let resolved = &tree.resolved[level];
-        cells.extend(paths.enumerate().map(|(place, (path, received))| {
-            let verdict = resolved.get(place);
+        cells.extend(paths.enumerate().map(|(index, (path, received))| {
+            let majority = resolved.get(index);
             LogSlot {
                 slot: path.number(),
                 name: Some(path.to_string()),
-                stage: verdict.map(|verdict| verdict.order.initial_stage()),
+                stage: majority.map(|majority| majority.order.initial_stage()),
                 value: received.map(|received| received.to_string()),
-                digest: verdict.map(|verdict| verdict.votes.0.into()),
-                round: verdict.map_or(0, |verdict| verdict.votes.1.into()),
+                digest: majority.map(|majority| majority.votes.0.into()),
+                round: majority.map_or(0, |majority| majority.votes.1.into()),
                 ..LogSlot::default()
             }
         }));
@@ -118,7 +121,7 @@ fn tree_cells(tree: &Tree) -> Vec<LogSlot> {
 fn seen(orders: &Orders) -> Vec<LogSlot> {
     let seen = Order::ALL.into_iter().zip(&orders.seen);
     let cell = |(order, signatures): (Order, &Option<super::order::SignatureChain>)| {
-        let by: Vec<(NodeId, u64)> = signatures
+        let signers: Vec<(NodeId, u64)> = signatures
             .as_ref()?
             .iter()
             .map(|signature| (Signed::by(signature), 0))
@@ -129,7 +132,7 @@ fn seen(orders: &Orders) -> Vec<LogSlot> {
             name: Some(format!("{}:{path}", t(order.name()))),
             stage: Some(order.initial_stage()),
             value: Some(order.to_string()),
-            votes: vec![(text!("signatures"), by)],
+            votes: vec![(text!("signatures"), signers)],
             ..LogSlot::default()
         })
     };

@@ -1,4 +1,6 @@
 //! The orders of a run: the two of the binary problem, and a third for the paper's figure 4.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/generals.md`.
 
 use super::message;
 use crate::kinds;

@@ -84,10 +84,10 @@ fn waiting(world: &dyn World) -> Vec<NodeId> {
 
 /// Says in a sentence what the run has achieved so far.
 fn achieved(world: &dyn World) -> String {
-    let has_stake = |general: &General| {
+    let is_loyal_decider = |general: &General| {
         world.node_status(general.context.id()).honest && decisions_due(world, general) > 0
     };
-    if !generals(world).iter().any(has_stake) {
+    if !generals(world).iter().any(is_loyal_decider) {
         return t!("No lieutenant is loyal, so nobody is left to mislead.").into();
     }
     if waiting(world).is_empty() {
@@ -113,15 +113,17 @@ fn awaited(world: &dyn World) -> Option<String> {
 async fn violated(world: &dyn World, property: &Property, witness: &Witness) -> Option<Reason> {
     let commander = Path::from_number(witness.sequence).first();
     let counts = count::read(world, commander.unwrap_or_default()).await;
-    let wrong = counts.of(*witness.nodes.last()?)?;
-    let named = witness.nodes.first().and_then(|node| counts.of(*node));
-    let named = named.filter(|count| count.general != wrong.general);
-    let other = named.or_else(|| counts.partner(wrong));
-    let shown = Vec::from_iter(other.into_iter().chain([wrong]));
+    // The evidence names the general who decided wrongly last. Compare him with the first general
+    // that it names, or else with a suitable partner.
+    let wrong_count = counts.of(*witness.nodes.last()?)?;
+    let first_witness = witness.nodes.first().and_then(|node| counts.of(*node));
+    let first_witness = first_witness.filter(|count| count.general != wrong_count.general);
+    let compared_count = first_witness.or_else(|| counts.partner(wrong_count));
+    let shown = Vec::from_iter(compared_count.into_iter().chain([wrong_count]));
     let table = table(world, &shown);
     let disagree = shown.len() == 2 && shown[0].decision != shown[1].decision;
-    let round = generals(world).first()?.context.settings.round;
-    let fields = (fields(world).number("late", counts.late)).text("time", duration(round));
+    let round_length = generals(world).first()?.context.settings.round;
+    let fields = (fields(world).number("late", counts.late)).text("time", duration(round_length));
     let cause = if counts.late > 0 {
         let template = "At least {late:one message|# messages} missed the round of {time}, and a missing \
             message looks like a traitor's silence.";
@@ -186,9 +188,9 @@ fn same_vector(world: &dyn World) -> Option<Reason> {
 /// Returns a sentence that names the loyal generals whose decisions do not count, or an empty
 /// string if there are none.
 fn excused(world: &dyn World) -> String {
-    let all = generals(world).iter().map(|general| general.context.id());
+    let ids = generals(world).iter().map(|general| general.context.id());
     let who = Vec::from_iter(
-        all.filter(|node| world.node_status(*node).honest && !is_bound(world, *node)),
+        ids.filter(|node| world.node_status(*node).honest && !is_bound(world, *node)),
     );
     if who.is_empty() {
         return String::new();
@@ -213,7 +215,7 @@ fn why_they_agree(
         && counts.all.iter().all(|count| count.is_tied);
     let is_unanimous = |count: &Count| count.votes.iter().all(|vote| vote.1 == count.decision);
     let is_uncontested = !counts.is_mixed && counts.all.iter().all(is_unanimous);
-    let are_alike = shown
+    let have_equal_totals = shown
         .iter()
         .all(|count| count.totals() == shown[0].totals());
     match algorithm {
@@ -235,8 +237,8 @@ fn why_they_agree(
         Algorithm::Om if all_take_default => {
             t!("No order has a majority for any loyal lieutenant, so all take the default.")
         }
-        Algorithm::Om if has_tie && are_alike => "",
-        Algorithm::Om if are_alike => t!(
+        Algorithm::Om if has_tie && have_equal_totals => "",
+        Algorithm::Om if have_equal_totals => t!(
             "The lieutenants tell each other what the commander told them, so they count the same votes and find the same majority."
         ),
         Algorithm::Om => t!("Their counts differ, but not by enough to change the result."),
@@ -251,17 +253,17 @@ fn why_they_agree(
 fn decisions(world: &dyn World, shown: &[&Count]) -> String {
     let is_signed = matches!(generals(world)[0].state, AlgorithmState::Signed(_));
     let mut fields = fields(world);
-    let names = [["first", "order", "why"], ["second", "other", "because"]];
-    for (count, [who, order, why]) in shown.iter().zip(names) {
+    let placeholders = [["first", "order", "why"], ["second", "other", "because"]];
+    for (count, [who, order, why]) in shown.iter().zip(placeholders) {
         let votes = count.voters_for(count.decision).len();
-        let all = count.votes.len();
-        let ground = match (is_signed, count.is_tied) {
-            (true, _) => t!("{all:# signed order|# signed orders}", all),
-            (_, true) => t!("no majority among {all:# vote|# votes}", all),
-            _ => t!("{votes} of {all:# vote|# votes}", votes, all),
+        let total = count.votes.len();
+        let basis = match (is_signed, count.is_tied) {
+            (true, _) => t!("{all:# signed order|# signed orders}", all = total),
+            (_, true) => t!("no majority among {all:# vote|# votes}", all = total),
+            _ => t!("{votes} of {all:# vote|# votes}", votes, all = total),
         };
         fields =
-            (fields.node(who, count.general).text(why, ground)).text(order, count.decision.name());
+            (fields.node(who, count.general).text(why, basis)).text(order, count.decision.name());
     }
     let template = "{First} obeys {order} ({why})[, and {second} obeys {other} ({because})].";
     say(template, &fields).text
@@ -290,15 +292,16 @@ fn table(world: &dyn World, shown: &[&Count]) -> VoteCounts {
     let values = Order::ALL.map(|order| t(order.name()).to_owned());
     let rows = shown.iter().map(row).collect();
     let mut table = VoteCounts::new(world, heading.into(), values.into(), rows);
+    // Mark the voters who count as faulty without being traitors.
     table.faulty.clone_from(&table.voters);
     table
         .faulty
         .retain(|node| is_faulty(world, *node) && world.node_status(*node).honest);
     table.marking(t!("two different orders"), |rows, voter| match rows {
         [first, second] => {
-            let one = first.votes_of(voter).next();
-            let other = second.votes_of(voter).next();
-            one.is_some() && other.is_some() && one != other
+            let first_vote = first.votes_of(voter).next();
+            let second_vote = second.votes_of(voter).next();
+            first_vote.is_some() && second_vote.is_some() && first_vote != second_vote
         }
         _ => false,
     })

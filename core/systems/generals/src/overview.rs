@@ -42,15 +42,15 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
     }).promises("awaited > 0"),
 ];
 
-/// Returns the largest number of traitors, up to `most`, for which an attack can raise the setting
+/// Returns the largest number of traitors, up to `limit`, for which an attack can raise the setting
 /// m to match.
-fn most_configurable(scenario: &Scenario, most: u32) -> u32 {
-    let plain = tolerance::lowered(scenario);
-    let is_enough = |f: &u32| {
-        let raised = tolerance::raised(&plain, *f as usize);
+fn most_configurable(scenario: &Scenario, limit: u32) -> u32 {
+    let lowered = tolerance::lowered(scenario);
+    let can_configure = |f: &u32| {
+        let raised = tolerance::raised(&lowered, *f as usize);
         raised.is_ok_and(|raised| settings(&raised.settings, &raised.membership).m >= *f)
     };
-    (1..=most).take_while(is_enough).count() as u32
+    (1..=limit).take_while(can_configure).count() as u32
 }
 
 /// Returns the algorithm's bound on traitors, and whether the scenario stays within it.
@@ -63,18 +63,19 @@ pub(crate) fn bound(scenario: &Scenario) -> Bound {
     let (factor, extra) = settings.algorithm.bound();
     let mut bound = Bound::byzantine(scenario, factor, extra);
     let most = settings.algorithm.most_traitors(scenario.total_nodes());
-    let reachable = most_configurable(scenario, most);
-    bound.threshold = Some(reachable);
+    let configurable = most_configurable(scenario, most);
+    bound.threshold = Some(configurable);
+    // The remaining checks compare the traitors with what the settings tolerate, which is `f`.
     let n = scenario.total_nodes().into();
     let m = tolerated_by_rounds(&settings);
     let f = settings.m.min(m);
     let traitors = byzantine_count(scenario);
-    let too_few = match settings.algorithm {
+    let too_few_generals_reason = match settings.algorithm {
         Algorithm::Om => too_few_generals(n, m, traitors),
         Algorithm::Sm => None,
         _ => phase_king_bound(&settings, n, traitors),
     };
-    let says = if !bound.holds {
+    let reason = if !bound.holds {
         return bound;
     } else if tolerance::raised(scenario, traitors as usize).is_err() {
         t!(
@@ -88,7 +89,7 @@ pub(crate) fn bound(scenario: &Scenario) -> Bound {
             f,
             traitors
         )
-    } else if let Some(Guarantee::NotNow(why) | Guarantee::Never(why)) = too_few {
+    } else if let Some(Guarantee::NotNow(why) | Guarantee::Never(why)) = too_few_generals_reason {
         why
     } else if scenario
         .latency
@@ -115,7 +116,7 @@ pub(crate) fn bound(scenario: &Scenario) -> Bound {
     };
     Bound {
         holds: false,
-        description: says,
+        description: reason,
         ..bound
     }
 }

@@ -59,10 +59,11 @@ impl Path {
 
     /// Returns the generals on the path, the commander first.
     pub fn names(self) -> impl Iterator<Item = NodeId> + Clone {
-        let name = move |place: usize| (self.0 >> (place as u32 * BITS) & ((1 << BITS) - 1)) as u16;
+        let name =
+            move |position: usize| (self.0 >> (position as u32 * BITS) & ((1 << BITS) - 1)) as u16;
         (0..self.len())
             .rev()
-            .map(move |place| NodeId(name(place).saturating_sub(1)))
+            .map(move |position| NodeId(name(position).saturating_sub(1)))
     }
 
     /// Returns the commander, or `None` for an empty path.

@@ -119,9 +119,12 @@ fn headline(run: &Run<'_>) -> Headline {
         _ => (t!("Byzantine generals: phase king"), t!("Phase king")),
     };
     let rounds = run.nodes.iter().map(|general| general.round);
-    let some = rounds.max().unwrap_or(0);
-    let all = run.node(NodeId(0)).rounds();
-    let round = HeadlineMetric::new(t!("round"), t!("{some} of {all}", some, all));
+    let current_round = rounds.max().unwrap_or(0);
+    let total_rounds = run.node(NodeId(0)).rounds();
+    let round = HeadlineMetric::new(
+        t!("round"),
+        t!("{some} of {all}", some = current_round, all = total_rounds),
+    );
     let outcome = if settings.interactive_consistency {
         let commanders = run.nodes.iter().map(|general| general.commander);
         let commander = commanders.max().unwrap_or_default();
@@ -158,8 +161,10 @@ fn loyal_decision(run: &Run<'_>) -> Text {
 /// Returns whether deciding on `order` goes against the order of a correct commander.
 fn disobeys(run: &Run<'_>, commander: NodeId, order: Order) -> bool {
     let settings = settings(run);
-    let commands = settings.interactive_consistency || settings.initial_attackers.is_none();
-    commands && !faulty::is_faulty(run.world, commander) && order != settings.order_of(commander)
+    let has_commander = settings.interactive_consistency || settings.initial_attackers.is_none();
+    has_commander
+        && !faulty::is_faulty(run.world, commander)
+        && order != settings.order_of(commander)
 }
 
 /// Labels a message in flight with its order and, where there is room, its path or purpose.

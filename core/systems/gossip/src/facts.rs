@@ -22,19 +22,20 @@ pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
             let live = nodes
                 .iter()
                 .filter(|node| world.node_status(node.context.id()).up);
-            let fullest = live.max_by_key(|replica| replica.state.seen.len())?;
+            let best_informed = live.max_by_key(|replica| replica.state.seen.len())?;
             let id = nodes[node.index()]
                 .state
-                .missing_from(&fullest.state)?
+                .missing_from(&best_informed.state)?
                 .to_string();
-            let seen = fact(fullest.context.id(), t!("saw update {id}", id));
-            seen.or(id)
+            let saw_it = fact(best_informed.context.id(), t!("saw update {id}", id));
+            saw_it
+                .or(id)
                 .but(fact(node, t!("never saw it")).or(t!("missing")))
         }
         _ => {
             let value = violation.value(1)?;
-            let right = fact(node, t!("its updates give {value}", value)).or(value);
-            right.but(has(node, violation.value(0)?))
+            let expected = fact(node, t!("its updates give {value}", value)).or(value);
+            expected.but(has(node, violation.value(0)?))
         }
     })
 }

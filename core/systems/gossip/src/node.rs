@@ -6,6 +6,8 @@
 //!
 //! This module decides when states are exchanged. The `state` module defines how each data type is
 //! updated and merged.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/gossip.md`.
 
 use crate::message::Msg;
 use crate::spec::settings::{Settings, Spread};
@@ -131,6 +133,7 @@ impl Protocol for Node {
         };
         if let DiskState::AllBut(lost) = kept {
             let first_lost = node.undo_log.len().saturating_sub(lost as usize);
+            // The oldest of the lost writes holds the state to return to.
             if let Some(earlier) = node.undo_log.drain(first_lost..).next() {
                 (node.state, node.status) = earlier;
             }
@@ -158,6 +161,7 @@ impl Protocol for Node {
 
     fn bytes(&self) -> usize {
         let is_counter = self.context.settings.data_type.is_counter();
+        // A rough estimate of the bytes that each update adds to a state.
         let per_update = if is_counter { 24 } else { 40 };
         size_of::<Self>()
             + (size_of::<State>() + per_update * self.state.seen.len()) * (1 + self.undo_log.len())
@@ -215,6 +219,7 @@ impl Node {
     /// Starts a round by calling another node, chosen uniformly at random [1].
     fn begin_round(&self, moment: &Moment, out: &mut Out<Self>) {
         let Settings { nodes, period, .. } = self.context.settings;
+        // An offset from 1 to n - 1 never selects this node itself.
         let offset = 1 + below(moment.bits(0), u64::from(nodes - 1)) as u16;
         out.record_rule(rules::CALL, Label::default());
         if let Some(period) = period {
@@ -251,6 +256,7 @@ impl Node {
                 out.record_rule(rules::FEEDBACK, Label::default());
                 out.send(from, Msg::Known);
             }
+            // The call brought no news, so lose interest with probability 1/k.
             Msg::Known
                 if self.status == Status::Infective
                     && below(moment.bits(0), self.context.settings.k.into()) == 0 =>
@@ -299,9 +305,9 @@ impl Node {
 
     /// Replaces the state and status on disk, and saves the old ones in the undo log.
     fn write(&mut self, state: Rc<State>, status: Status) {
-        let retained = UNDO_BUDGET / (state.seen.len() + 1);
+        let max_entries = UNDO_BUDGET / (state.seen.len() + 1);
         self.undo_log
-            .drain(..self.undo_log.len().saturating_sub(retained));
+            .drain(..self.undo_log.len().saturating_sub(max_entries));
         self.undo_log.push((Rc::clone(&self.state), self.status));
         (self.state, self.status) = (state, status);
     }

@@ -58,8 +58,8 @@ fn headline(run: &Run<'_>) -> Headline {
         return Headline::default();
     };
     let settings = delivery.settings;
-    let all = run.nodes.len();
-    let title = if all <= MAX_CARDS {
+    let node_count = run.nodes.len();
+    let title = if node_count <= MAX_CARDS {
         match settings.data_type {
             DataType::GCounter => t!("Grow-only counter"),
             DataType::PnCounter => t!("Counter with decrements"),
@@ -78,10 +78,14 @@ fn headline(run: &Run<'_>) -> Headline {
     };
     let informed = match delivery.updates {
         0 => "–".into(),
-        _ => t!("{some} of {all}", some = all - delivery.lacking(), all),
+        _ => t!(
+            "{some} of {all}",
+            some = node_count - delivery.lacking(),
+            all = node_count
+        ),
     };
     let progress = match (delivery.rounds(), delivery.round_at(run.now())) {
-        (Some(last), _) => HeadlineMetric::new(t!("since round"), last.to_string()),
+        (Some(last_round), _) => HeadlineMetric::new(t!("since round"), last_round.to_string()),
         (_, Some(current)) => HeadlineMetric::new(t!("round"), current.to_string()),
         _ => HeadlineMetric::new(t!("updates"), delivery.updates.to_string()),
     };

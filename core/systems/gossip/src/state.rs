@@ -6,6 +6,8 @@
 //!
 //! States are immutable. An update or a merge creates a new state, so nodes, messages and checkers
 //! can share one copy.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/gossip.md`.
 
 use crate::flaw;
 use crate::node::Context;
@@ -114,6 +116,7 @@ impl State {
         debug_assert!(seen.is_sorted_by(|a, b| a < b), "an update is seen once");
         let hash = |id: &UpdateId| mix(id.key());
         let value = payload.value();
+        // The fingerprint is a sum of hashes, one for each update.
         Self {
             fingerprint: seen.iter().map(hash).fold(0, u64::wrapping_add),
             digest: value.digest(),
@@ -155,12 +158,12 @@ impl State {
                 *entries = merge_maps(entries, &[(entry, amount.into())], add);
             }
             (Payload::Register(held), Operation::Assign(element, counter)) => {
-                let new = Assignment {
+                let written = Assignment {
                     counter: counter.unwrap_or(1 + held.map_or(0, |assignment| assignment.counter)),
                     node: id.node,
                     element,
                 };
-                *held = Some(held.map_or(new, |held| later(held, new, context)));
+                *held = Some(held.map_or(written, |held| later(held, written, context)));
             }
             (Payload::MvRegister(versions), Operation::Assign(element, _)) => {
                 *versions = vec![(id, element)];
@@ -190,6 +193,8 @@ impl State {
 
     /// Merges a received state with this one [5 to 9]. Returns `None` if the merge changes nothing.
     pub(crate) fn merged(&self, other: &Self, context: &Context) -> Option<Self> {
+        // Merging equal states changes nothing, except with the bug `sum-merge`, which adds them
+        // up.
         if self == other && !context.flawed(flaw::SUM_MERGE) {
             return None;
         }
@@ -223,6 +228,7 @@ impl State {
                 Payload::MvRegister(versions)
             }
             (Payload::OrSet(own), Payload::OrSet(received)) => {
+                // `Tagged` is ordered by `has_tombstone` first, so the maximum keeps a tombstone.
                 Payload::OrSet(merge_maps(own, received, Ord::max))
             }
             (Payload::NaiveSet(own), Payload::NaiveSet(received)) => {

@@ -31,6 +31,7 @@ impl Element {
         } else {
             name
         };
+        // `Value::text` interns the name, which gives it a static lifetime.
         match parameter::Value::text(&name) {
             parameter::Value::Name(interned) => Self(interned),
             _ => Self::letter(0),
@@ -91,6 +92,7 @@ impl Value {
                 set.insert(index, element);
             }
         }
+        // The sort is stable, so the texts, whose key is `None`, stay first and in order.
         set.sort_by_key(|element| element.number());
         Self::Set(set)
     }
@@ -102,6 +104,8 @@ impl Value {
     /// no value.
     pub(crate) fn digest(&self) -> u64 {
         match self {
+            // Variant 1 holds a sign bit and the magnitude. Variant 2 holds a letter's position
+            // plus one, and variant 3 holds one bit for each letter.
             Self::Count(count) => count.unsigned_abs() << 3 | u64::from(*count < 0) << 2 | 1,
             Self::Register(None) => 2,
             Self::Register(Some(element)) => match element.letter_index() {
@@ -118,6 +122,8 @@ impl Value {
 
     /// Hashes a value that cannot be packed, and remembers its name for `name_in`.
     fn hashed(&self, variant: u64, elements: &[Element]) -> u64 {
+        // A zero byte separates the elements. The digest's lowest bits are 100, so it is never zero
+        // and matches no packed variant.
         let bytes = elements
             .iter()
             .flat_map(|element| element.0.bytes().chain([0]));

@@ -8,6 +8,8 @@
 //!
 //! Each level of the tree is a flat vector. Paths of one length are numbered in order, so the
 //! children of a path are adjacent in the next level.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/generals.md`.
 
 use crate::flaw;
 use crate::order::{Msg, Order};
@@ -49,14 +51,14 @@ impl Tree {
             received: Vec::new(),
             resolved: Vec::new(),
         };
-        let mut size = 1;
+        let mut level_size = 1;
         for length in 1..=rounds as usize {
             // No general occurs twice on a path, which limits the depth.
-            if size == 0 {
+            if level_size == 0 {
                 break;
             }
-            tree.received.push(vec![None; size]);
-            size *= tree.fan_out(length);
+            tree.received.push(vec![None; level_size]);
+            level_size *= tree.fan_out(length);
         }
         tree.resolved = vec![Vec::new(); tree.received.len()];
         tree
@@ -64,6 +66,7 @@ impl Tree {
 
     /// Returns the number of children of a path of this length.
     pub(crate) fn fan_out(&self, length: usize) -> usize {
+        // Any general can extend the path, except those already on it and the owner of the tree.
         usize::from(self.generals).saturating_sub(length + 1)
     }
 
@@ -72,14 +75,14 @@ impl Tree {
     pub(crate) fn paths(&self, length: usize) -> Vec<Path> {
         let mut paths = vec![Path::of(self.commander)];
         for _ in 1..length {
-            let longer = |path: &Path| {
+            let extensions = |path: &Path| {
                 let path = *path;
                 let me = self.me;
                 let others = (0..self.generals).map(NodeId);
                 let others = others.filter(move |next| *next != me && !path.has(*next));
                 others.map(move |next| path.then(next))
             };
-            paths = paths.iter().flat_map(longer).collect();
+            paths = paths.iter().flat_map(extensions).collect();
         }
         paths
     }
@@ -90,32 +93,36 @@ impl Tree {
         if names.next() != Some(self.commander) || path.has(self.me) {
             return None;
         }
-        let mut place = 0;
-        for (passed, name) in names.enumerate() {
+        // The index is a mixed-radix number, with one digit for each general after the commander.
+        let mut index = 0;
+        for (relays_before, name) in names.enumerate() {
             // Skip the lower IDs that cannot occur here: those already on the path, and this
             // general's own.
-            let before = path.names().take(passed + 1).chain([self.me]);
-            let gone = before.filter(|other| *other < name).count();
-            let next = usize::from(name.0).checked_sub(gone)?;
-            place = place * self.fan_out(passed + 1) + next;
+            let excluded = path.names().take(relays_before + 1).chain([self.me]);
+            let skipped = excluded.filter(|other| *other < name).count();
+            let digit = usize::from(name.0).checked_sub(skipped)?;
+            index = index * self.fan_out(relays_before + 1) + digit;
         }
-        Some(place)
+        Some(index)
     }
 
     /// Stores the first order that arrives on a path.
     pub(crate) fn receive(&mut self, path: Path, order: Order, context: &NodeContext) {
-        let Some(place) = self.index_of(path) else {
+        let Some(index) = self.index_of(path) else {
             return;
         };
+        // An empty path wraps around to a huge index, so it is rejected like a path that is too
+        // long.
         let Some(level) = self.received.get_mut(path.len().wrapping_sub(1)) else {
             return;
         };
-        let place = if context.flawed(flaw::MIXED_PATHS) {
-            place % usize::from(self.generals).saturating_sub(path.len()).max(1)
+        // This planted bug makes different paths share a slot.
+        let index = if context.flawed(flaw::MIXED_PATHS) {
+            index % usize::from(self.generals).saturating_sub(path.len()).max(1)
         } else {
-            place
+            index
         };
-        if let Some(slot) = level.get_mut(place) {
+        if let Some(slot) = level.get_mut(index) {
             slot.get_or_insert(order);
         }
     }
@@ -137,6 +144,7 @@ impl Tree {
             if to.is_empty() {
                 continue;
             }
+            // A missing order is relayed as RETREAT.
             let msg = Msg {
                 order: received.unwrap_or(Order::Retreat),
                 round,
@@ -150,17 +158,21 @@ impl Tree {
     /// Takes the majorities of the deepest unresolved level [11]. Returns whether that was the
     /// root.
     pub(crate) fn resolve_level(&mut self, context: &NodeContext) -> bool {
-        let resolved = self.resolved.iter().position(|level| !level.is_empty());
-        let level = resolved.unwrap_or(self.received.len()).saturating_sub(1);
+        let shallowest_resolved = self.resolved.iter().position(|level| !level.is_empty());
+        let level = shallowest_resolved
+            .unwrap_or(self.received.len())
+            .saturating_sub(1);
         let received = &self.received[level];
+        // The leaves have no children.
         let children = self.resolved.get(level + 1).map_or(&[][..], Vec::as_slice);
-        let next = self.fan_out(level + 1);
-        let resolve_level = |(place, received): (usize, &Option<Order>)| {
+        let fan_out = self.fan_out(level + 1);
+        let resolve_level = |(index, received): (usize, &Option<Order>)| {
             let own = received.unwrap_or(Order::Retreat);
-            let passed = children.get(place * next..(place + 1) * next);
-            let passed = passed.unwrap_or_default().iter().map(|one| one.order);
+            let passed = children.get(index * fan_out..(index + 1) * fan_out);
+            let passed = passed.unwrap_or_default().iter().map(|child| child.order);
             let correct = majority(passed.clone().chain([own]), own, context);
             let relayed = || majority(passed.clone(), own, context);
+            // A deliberately broken rule leaves the directly received order out of the majority.
             let omits_own = passed.len() > 0
                 && skips!(
                     context,
@@ -190,20 +202,20 @@ impl Tree {
 
     /// Replaces the recursive majority by a flat one, under the flaws that do so.
     fn apply_flaws(&mut self, context: &NodeContext) {
-        let own = self.received[0][0].unwrap_or(Order::Retreat);
+        let direct_order = self.received[0][0].unwrap_or(Order::Retreat);
         let all = |levels: &[Vec<Option<Order>>]| -> Vec<Order> {
             let received = levels.iter().flatten();
             received
                 .map(|received| received.unwrap_or(Order::Retreat))
                 .collect()
         };
-        let last = self.received.len() - 1;
+        let deepest = self.received.len() - 1;
         let orders = match () {
-            () if context.flawed(flaw::LAST_ROUND) => all(&self.received[last..]),
+            () if context.flawed(flaw::LAST_ROUND) => all(&self.received[deepest..]),
             () if context.flawed(flaw::ALL_AT_ONCE) => all(&self.received),
             () => return,
         };
-        self.resolved[0] = vec![majority(orders.into_iter(), own, context)];
+        self.resolved[0] = vec![majority(orders.into_iter(), direct_order, context)];
     }
 }
 
@@ -212,16 +224,16 @@ impl Tree {
 fn majority(orders: impl Iterator<Item = Order>, own: Order, context: &NodeContext) -> Majority {
     let mut counts = [0; Order::ALL.len()];
     orders.for_each(|order| counts[order.index()] += 1);
-    let all: u16 = counts.iter().sum();
+    let total: u16 = counts.iter().sum();
     let winner = Order::ALL
         .into_iter()
-        .find(|order| 2 * counts[order.index()] > all);
+        .find(|order| 2 * counts[order.index()] > total);
     let order = winner.unwrap_or(match context.settings.tie {
         Tie::Retreat => Order::Retreat,
         Tie::Own => own,
     });
     Majority {
         order,
-        votes: (counts[order.index()], all),
+        votes: (counts[order.index()], total),
     }
 }

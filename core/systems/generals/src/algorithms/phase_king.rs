@@ -4,6 +4,8 @@
 //! loyal. In a phase, all generals exchange their values. A general who sees a strong majority
 //! keeps that value, and the others adopt the king's. `King2` has two rounds per phase, and `King3`
 //! adds a round of proposals between them.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/generals.md`.
 
 use crate::order::{Msg, Order};
 use crate::path::Path;
@@ -54,18 +56,20 @@ pub(crate) enum Step {
 pub(crate) fn step(settings: &Setup, round: u32) -> (Step, NodeId) {
     // Unless the generals start with values of their own, the commander's order takes up the first
     // round.
-    let ordered = u32::from(settings.initial_attackers.is_none());
-    let Some(since) = (round - 1).checked_sub(ordered) else {
+    let order_rounds = u32::from(settings.initial_attackers.is_none());
+    let Some(rounds_since_order) = (round - 1).checked_sub(order_rounds) else {
         return (Step::Order, NodeId(0));
     };
     let steps: &[Step] = match settings.algorithm {
         Algorithm::King2 => &[Step::Values, Step::King],
         _ => &[Step::Values, Step::Proposals, Step::King],
     };
+    // The kings take turns in the order of their IDs, so a phase's index is also the ID of its
+    // king.
     let phase_length = steps.len() as u32;
     (
-        steps[(since % phase_length) as usize],
-        NodeId((since / phase_length) as u16),
+        steps[(rounds_since_order % phase_length) as usize],
+        NodeId((rounds_since_order / phase_length) as u16),
     )
 }
 
@@ -142,7 +146,7 @@ impl PhaseKing {
         let values = [Order::Attack, Order::Hold, Order::Retreat].into_iter();
         let plurality = values.max_by_key(|order| votes_for(*order));
         let plurality = plurality.unwrap_or(Order::Retreat);
-        let count = votes_for(plurality);
+        let plurality_votes = votes_for(plurality);
         let king_value = self.received_from(king);
         match (step, context.settings.algorithm) {
             // The king keeps his own value.
@@ -151,22 +155,27 @@ impl PhaseKing {
             (Step::Values, Algorithm::King2) => {
                 // Take the majority value, or else the default. A majority is strong above n / 2 +
                 // f votes.
-                self.value = if 2 * count > n {
+                self.value = if 2 * plurality_votes > n {
                     plurality
                 } else {
                     Order::Retreat
                 };
-                self.strong_majority = 2 * count > n + 2 * f;
+                self.strong_majority = 2 * plurality_votes > n + 2 * f;
                 self.record_phase(votes_for(self.value));
             }
-            (Step::Values, _) => self.proposal = (count + f >= n).then_some(plurality),
+            // With three rounds per phase, propose a value only if n − f generals hold it.
+            (Step::Values, _) => self.proposal = (plurality_votes + f >= n).then_some(plurality),
             (Step::Proposals, _) => {
-                if count > f {
+                // More than f proposals include one from a loyal general.
+                if plurality_votes > f {
                     self.value = plurality;
                 }
-                self.strong_majority = count + f >= n && !context.flawed(flaw::NEVER_FIRM);
+                self.strong_majority =
+                    plurality_votes + f >= n && !context.flawed(flaw::NEVER_FIRM);
                 self.record_phase(votes_for(self.value));
             }
+            // A silent king counts as RETREAT in `King2`. In `King3`, the general then keeps his
+            // own value.
             (Step::King, Algorithm::King2) if !self.strong_majority => {
                 self.adopt_king_value(king_value.unwrap_or(Order::Retreat), round, out);
             }

@@ -4,6 +4,8 @@
 //! lieutenant collects the valid orders, and signs and relays each new order that has at most m
 //! signatures. In the end he obeys the only order that he has seen, or else retreats. Two different
 //! signed orders prove that the commander is a traitor.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/generals.md`.
 
 use crate::order::{Msg, Order, SignatureChain, SignedOrder};
 use crate::path::Path;
@@ -49,14 +51,15 @@ impl Orders {
         {
             return out.record_rule(rules::LATE, label(round, path));
         }
-        let known = &mut self.seen[order.index()];
-        if known.is_some() {
+        let known_chain = &mut self.seen[order.index()];
+        if known_chain.is_some() {
             return;
         }
-        *known = Some(Rc::clone(signatures));
+        *known_chain = Some(Rc::clone(signatures));
         if path.len() <= context.settings.m as usize {
             self.to_relay.push(order);
         }
+        // A second signed order proves that the commander is a traitor.
         if self.seen.iter().flatten().count() == 2 {
             out.record_rule(rules::EXPOSE, label(0, Path::of(commander)));
         }
@@ -94,11 +97,11 @@ impl Orders {
     /// Returns the paper's choice(V) and the size of V. The choice is the only order received, or
     /// RETREAT if there are none or several [22].
     pub(crate) fn choice(&self) -> (Order, u32) {
-        let seen = self.seen.iter().flatten().count() as u32;
-        let one = Order::ALL
+        let order_count = self.seen.iter().flatten().count() as u32;
+        let only_order = Order::ALL
             .into_iter()
-            .find(|order| seen == 1 && self.seen[order.index()].is_some());
-        (one.unwrap_or(Order::Retreat), seen)
+            .find(|order| order_count == 1 && self.seen[order.index()].is_some());
+        (only_order.unwrap_or(Order::Retreat), order_count)
     }
 }
 
@@ -108,10 +111,10 @@ pub(crate) fn countersign(
     signatures: &[Signed<SignedOrder>],
     context: &NodeContext,
 ) -> SignatureChain {
-    let before = signatures.last().map(|signature| signature.body().path);
-    let path = before.unwrap_or_default().then(context.id());
-    let own = context.sign(SignedOrder { order, path });
-    signatures.iter().cloned().chain([own]).collect()
+    let path_so_far = signatures.last().map(|signature| signature.body().path);
+    let path = path_so_far.unwrap_or_default().then(context.id());
+    let own_signature = context.sign(SignedOrder { order, path });
+    signatures.iter().cloned().chain([own_signature]).collect()
 }
 
 /// Verifies a signature chain, and returns its signers as a path.

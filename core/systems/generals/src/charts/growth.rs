@@ -46,10 +46,10 @@ fn runs(scenario: &Scenario) -> Vec<Scenario> {
             ..scenario.clone()
         }
     };
-    let all = ALGORITHMS
+    let scenarios = ALGORITHMS
         .iter()
         .flat_map(|(_, name, ..)| (1..=MAX_TRAITORS).map(move |m| run(name, m)));
-    valid(all).collect()
+    valid(scenarios).collect()
 }
 
 /// Draws a measured and a predicted curve for each algorithm. `measured` holds the messages sent in
@@ -74,17 +74,19 @@ fn plot(_: &Scenario, runs: &[Scenario], measured: &[f64]) -> Plot {
         curves.push(curve(Stroke::Joined, counted.collect::<Vec<_>>()));
         curves.push(curve(Stroke::Theory, formula.collect()));
     }
-    let last =
-        |way: usize| measured.get(way * usize::from(MAX_TRAITORS) + usize::from(MAX_TRAITORS) - 1);
+    // The runs are grouped by algorithm, and the last run of each group has the most traitors.
+    let last = |algorithm_index: usize| {
+        measured.get(algorithm_index * usize::from(MAX_TRAITORS) + usize::from(MAX_TRAITORS) - 1)
+    };
     Plot {
         caption: match (last(0), last(1), last(2)) {
-            (Some(mouth), Some(seals), Some(kings)) => t!(
+            (Some(oral), Some(signed), Some(phase_king)) => t!(
                 "Tolerating {traitors} traitors takes {mouth} oral messages (OM), {kings} messages with \
                     phase king and {seals} signed messages (SM), as the formulas predict.",
                 traitors = MAX_TRAITORS,
-                mouth,
-                kings,
-                seals
+                mouth = oral,
+                kings = phase_king,
+                seals = signed
             ),
             _ => t!("Counting messages in runs without traitors.").into(),
         },

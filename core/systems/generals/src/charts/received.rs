@@ -43,44 +43,45 @@ fn plot(world: &dyn World) -> Plot {
 fn received(world: &dyn World, node: NodeId, senders: &[NodeId]) -> Vec<Option<u8>> {
     let log = world.details(node).log;
     let commander = world.summary(node).leader.unwrap_or_default();
-    let by = |sender: &NodeId| {
-        let own = Path::of(commander);
+    let order_from = |sender: &NodeId| {
+        let direct_path = Path::of(commander);
         let path = if *sender == commander {
-            own
+            direct_path
         } else {
-            own.then(*sender)
+            direct_path.then(*sender)
         };
         let cell = log.iter().find(|cell| cell.slot == path.number())?;
         cell.value.as_deref().map(|value| state(Some(value)))
     };
-    senders.iter().map(by).collect()
+    senders.iter().map(order_from).collect()
 }
 
 /// Draws the matrix for oral messages, with a row per lieutenant and a column per sender.
 fn oral_plot(world: &dyn World) -> Plot {
     let membership = world.scenario().membership;
-    let all: Vec<NodeId> = (0..membership.total()).map(NodeId).collect();
+    let generals: Vec<NodeId> = (0..membership.total()).map(NodeId).collect();
     let head = |node: NodeId, note: &str| Head {
         name: membership.short(node),
         node: Some(node),
         note: note.into(),
         ..Head::default()
     };
-    let lieutenants = all.iter().filter(|node| !world.summary(**node).leads);
+    let lieutenants = generals.iter().filter(|node| !world.summary(**node).leads);
     let mut rows: Vec<(Head, Vec<Option<u8>>)> = lieutenants
         .map(|node| {
-            let obeys = decision_of(world, *node).map(|order| format!("→ {}", t(order)));
+            let decision = decision_of(world, *node).map(|order| format!("→ {}", t(order)));
             (
-                head(*node, &obeys.unwrap_or_default()),
-                received(world, *node, &all),
+                head(*node, &decision.unwrap_or_default()),
+                received(world, *node, &generals),
             )
         })
         .collect();
-    let other = indistinguishable_run(world);
+    // With three generals, add lieutenant 1's row from the run with the other traitor.
+    let twin_run = indistinguishable_run(world);
     let mut caption = summary(world);
-    if let Some(other) = &other {
-        let his = received(other.as_ref(), NodeId(1), &all);
-        let same = rows.first().is_some_and(|(_, first)| *first == his);
+    if let Some(twin_run) = &twin_run {
+        let twin_row = received(twin_run.as_ref(), NodeId(1), &generals);
+        let rows_match = rows.first().is_some_and(|(_, first)| *first == twin_row);
         let traitor = if world.node_status(NodeId(0)).honest {
             0
         } else {
@@ -90,7 +91,7 @@ fn oral_plot(world: &dyn World) -> Plot {
             "if {node} is the traitor",
             node = membership.short(NodeId(traitor))
         );
-        if same && world.ended() {
+        if rows_match && world.ended() {
             let fields = Fields::new(&membership).text("summary", caption);
             caption = say(
                 "{summary} {Who} receives the same messages whichever of the others is the traitor: the \
@@ -98,13 +99,13 @@ fn oral_plot(world: &dyn World) -> Plot {
                 &fields.node("who", NodeId(1)),
             ).text;
         }
-        let story = Head {
+        let twin_head = Head {
             name: membership.short(NodeId(1)),
             group: 1,
             note,
             ..Head::default()
         };
-        rows.push((story, his));
+        rows.push((twin_head, twin_row));
     }
     Plot {
         caption,
@@ -112,33 +113,33 @@ fn oral_plot(world: &dyn World) -> Plot {
             of: (text!("general"), text!("sender")),
             states: STATES,
             rows,
-            columns: all.iter().map(|node| head(*node, "")).collect(),
+            columns: generals.iter().map(|node| head(*node, "")).collect(),
         }),
     }
 }
 
 /// Summarises the loyal generals' decisions so far in a sentence.
 fn summary(world: &dyn World) -> String {
-    let all = (0..world.scenario().membership.total()).map(NodeId);
-    let loyal = all.filter(|node| world.node_status(*node).honest);
+    let generals = (0..world.scenario().membership.total()).map(NodeId);
+    let loyal = generals.filter(|node| world.node_status(*node).honest);
     let orders: Vec<&str> = loyal.filter_map(|node| decision_of(world, node)).collect();
-    let attack = orders.iter().filter(|order| **order == "ATTACK").count();
-    let hold = orders.iter().filter(|order| **order == "HOLD").count();
-    match (attack, orders.len() - attack - hold) {
-        (0, 0) if hold > 0 => t!("All loyal generals who have decided obey HOLD.").into(),
-        (attack, retreat) if hold > 0 => t!(
+    let attackers = orders.iter().filter(|order| **order == "ATTACK").count();
+    let holders = orders.iter().filter(|order| **order == "HOLD").count();
+    match (attackers, orders.len() - attackers - holders) {
+        (0, 0) if holders > 0 => t!("All loyal generals who have decided obey HOLD.").into(),
+        (attackers, retreat) if holders > 0 => t!(
             "Of the loyal generals, {attack:# obeys|# obey} ATTACK, {retreat} RETREAT and {hold} HOLD.",
-            attack,
+            attack = attackers,
             retreat,
-            hold
+            hold = holders
         ),
         (0, 0) => t!("Nobody has decided yet.").into(),
         (_, 0) => t!("All loyal generals who have decided obey ATTACK.").into(),
         (0, _) => t!("All loyal generals who have decided obey RETREAT.").into(),
-        (attack, retreat) => {
+        (attackers, retreat) => {
             t!(
                 "Of the loyal generals, {attack:# obeys|# obey} ATTACK and {retreat} RETREAT.",
-                attack,
+                attack = attackers,
                 retreat
             )
         }
@@ -150,25 +151,25 @@ fn summary(world: &dyn World) -> String {
 fn indistinguishable_run(world: &dyn World) -> Option<Box<dyn World>> {
     let scenario = world.scenario();
     let commander = NodeId(0);
-    let second = NodeId(2);
+    let second_lieutenant = NodeId(2);
     let liar = |node: NodeId| !world.node_status(node).honest;
     if scenario.membership.total() != 3 || !world.node_status(NodeId(1)).honest {
         return None;
     }
-    let order = match (liar(commander), liar(second)) {
+    let corruption = match (liar(commander), liar(second_lieutenant)) {
         (false, true) => json!({ "do": "corrupt", "node": 0, "behaviour": "split" }),
         (true, false) => json!({ "do": "corrupt", "node": 2, "behaviour": "flip" }),
         _ => return None,
     };
-    let order: FaultInjection = action_from_value(&order, scenario, "").ok()?;
-    let other = Scenario {
-        script: vec![order],
+    let corruption: FaultInjection = action_from_value(&corruption, scenario, "").ok()?;
+    let twin = Scenario {
+        script: vec![corruption],
         ..scenario.clone()
     };
-    let mut other = open(&other);
-    other.record(false);
-    other.run_until(world.now().max(Time::ZERO), u64::MAX);
-    Some(other)
+    let mut twin = open(&twin);
+    twin.record(false);
+    twin.run_until(world.now().max(Time::ZERO), u64::MAX);
+    Some(twin)
 }
 
 /// Draws a matrix with a row per general, and a column per distinct `name` among their log cells.
@@ -181,6 +182,7 @@ fn matrix_plot(
     let membership = world.scenario().membership;
     let logs = (0..membership.total()).map(|node| (NodeId(node), world.details(NodeId(node)).log));
     let logs: Vec<_> = logs.collect();
+    // Collect the distinct names in order of first appearance.
     let mut columns: Vec<String> = Vec::new();
     for column in logs.iter().flat_map(|(_, log)| log).filter_map(name) {
         if !columns.contains(&column) {
@@ -193,11 +195,11 @@ fn matrix_plot(
             let cell = log.find(|cell| name(cell).as_ref() == Some(column))?;
             Some(state(cell.value.as_deref()))
         };
-        let obeys = decision_of(world, *node).map(|order| format!("→ {}", t(order)));
+        let decision = decision_of(world, *node).map(|order| format!("→ {}", t(order)));
         let head = Head {
             name: membership.short(*node),
             node: Some(*node),
-            note: obeys.unwrap_or_default(),
+            note: decision.unwrap_or_default(),
             ..Head::default()
         };
         (head, columns.iter().map(cell).collect())

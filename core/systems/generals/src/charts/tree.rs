@@ -36,14 +36,15 @@ const STATES: &[Key] = &[
 fn plot(world: &dyn World, pick: Pick) -> Plot {
     let scenario = world.scenario();
     let settings = spec::settings(&scenario.settings, &scenario.membership);
-    let all = (0..scenario.membership.total()).map(NodeId);
-    let kings = settings.algorithm.rounds_per_phase() > 1;
-    let have: Vec<NodeId> = all
-        .filter(|node| kings || !world.summary(*node).leads)
+    let generals = (0..scenario.membership.total()).map(NodeId);
+    let is_phase_king = settings.algorithm.rounds_per_phase() > 1;
+    // A commander has no tree. In phase king, every general has one.
+    let with_tree: Vec<NodeId> = generals
+        .filter(|node| is_phase_king || !world.summary(*node).leads)
         .collect();
-    let chosen = have.iter().position(|node| Some(*node) == pick.node);
+    let chosen = with_tree.iter().position(|node| Some(*node) == pick.node);
     let chosen = chosen.unwrap_or(0);
-    let node = have[chosen];
+    let node = with_tree[chosen];
     let log = world.details(node).log;
     let rows = match settings.algorithm {
         Algorithm::Om => oral_rows(world, &log, pick.reveal),
@@ -63,7 +64,7 @@ fn plot(world: &dyn World, pick: Pick) -> Plot {
             } else {
                 &STATES[..=usize::from(TIE)]
             },
-            of: have.iter().map(head).collect(),
+            of: with_tree.iter().map(head).collect(),
             chosen,
             rows,
         }),
@@ -77,22 +78,22 @@ fn caption(world: &dyn World, node: NodeId, log: &[LogSlot], algorithm: Algorith
         return t!("The messages that {name} has received so far.", name);
     };
     // In a cell of the oral tree, `digest` holds the winning votes and `round` the total.
-    let (votes, of) = log.first().map_or((0, 0), |cell| {
+    let (votes, total) = log.first().map_or((0, 0), |cell| {
         (cell.digest.unwrap_or(0), u64::from(cell.round))
     });
-    let holds = |cell: &LogSlot| cell.value.as_deref() == Some(Order::Hold.name());
+    let is_hold = |cell: &LogSlot| cell.value.as_deref() == Some(Order::Hold.name());
     match algorithm {
-        Algorithm::Om if 2 * votes <= of && log.iter().any(holds) => t!(
+        Algorithm::Om if 2 * votes <= total && log.iter().any(is_hold) => t!(
             "No order has a majority among the {of} values: by the tie-break, {name} obeys {order}.",
-            of,
+            of = total,
             name,
             order
         ),
-        Algorithm::Om if 2 * votes == of => {
+        Algorithm::Om if 2 * votes == total => {
             t!(
                 "The {of} values are tied {votes} to {votes}: by the tie-break, {name} obeys {order}.",
                 votes,
-                of,
+                of = total,
                 name,
                 order
             )
@@ -100,7 +101,7 @@ fn caption(world: &dyn World, node: NodeId, log: &[LogSlot], algorithm: Algorith
         Algorithm::Om => t!(
             "The majority is {order}, {votes} of {of}, so {name} obeys it.",
             votes,
-            of,
+            of = total,
             order,
             name
         ),
@@ -145,51 +146,59 @@ fn oral_rows(world: &dyn World, log: &[LogSlot], reveal: bool) -> Vec<Vec<Vertex
         path.last()
             .is_some_and(|node| !world.node_status(node).honest)
     };
-    let mut rest = log;
-    while let Some(length) = rest.first().map(|cell| Path::from_number(cell.slot).len()) {
-        let same = |cell: &&LogSlot| Path::from_number(cell.slot).len() == length;
-        let count = rest.iter().take_while(same).count();
-        let (row, longer) = rest.split_at(count);
-        let wide = 1.0 / count as f64;
-        let branch = |(place, cell): (usize, &LogSlot)| {
+    // The log lists shorter paths first, so each run of equal lengths is one row.
+    let mut remaining = log;
+    while let Some(length) = remaining
+        .first()
+        .map(|cell| Path::from_number(cell.slot).len())
+    {
+        let has_this_length = |cell: &&LogSlot| Path::from_number(cell.slot).len() == length;
+        let count = remaining.iter().take_while(has_this_length).count();
+        let (row, deeper) = remaining.split_at(count);
+        // The vertices of a row share its width equally.
+        let width = 1.0 / count as f64;
+        let branch = |(column, cell): (usize, &LogSlot)| {
             let path = Path::from_number(cell.slot);
             let received = cell.value.as_deref();
             let mut orders = Order::ALL.into_iter();
             let resolved = orders.find(|order| cell.stage == Some(order.initial_stage()));
             let resolved = resolved.map(Order::name);
             let votes = cell.digest.unwrap_or(0);
-            let of = u64::from(cell.round);
-            let tied = resolved.is_some() && 2 * votes <= of;
-            let is = resolved.or(received);
-            let last = path
+            let total = u64::from(cell.round);
+            let is_tied = resolved.is_some() && 2 * votes <= total;
+            let shown_order = resolved.or(received);
+            let sender = path
                 .last()
                 .map_or_else(String::new, |node| membership.short(node));
-            let (name, letter) = is.map_or_else(|| ("–".into(), String::new()), order_labels);
-            let came = received.unwrap_or(text!("nothing"));
+            let (name, letter) =
+                shown_order.map_or_else(|| ("–".into(), String::new()), order_labels);
+            let received_name = received.unwrap_or(text!("nothing"));
             Vertex {
-                at: (place as f64 * wide, wide),
+                at: (column as f64 * width, width),
                 state: match () {
                     () if reveal && lies(path) => TRAITOR,
-                    () if tied => TIE,
-                    () => state(is),
+                    () if is_tied => TIE,
+                    () => state(shown_order),
                 },
-                name: (format!("{last}: {name}"), letter),
+                name: (format!("{sender}: {name}"), letter),
                 description: match resolved {
-                    None => t!("path {path}: {came}", path, came),
-                    Some(_) if of == 1 => t!("path {path}: received {came}", path, came),
+                    None => t!("path {path}: {came}", path, came = received_name),
+                    Some(_) if total == 1 => {
+                        t!("path {path}: received {came}", path, came = received_name)
+                    }
                     Some(order) => t!(
                         "path {path}: received {came}; with the relayed values the result is {order}, {votes} of {of}",
                         path,
-                        came,
+                        came = received_name,
                         order,
                         votes,
-                        of
+                        of = total
                     ),
                 },
             }
         };
         rows.push(row.iter().enumerate().map(branch).collect());
-        rest = longer;
+        remaining = deeper;
     }
     rows
 }
@@ -198,12 +207,12 @@ fn oral_rows(world: &dyn World, log: &[LogSlot], reveal: bool) -> Vec<Vec<Vertex
 /// first.
 fn signed_rows(world: &dyn World, log: &[LogSlot]) -> Vec<Vec<Vertex>> {
     let membership = &world.scenario().membership;
-    let wide = 1.0 / log.len().max(1) as f64;
-    let place = |place: usize| (place as f64 * wide, wide);
-    let order = |(at, cell): (usize, &LogSlot)| {
+    let width = 1.0 / log.len().max(1) as f64;
+    let place = |place: usize| (place as f64 * width, width);
+    let order = |(column, cell): (usize, &LogSlot)| {
         let order = cell.value.clone().unwrap_or_default();
         Vertex {
-            at: place(at),
+            at: place(column),
             state: state(Some(&order)),
             description: t!(
                 "{order}, signed by {path}",
@@ -214,24 +223,24 @@ fn signed_rows(world: &dyn World, log: &[LogSlot]) -> Vec<Vec<Vertex>> {
         }
     };
     let mut rows = vec![log.iter().enumerate().map(order).collect::<Vec<_>>()];
-    let longest = log
+    let longest_chain = log
         .iter()
         .map(|cell| Path::from_number(cell.slot).len())
         .max();
-    for depth in 0..longest.unwrap_or(0) {
-        let signature = |(at, cell): (usize, &LogSlot)| {
-            let by = Path::from_number(cell.slot).names().nth(depth)?;
+    for depth in 0..longest_chain.unwrap_or(0) {
+        let signature = |(column, cell): (usize, &LogSlot)| {
+            let signer = Path::from_number(cell.slot).names().nth(depth)?;
             Some(Vertex {
-                at: place(at),
+                at: place(column),
                 state: NOTHING,
                 name: (
-                    t!("signed by {general}", general = membership.short(by)),
-                    membership.short(by),
+                    t!("signed by {general}", general = membership.short(signer)),
+                    membership.short(signer),
                 ),
                 description: t!(
                     "signature {number} is by {general}",
                     number = depth + 1,
-                    general = membership.name(by)
+                    general = membership.name(signer)
                 ),
             })
         };
@@ -244,9 +253,11 @@ fn signed_rows(world: &dyn World, log: &[LogSlot]) -> Vec<Vec<Vertex>> {
 fn phase_rows(log: &[LogSlot], membership: &Membership) -> Vec<Vec<Vertex>> {
     let phase = |cell: &LogSlot| {
         let order = cell.value.clone().unwrap_or_default();
+        // Phases count from 1, and the first phase has general 0 as its king.
         let king = NodeId(cell.slot as u16 - 1);
-        let count = cell.digest.unwrap_or(0);
-        let firm = if cell.age.is_some() {
+        let votes = cell.digest.unwrap_or(0);
+        // In the cell of a phase, `age` is set if the majority was strong.
+        let action = if cell.age.is_some() {
             "keeps his value"
         } else {
             "adopts the king's value"
@@ -259,16 +270,16 @@ fn phase_rows(log: &[LogSlot], membership: &Membership) -> Vec<Vec<Vertex>> {
                 phase = cell.slot,
                 king = membership.bare_name(king),
                 order,
-                count,
-                firm
+                count = votes,
+                firm = action
             ),
             name: (
                 t!(
                     "king {king}: {order}, {count:# vote|# votes}, {firm}",
                     king = membership.short(king),
                     order,
-                    count,
-                    firm
+                    count = votes,
+                    firm = action
                 ),
                 order_labels(&order).1,
             ),

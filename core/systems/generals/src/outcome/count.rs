@@ -2,6 +2,8 @@
 //!
 //! A general discards his votes when the next phase or commander begins, so the final state is not
 //! enough. This module replays the run, and records the votes as the general counts them.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/generals.md`.
 
 use crate::algorithms::oral::Tree;
 use crate::algorithms::phase_king::{Step, step};
@@ -67,13 +69,13 @@ impl Counts {
             .clone()
             .find(|other| other.totals() != count.totals());
         let mut contradicted = others.clone().filter(|other| {
-            let opposes = |vote: &(NodeId, Order)| {
+            let contradicts = |vote: &(NodeId, Order)| {
                 count
                     .votes
                     .iter()
-                    .any(|own| own.0 == vote.0 && own.1 != vote.1)
+                    .any(|our_vote| our_vote.0 == vote.0 && our_vote.1 != vote.1)
             };
-            other.votes.iter().any(opposes)
+            other.votes.iter().any(contradicts)
         });
         differing
             .or_else(|| contradicted.next())
@@ -89,8 +91,8 @@ pub(super) async fn read(world: &dyn World, commander: NodeId) -> Counts {
     let mut late = 0;
     let mut first_kind = None;
     let mut is_mixed = false;
-    replay(world, &mut |past, events| {
-        let generals = past.node_states::<General>().unwrap_or_default();
+    replay(world, &mut |replayed, events| {
+        let generals = replayed.node_states::<General>().unwrap_or_default();
         for event in events {
             // Each order is a kind of message.
             if let EventKind::Delivered(transit) = &event.kind
@@ -99,6 +101,7 @@ pub(super) async fn read(world: &dyn World, commander: NodeId) -> Counts {
                 is_mixed |= *first_kind.get_or_insert(transit.kind) != transit.kind;
             }
         }
+        // Track the votes and the decision of each general whose decision is checked.
         for event in events.iter().filter(|event| is_bound(world, event.node)) {
             let general = &generals[event.node.index()];
             let index = event.node.index();
@@ -113,6 +116,7 @@ pub(super) async fn read(world: &dyn World, commander: NodeId) -> Counts {
         until(false)
     })
     .await;
+    // Turn the results into a `Count` for each general who has decided.
     let is_oral = world.node_states::<General>().and_then(<[_]>::first);
     let is_oral = is_oral.is_some_and(|general| matches!(general.state, AlgorithmState::Oral(_)));
     let count = |(general, (mut votes, decision)): (u16, (Votes, Option<Order>))| {
@@ -126,9 +130,9 @@ pub(super) async fn read(world: &dyn World, commander: NodeId) -> Counts {
             decision,
         })
     };
-    let all = (0..).zip(votes.into_iter().zip(decisions));
+    let per_general = (0..).zip(votes.into_iter().zip(decisions));
     Counts {
-        all: all.filter_map(count).collect(),
+        all: per_general.filter_map(count).collect(),
         late,
         is_mixed,
     }
@@ -156,19 +160,20 @@ fn update(votes: &mut Votes, general: &General, event: &Event) {
 /// Returns a lieutenant's votes in OM(m): what the commander told him, and the resolved value of
 /// each other lieutenant's relay [11].
 fn oral(tree: &Tree, commander: NodeId) -> Votes {
-    let own = tree.received[0][0].unwrap_or(Order::Retreat);
+    let direct_order = tree.received[0][0].unwrap_or(Order::Retreat);
     let relays = tree
         .paths(2)
         .into_iter()
         .zip(tree.resolved.get(1).into_iter().flatten());
     let relays = relays.filter_map(|(path, majority)| Some((path.last()?, majority.order)));
-    relays.chain([(commander, own)]).collect()
+    relays.chain([(commander, direct_order)]).collect()
 }
 
 /// Returns a lieutenant's votes in SM(m): each order that has arrived, attributed to its last
 /// signer.
 fn signed(orders: &Orders) -> Votes {
-    let seen = Order::ALL.into_iter().zip(&orders.seen);
-    seen.filter_map(|(order, chain)| Some((chain.as_ref()?.last()?.by(), order)))
+    let chains = Order::ALL.into_iter().zip(&orders.seen);
+    chains
+        .filter_map(|(order, chain)| Some((chain.as_ref()?.last()?.by(), order)))
         .collect()
 }

@@ -74,8 +74,8 @@ fn delivers_lie(event: &Event, _: &dyn World) -> bool {
 
 /// Returns the messages that pass `test`, in the order of their arrival.
 fn arrows(world: &dyn World, test: fn(&MessageArrow) -> bool) -> Vec<MessageArrow> {
-    let all = world.event_log().events.iter().filter_map(MessageArrow::of);
-    all.filter(test).collect()
+    let messages = world.event_log().events.iter().filter_map(MessageArrow::of);
+    messages.filter(test).collect()
 }
 
 fn order_of(world: &dyn World, arrow: &MessageArrow) -> &'static str {
@@ -99,7 +99,7 @@ fn about(mut step: AccountStep, arrows: &[MessageArrow]) -> AccountStep {
 /// gives one general this behaviour.
 pub(super) fn only_traitor(world: &dyn World, behaviour: &str) -> Option<NodeId> {
     let scenario = world.scenario();
-    let own = settings(&scenario.settings, &scenario.membership);
+    let config = settings(&scenario.settings, &scenario.membership);
     let [action] = &scenario.script[..] else {
         return None;
     };
@@ -108,11 +108,11 @@ pub(super) fn only_traitor(world: &dyn World, behaviour: &str) -> Option<NodeId>
         return None;
     }
     // With more rounds, a lieutenant takes a majority of majorities.
-    if own.algorithm != Algorithm::Om || own.m != 1 || own.interactive_consistency {
+    if config.algorithm != Algorithm::Om || config.m != 1 || config.interactive_consistency {
         return None;
     }
     // A general ignores a late message, and relays RETREAT in its place.
-    (scenario.max_delay()? <= own.round).then_some(traitor)
+    (scenario.max_delay()? <= config.round).then_some(traitor)
 }
 
 /// Returns the messages that reach a general.
@@ -138,6 +138,7 @@ fn one_liar(world: &dyn World) -> Option<AccountStep> {
     };
     let run = Observer::<General>::of(world)?;
     let (_, decision, _) = run.node(loyal).decisions.last()?;
+    // A single true order only ties with the lie, while two or more outvote it.
     let template = match (truths.len(), decision.name() == name(order)) {
         (1, false) => text!(
             "{Who} hears {order} from one general and {second} from the other. He cannot tell who lies, and disobeys a loyal commander."
@@ -152,9 +153,9 @@ fn one_liar(world: &dyn World) -> Option<AccountStep> {
         .text("order", name(order))
         .text("second", name(lie))
         .number("count", truths.len() as u64);
-    let mut point = AccountStep::naming(world.now(), say(template, &fields));
-    point
+    let mut conclusion = AccountStep::naming(world.now(), say(template, &fields));
+    conclusion
         .messages
         .extend([order.transit.message, lie.transit.message]);
-    Some(point)
+    Some(conclusion)
 }

@@ -36,6 +36,6 @@ pub(crate) fn were_heard(log: &EventLog, sent: &[&Event]) -> bool {
             _ => false,
         })
     };
-    let mut senders = sent.chunk_by(|one, next| one.node == next.node);
-    senders.all(|own| was_heard(own[0]))
+    let mut by_sender = sent.chunk_by(|one, next| one.node == next.node);
+    by_sender.all(|events_of_sender| was_heard(events_of_sender[0]))
 }

@@ -37,11 +37,13 @@ fn who_lies([relayed, split]: [&dyn World; 2]) -> Option<Twins> {
     let choice = decision(relayed, loyal)?;
     // The account holds only if all loyal lieutenants decide alike in both runs.
     let mut others = lieutenants().filter(|node| *node != liar);
-    let is_common = others.all(|node| decision(relayed, node) == Some(choice))
+    let all_agree = others.all(|node| decision(relayed, node) == Some(choice))
         && lieutenants().all(|node| decision(split, node) == Some(choice));
-    if order == second || !is_common {
+    if order == second || !all_agree {
         return None;
     }
+    // Word the account. A lieutenant hears two orders among three generals, and more in a larger
+    // army.
     let fields = Fields::new(membership)
         .node("who", loyal)
         .node("misled", misled)
@@ -85,8 +87,8 @@ fn who_lies([relayed, split]: [&dyn World; 2]) -> Option<Twins> {
             t!("The loyal lieutenants agree"),
         ),
     ];
-    let point = AccountStep::new(relayed.now().max(split.now()), say(template, &fields).text);
-    Some(Twins::new(lead, point, sides))
+    let conclusion = AccountStep::new(relayed.now().max(split.now()), say(template, &fields).text);
+    Some(Twins::new(lead, conclusion, sides))
 }
 
 /// Returns the orders that a general hears, each with its sender.
@@ -100,7 +102,7 @@ fn orders(world: &dyn World, general: NodeId) -> Vec<(NodeId, &'static str)> {
 /// one such message.
 fn only_other(world: &dyn World, general: NodeId, order: &str) -> Option<NodeId> {
     let mut heard = orders(world, general);
-    heard.retain(|(_, own)| *own != order);
+    heard.retain(|(_, heard_order)| *heard_order != order);
     let [(sender, _)] = heard[..] else {
         return None;
     };

@@ -54,6 +54,7 @@ const RANDOM: Behaviour =
         .parameters(&[TO]);
 
 const SPLIT: Behaviour = Behaviour::new("split", |scope| {
+    // An empty list of recipients means everyone. The rules for particular recipients come first.
     let to = scope.args.nodes("attack");
     let mut rules = vec![
         lie_rule(to.to_vec(), None, "attack"),
@@ -129,8 +130,8 @@ fn table(scope: &Scope<'_>) -> ByzantinePlan {
     let lists = ["attack", "retreat", "hold"].map(|name| (name, scope.args.groups(name)));
     let mut rules = Vec::new();
     for (name, paths) in lists {
-        for listed in paths {
-            let Some((to, senders)) = listed.split_last() else {
+        for listed_path in paths {
+            let Some((to, senders)) = listed_path.split_last() else {
                 continue;
             };
             let senders = senders.iter();
@@ -138,15 +139,16 @@ fn table(scope: &Scope<'_>) -> ByzantinePlan {
             let mut rule = lie_rule(vec![*to], Some(path.number()), name);
             // A path that is in several lists gets all of their orders. The mask has a bit for each
             // order.
-            let orders = lists.iter().rev().fold(0u64, |mask, (_, paths)| {
-                mask << 1 | u64::from(paths.contains(listed))
+            let order_mask = lists.iter().rev().fold(0u64, |mask, (_, paths)| {
+                mask << 1 | u64::from(paths.contains(listed_path))
             });
-            if orders.count_ones() > 1 {
-                rule.act = ByzantineAct::LieWith("several", orders);
+            if order_mask.count_ones() > 1 {
+                rule.act = ByzantineAct::LieWith("several", order_mask);
             }
             rules.push(rule);
         }
     }
+    // The last rule withholds every message that the table does not list.
     rules.push(ByzantineRule {
         act: ByzantineAct::Withhold,
         ..lie_rule(Vec::new(), None, "")

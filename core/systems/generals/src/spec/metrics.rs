@@ -42,8 +42,8 @@ fn formula(scenario: &Scenario) -> f64 {
     } else {
         1
     };
-    let one = messages(settings.algorithm, scenario.membership.total(), m);
-    one as f64 * f64::from(commanders)
+    let per_commander = messages(settings.algorithm, scenario.membership.total(), m);
+    per_commander as f64 * f64::from(commanders)
 }
 
 /// The formula for the message count. It is exact for OM and SM if nothing fails and every message
@@ -98,15 +98,21 @@ fn misled(world: &dyn World) -> usize {
     let mut is_misled = vec![false; loyal.len()];
     for commander in (0..commanders as u16).map(NodeId) {
         let decisions = Vec::from_iter(loyal.iter().map(|general| decision(general, commander)));
-        let support = |order: &Order| decisions.iter().filter(|own| **own == Some(*order)).count();
-        let commands = settings.interactive_consistency || settings.initial_attackers.is_none();
-        let right = if commands && is_bound(world, commander) {
+        let support = |order: &Order| {
+            decisions
+                .iter()
+                .filter(|decided| **decided == Some(*order))
+                .count()
+        };
+        let has_commander =
+            settings.interactive_consistency || settings.initial_attackers.is_none();
+        let correct_order = if has_commander && is_bound(world, commander) {
             Some(settings.order_of(commander))
         } else {
             Order::ALL.into_iter().max_by_key(support)
         };
-        for (is_misled, own) in is_misled.iter_mut().zip(&decisions) {
-            *is_misled |= own.is_some() && *own != right;
+        for (is_misled, decided) in is_misled.iter_mut().zip(&decisions) {
+            *is_misled |= decided.is_some() && *decided != correct_order;
         }
     }
     is_misled.iter().filter(|is_misled| **is_misled).count()
@@ -133,8 +139,8 @@ const HOLD: Metric = Metric::new("hold", Unit::Count, |world| obeying(world, Ord
 fn obeying(world: &dyn World, order: Order) -> Option<f64> {
     let scenario = world.scenario();
     let obeys = |general: &&General| {
-        let last = general.decisions.last();
-        last.is_some_and(|(_, own, _)| *own == order)
+        let latest = general.decisions.last();
+        latest.is_some_and(|(_, decided, _)| *decided == order)
     };
     let count = vector::loyal(world).into_iter().filter(obeys).count();
     let has_vectors =

@@ -99,8 +99,8 @@ fn oral_bound(traitors: u32) -> Guarantee {
 
 /// Withdraws the guarantee of OM(m) unless n > 2k + m for k traitors [Lemma 1].
 pub(crate) fn too_few_generals(n: u32, m: u32, traitors: u32) -> Option<Guarantee> {
-    let enough = traitors == 0 || n > 2 * traitors + m;
-    (!enough).then(|| {
+    let has_enough = traitors == 0 || n > 2 * traitors + m;
+    (!has_enough).then(|| {
 if n <= 3 * traitors { return oral_bound(traitors); }
         Guarantee::NotNow(t!(
             "With {traitors:# traitor|# traitors} and {rounds:# round|# rounds}, oral messages need more \
@@ -139,12 +139,12 @@ fn too_few_phases(traitors: u32, m: u32) -> Option<Guarantee> {
 /// Withdraws the guarantee if phase king has too few generals or too many traitors.
 pub(crate) fn phase_king_bound(settings: &Setup, n: u32, traitors: u32) -> Option<Guarantee> {
     let f = settings.m;
-    let of = settings.algorithm.generals_per_traitor();
-    if n <= of * f {
+    let factor = settings.algorithm.generals_per_traitor();
+    if n <= factor * f {
         return Some(Guarantee::Never(t!(
             "This phase king algorithm needs more than {n} generals to tolerate {f:# traitor|# traitors}.",
             f,
-            n = of * f
+            n = factor * f
         )));
     }
     (traitors > f).then(|| {
@@ -159,6 +159,7 @@ pub(crate) fn phase_king_bound(settings: &Setup, n: u32, traitors: u32) -> Optio
 /// Returns the number of traitors that the configured rounds tolerate.
 pub(crate) fn tolerated_by_rounds(settings: &Setup) -> u32 {
     let m = (settings.rounds / settings.algorithm.rounds_per_phase()).saturating_sub(1);
+    // SM(m) stops relaying an order after m + 1 signatures, so further rounds do not help.
     match settings.algorithm {
         Algorithm::Sm => settings.m.min(m),
         _ => m,

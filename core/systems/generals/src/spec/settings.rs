@@ -1,4 +1,6 @@
 //! The settings of the Byzantine generals: their definitions and their parsed values.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/generals.md`.
 
 use super::super::order::Order;
 use super::super::path::MAX_NAMES;
@@ -223,19 +225,22 @@ declare!(
 #[must_use]
 pub fn messages(algorithm: Algorithm, generals: u16, m: u32) -> u64 {
     let n = u64::from(generals);
-    let kings = u64::from(m) + 1;
+    let phases = u64::from(m) + 1;
     match algorithm {
+        // Round k carries (n − 1)(n − 2)…(n − k) messages.
         Algorithm::Om => {
-            let rounds = (1..=kings).scan(1u64, |round, length| {
-                *round = round.saturating_mul(n.saturating_sub(length));
-                Some(*round)
+            let rounds = (1..=phases).scan(1u64, |in_round, length| {
+                *in_round = in_round.saturating_mul(n.saturating_sub(length));
+                Some(*in_round)
             });
             rounds.fold(0, u64::saturating_add)
         }
         Algorithm::Sm if m == 0 => n - 1,
         Algorithm::Sm => (n - 1) * (n - 1),
-        Algorithm::King3 => n - 1 + kings * (n - 1) * (2 * n + 1),
-        Algorithm::King2 => n - 1 + kings * (n - 1) * (n + 1),
+        // The commander sends n − 1 orders. Each phase then has two broadcasts by every general
+        // (one in `King2`), and one by the king.
+        Algorithm::King3 => n - 1 + phases * (n - 1) * (2 * n + 1),
+        Algorithm::King2 => n - 1 + phases * (n - 1) * (n + 1),
     }
 }
 
@@ -264,13 +269,15 @@ pub(crate) fn read(args: &Args, membership: &Membership) -> Setup {
     let m = number(M.name).unwrap_or_else(|| default_m(algorithm, membership.total()));
     let initial_attackers = Some(args.nodes(STARTS.name).to_vec())
         .filter(|initial_attackers| !initial_attackers.is_empty());
-    let kings = algorithm.rounds_per_phase() > 1;
+    let is_phase_king = algorithm.rounds_per_phase() > 1;
     let phases = number(ROUNDS.name).unwrap_or(m + 1);
     Settings {
         algorithm,
         m,
+        // Phase king needs an extra round for the commander's order, unless the generals have
+        // initial values.
         rounds: phases * algorithm.rounds_per_phase()
-            + u32::from(kings && initial_attackers.is_none()),
+            + u32::from(is_phase_king && initial_attackers.is_none()),
         order: args
             .name(ORDER.name)
             .and_then(Order::named)
@@ -325,21 +332,23 @@ const MAX_MESSAGES: u64 = 250_000;
 /// Rejects invalid settings, and those that have no effect in this combination.
 pub(super) fn check(args: &Args, membership: &Membership) -> Result<(), ValidationError> {
     let settings = read(args, membership);
+    // Arguments that name a node ask only for a check of one path in that traitor's strategy table.
     if let Some(traitor) = args.node("node") {
         let checked = check_path(&settings, traitor, args.nodes("path"));
         return checked.map_err(|message| ValidationError::new("path", message));
     }
     audit::check(args, membership)?;
     let n = membership.total();
-    let kings = settings.algorithm.rounds_per_phase() > 1;
+    let is_phase_king = settings.algorithm.rounds_per_phase() > 1;
     let phases = (settings.rounds / settings.algorithm.rounds_per_phase()).max(1);
-    let orders = if settings.interactive_consistency {
+    let commanders = if settings.interactive_consistency {
         u64::from(n)
     } else {
         1
     };
-    let sent = messages(settings.algorithm, n, phases - 1).saturating_mul(orders);
+    let sent = messages(settings.algorithm, n, phases - 1).saturating_mul(commanders);
     if sent > MAX_MESSAGES {
+        // Blame a setting that the scenario gives: `rounds`, or else `m`, or else `commanders`.
         let name = if args.0.contains_key("rounds") {
             "rounds"
         } else {
@@ -359,12 +368,12 @@ pub(super) fn check(args: &Args, membership: &Membership) -> Result<(), Validati
         );
         return Err(ValidationError::new(name, message));
     }
-    if kings && settings.interactive_consistency {
+    if is_phase_king && settings.interactive_consistency {
         let message =
             "must be \"first\" for phase king, where all generals send their values at once";
         return Err(ValidationError::new(COMMANDERS.name, t(message)));
     }
-    if settings.initial_attackers.is_some() && !kings && !settings.interactive_consistency {
+    if settings.initial_attackers.is_some() && !is_phase_king && !settings.interactive_consistency {
         let message = "applies only to phase king, or with commanders set to \"each\"";
         return Err(ValidationError::new(STARTS.name, t(message)));
     }
@@ -374,7 +383,7 @@ pub(super) fn check(args: &Args, membership: &Membership) -> Result<(), Validati
             t!("applies only to oral messages: set algorithm to \"om\""),
         ));
     }
-    if kings && phases > u32::from(n) {
+    if is_phase_king && phases > u32::from(n) {
         let message = t!(
             "must be at most {n}, not {phases}: each phase needs a different king",
             n,
@@ -387,6 +396,7 @@ pub(super) fn check(args: &Args, membership: &Membership) -> Result<(), Validati
 
 /// Refuses a path of a strategy table on which this traitor never sends a message.
 fn check_path(settings: &Setup, traitor: NodeId, path: &[NodeId]) -> Result<(), String> {
+    // A path ends with the recipient, so the sender is the last but one.
     let sender = path.iter().rev().nth(1).copied();
     if settings.algorithm.rounds_per_phase() > 1 {
         return if path.len() == 2 && sender == Some(traitor) {

@@ -11,7 +11,7 @@ impl General {
     /// Returns the general's decision on this commander's order, if he has made one.
     pub(crate) fn decision_under(&self, commander: NodeId) -> Option<Order> {
         let mut decisions = self.decisions.iter();
-        let decision = decisions.find(|(under, ..)| *under == commander);
+        let decision = decisions.find(|(decided_commander, ..)| *decided_commander == commander);
         decision.map(|(_, order, _)| *order)
     }
 
@@ -28,9 +28,9 @@ impl General {
 
 /// Returns the generals whose decisions count.
 pub(crate) fn loyal(world: &dyn World) -> Vec<&General> {
-    let all: &[General] = world.node_states().unwrap_or_default();
+    let generals: &[General] = world.node_states().unwrap_or_default();
     let is_loyal = |general: &&General| is_bound(world, general.context.id());
-    all.iter().filter(is_loyal).collect()
+    generals.iter().filter(is_loyal).collect()
 }
 
 /// Returns the loyal generals and their vector in words. Returns `None` unless each general
@@ -44,9 +44,10 @@ pub(crate) fn agreed(world: &dyn World) -> Option<(Vec<NodeId>, String)> {
     for commander in (0..first.context.membership.total()).map(NodeId) {
         let entry = first.entry(commander)?;
         let is_shared = |general: &&General| general.entry(commander) == Some(entry);
+        // Return `None` if any loyal general has a different entry.
         loyal.iter().all(is_shared).then_some(())?;
         entries.push(t(entry.name()));
     }
-    let who = loyal.iter().map(|general| general.context.id());
-    Some((who.collect(), entries.join(", ")))
+    let ids = loyal.iter().map(|general| general.context.id());
+    Some((ids.collect(), entries.join(", ")))
 }

@@ -13,17 +13,17 @@ use quorumscope_engine::t;
 pub(super) fn card(run: &Run<'_>, node: NodeId) -> Card {
     let general = run.node(node);
     let mut card = run.card(node);
-    let each = general.context.settings.interactive_consistency;
-    let kings = matches!(general.state, AlgorithmState::King(_));
-    let commands = general.is_commander() && !kings;
+    let all_command = general.context.settings.interactive_consistency;
+    let is_phase_king = matches!(general.state, AlgorithmState::King(_));
+    let only_commands = general.is_commander() && !is_phase_king;
     card.central = run.world.summary(node).leads;
     card.tag = tag(run, general, card.central);
-    if commands && !each {
+    if only_commands && !all_command {
         card.rows = vec![order_row(general)];
         return card;
     }
     let received = match &general.state {
-        _ if commands => None,
+        _ if only_commands => None,
         AlgorithmState::Oral(tree) => Some(received::oral(run, general, tree)),
         AlgorithmState::Signed(orders) => Some(received::signed(orders)),
         AlgorithmState::King(phase_king) => Some(received::king(run, general, phase_king)),
@@ -31,21 +31,23 @@ pub(super) fn card(run: &Run<'_>, node: NodeId) -> Card {
     card.rows = match received {
         Some(received) => lieutenant_rows(general, received),
         None => {
+            // The general is commanding in his turn, so show his own value in place of received
+            // orders.
             let order = general.context.settings.order_of(node);
-            let what = t!("own value");
-            let own = Cell {
-                heading: what.into(),
-                ..order_cell(Some(order), true, what)
+            let heading = t!("own value");
+            let own_cell = Cell {
+                heading: heading.into(),
+                ..order_cell(Some(order), true, heading)
             };
             let sent = Cells {
-                cells: vec![own],
+                cells: vec![own_cell],
                 headings: true,
                 ..Cells::default()
             };
             vec![Row::Cells(sent), order_row(general)]
         }
     };
-    if each {
+    if all_command {
         card.rows.push(vector_row(run, general));
     }
     card
@@ -55,7 +57,7 @@ pub(super) fn card(run: &Run<'_>, node: NodeId) -> Card {
 fn tag(run: &Run<'_>, general: &General, leads: bool) -> Text {
     let settings = &general.context.settings;
     let commander = general.commander;
-    let wrong = general
+    let has_disobeyed = general
         .decision_under(commander)
         .is_some_and(|order| disobeys(run, commander, order));
     match &general.state {
@@ -65,7 +67,7 @@ fn tag(run: &Run<'_>, general: &General, leads: bool) -> Text {
             _ => t!("king").into(),
         },
         _ if leads => t!("commander").into(),
-        _ if wrong && is_loyal(run, general.context.id()) => {
+        _ if has_disobeyed && is_loyal(run, general.context.id()) => {
             Text::from(t!("disobeys")).bad_if(true).observed()
         }
         _ => Text::default(),

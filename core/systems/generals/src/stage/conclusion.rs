@@ -13,13 +13,15 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
         let template = text!("{Who} {who:holds the|hold the same} vector: {vector}");
         return Some(say(template, &fields.text("vector", vector)).text);
     }
+    // If each general commands in turn, only the decisions under the latest commander count.
     let commanders = run.nodes.iter().flat_map(|node| node.decisions.last());
     let commander = commanders.map(|(commander, ..)| *commander).max();
     let obeying = |order: Order| -> Vec<NodeId> {
         let obeys = |node: &NodeId| {
-            let last = run.node(*node).decisions.last();
+            let latest = run.node(*node).decisions.last();
             is_loyal(run, *node)
-                && last.is_some_and(|decision| (Some(decision.0), decision.1) == (commander, order))
+                && latest
+                    .is_some_and(|decision| (Some(decision.0), decision.1) == (commander, order))
         };
         (0..run.membership().total())
             .map(NodeId)
@@ -32,9 +34,11 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
         .into_iter()
         .filter(|(_, who)| !who.is_empty());
     let mut fields = Fields::new(run.membership());
-    for names in [("order", "who"), ("second", "others"), ("third", "rest")] {
+    for placeholders in [("order", "who"), ("second", "others"), ("third", "rest")] {
         if let Some((order, who)) = camps.next() {
-            fields = fields.text(names.0, order.name()).nodes(names.1, &who);
+            fields = fields
+                .text(placeholders.0, order.name())
+                .nodes(placeholders.1, &who);
         }
     }
     let template = match (
@@ -63,7 +67,7 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
 /// to obey him.
 fn is_excused_commander(run: &Run<'_>, commander: NodeId) -> bool {
     let settings = settings(run);
-    let commands = settings.interactive_consistency || settings.initial_attackers.is_none();
+    let has_commander = settings.interactive_consistency || settings.initial_attackers.is_none();
     let status = run.world.node_status(commander);
-    commands && status.honest && status.up && is_faulty(run.world, commander)
+    has_commander && status.honest && status.up && is_faulty(run.world, commander)
 }

@@ -69,9 +69,9 @@ pub(super) fn count(heard: &[Heard]) -> [u32; Order::ALL.len()] {
 
 /// Returns the order that has more than half of the votes.
 pub(super) fn majority(votes: [u32; Order::ALL.len()]) -> Option<Order> {
-    let all: u32 = votes.iter().sum();
+    let total: u32 = votes.iter().sum();
     let mut orders = Order::ALL.into_iter();
-    orders.find(|order| 2 * votes[order.index()] > all)
+    orders.find(|order| 2 * votes[order.index()] > total)
 }
 
 /// Returns a cell in the colour of the messages that carry `order`, or an empty cell for `None`.
@@ -147,8 +147,9 @@ pub(super) fn told_orally(
     tree: &Tree,
 ) -> impl Iterator<Item = (NodeId, Option<Order>)> {
     let commander = general.commander;
-    let all = (0..general.context.membership.total()).map(NodeId);
-    let others = all.filter(move |other| *other != general.context.id() && *other != commander);
+    let generals = (0..general.context.membership.total()).map(NodeId);
+    let others =
+        generals.filter(move |other| *other != general.context.id() && *other != commander);
     let senders = [commander].into_iter().chain(others);
     senders.zip(tree.received.iter().take(2).flatten().copied())
 }
@@ -157,12 +158,14 @@ pub(super) fn told_orally(
 /// provisional until the majority of its subtree replaces it.
 pub(super) fn heard_orally(general: &General, tree: &Tree) -> Vec<Heard> {
     let mut heard = Vec::new();
-    for (place, (sender, told)) in told_orally(general, tree).enumerate() {
-        let level = place.min(1);
+    for (index, (sender, received)) in told_orally(general, tree).enumerate() {
+        // The first input is the commander's order, on level 0 of the tree. The relays are on level 1.
+        let level = index.min(1);
         let is_nested = level == 1 && tree.received.len() > 2;
-        let resolved = is_nested.then(|| tree.resolved[1].get(place - 1)).flatten();
-        let order = resolved.map(|verdict| verdict.order).or(told);
-        let is_over = general.round as usize > level + 1 || tree.decision().is_some();
+        let resolved = is_nested.then(|| tree.resolved[1].get(index - 1)).flatten();
+        let order = resolved.map(|majority| majority.order).or(received);
+        // The orders of a level are due in round `level + 1`.
+        let is_round_over = general.round as usize > level + 1 || tree.decision().is_some();
         let source = if is_nested && resolved.is_none() {
             InputSource::Provisional
         } else {
@@ -175,7 +178,7 @@ pub(super) fn heard_orally(general: &General, tree: &Tree) -> Vec<Heard> {
                 source,
             }
         } else {
-            Heard::missing(sender, is_over)
+            Heard::missing(sender, is_round_over)
         });
     }
     heard
@@ -191,6 +194,8 @@ pub(super) fn oral(run: &Run<'_>, general: &General, tree: &Tree) -> Received {
         let is_resolved = tree.received.len() > 2
             && heard.sender != general.commander
             && heard.source == InputSource::Counted;
+        // Describe a missing order or a resolved majority. Any other order is shown as received,
+        // and may be flagged as a lie.
         if heard.source == InputSource::Default {
             cell.description = t!("nothing from {sender}: counts as RETREAT", sender);
             cell.text = if spelled_out {
@@ -218,9 +223,10 @@ pub(super) fn oral(run: &Run<'_>, general: &General, tree: &Tree) -> Received {
 
 /// Combines `cells` with their majority order; `votes` holds the count of each order.
 fn counted(cells: Vec<Cell>, votes: [u32; Order::ALL.len()]) -> Received {
-    let all: u32 = votes.iter().sum();
+    let total: u32 = votes.iter().sum();
     let majority = majority(votes);
-    let tie = majority.is_none();
+    let is_tied = majority.is_none();
+    // With at most two orders in play, the lack of a majority is a tie.
     let undecided = || {
         if votes.contains(&0) {
             Text::from(t!("tie"))
@@ -230,19 +236,19 @@ fn counted(cells: Vec<Cell>, votes: [u32; Order::ALL.len()]) -> Received {
     };
     Received {
         cells: with_headings(cells),
-        favours: match (all, majority) {
+        favours: match (total, majority) {
             (0, _) => "–".into(),
             (_, None) => undecided(),
             (_, Some(order)) => named(order),
         },
-        interim_note: match (all, tie) {
+        interim_note: match (total, is_tied) {
             (0, _) => t!("no order yet").into(),
             (_, true) => t!("so far").into(),
             _ => Text::from(t!("majority so far")).or(t!("so far")),
         },
         final_note: match majority {
             None => undecided(),
-            Some(order) => t!("{some} of {all}", some = votes[order.index()], all).into(),
+            Some(order) => t!("{some} of {all}", some = votes[order.index()], all = total).into(),
         },
     }
 }
@@ -262,9 +268,9 @@ pub(super) fn signed(orders: &Orders) -> Received {
             });
         }
     }
-    let (order, seen) = orders.choice();
+    let (order, order_count) = orders.choice();
     let conflict = || Text::from(t!("conflict")).bad_if(true);
-    let (favours, interim_note, final_note) = match seen {
+    let (favours, interim_note, final_note) = match order_count {
         0 => ("–".into(), t!("no order yet").into(), t!("no order").into()),
         1 => (named(order), t!("so far").into(), Text::default()),
         _ => (named(order), conflict(), conflict()),
@@ -287,18 +293,22 @@ pub(super) fn king(run: &Run<'_>, general: &General, phase_king: &PhaseKing) -> 
         Step::Order | Step::King => king.0..king.0 + 1,
         Step::Values | Step::Proposals => 0..run.membership().total(),
     };
-    let alone = senders.len() == 1;
+    let is_only_sender = senders.len() == 1;
     let mut cells = Vec::new();
     for sender in senders.map(NodeId) {
         let reported = phase_king.received_from(sender);
-        let other = run.node(sender);
-        let expected = match &other.state {
-            AlgorithmState::King(own) if other.round == general.round => own.received_from(sender),
+        let sender_state = run.node(sender);
+        // A general records his own value before he can falsify it, so his record shows what he
+        // should have sent.
+        let expected = match &sender_state.state {
+            AlgorithmState::King(sender_phase_king) if sender_state.round == general.round => {
+                sender_phase_king.received_from(sender)
+            }
             _ => None,
         };
         cells.push(Cell {
             flag: lie(run, sender, reported, expected),
-            ..cell_from(run, sender, reported, alone)
+            ..cell_from(run, sender, reported, is_only_sender)
         });
     }
     let label = match step {

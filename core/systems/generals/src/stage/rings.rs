@@ -144,8 +144,8 @@ fn order_of(general: &General, heard: &[Heard]) -> (Option<Order>, bool) {
         _ if general.round == 0 => None,
         AlgorithmState::Oral(_) => majority(received::count(heard)),
         AlgorithmState::Signed(orders) => {
-            let (order, seen) = orders.choice();
-            (seen > 0).then_some(order)
+            let (order, order_count) = orders.choice();
+            (order_count > 0).then_some(order)
         }
         AlgorithmState::King(state) => received::king_value(general, state),
     };
@@ -199,9 +199,9 @@ fn note(general: &General, heard: &[Heard], order: Option<Order>) -> Text {
         }
         _ if is_decided => capital(&t!("decides {order}", order = name)),
         AlgorithmState::Oral(_) => {
-            let all = heard.len();
-            let text = t!("{held} of {all:# order|# orders}", held, all);
-            return Text::from(text).or(format!("{held}/{all}"));
+            let total = heard.len();
+            let text = t!("{held} of {all:# order|# orders}", held, all = total);
+            return Text::from(text).or(format!("{held}/{total}"));
         }
         AlgorithmState::Signed(_) => {
             let text = t!("{held:# signed order|# signed orders}", held);

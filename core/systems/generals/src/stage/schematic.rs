@@ -15,23 +15,25 @@ use quorumscope_engine::world::{InFlight, World};
 /// and for phase king the values of the present round.
 pub(crate) fn build(world: &dyn World, _: &[InFlight]) -> Option<Arrows> {
     let run = Run::of(world)?;
-    let all = (0..run.membership().total()).map(NodeId);
+    let generals = (0..run.membership().total()).map(NodeId);
     let is_traitor = |node: NodeId| !world.node_status(node).honest;
     let mut arrows = Arrows::default();
-    for to in all.clone().filter(|node| !is_traitor(*node)) {
+    for to in generals.clone().filter(|node| !is_traitor(*node)) {
         let general = run.node(to);
-        let told = match &general.state {
+        let received = match &general.state {
             AlgorithmState::Oral(_) if general.is_commander() => Vec::new(),
             AlgorithmState::Oral(tree) => told_orally(general, tree).collect(),
-            AlgorithmState::King(state) => {
-                Vec::from_iter(all.clone().map(|from| (from, state.received_from(from))))
-            }
+            AlgorithmState::King(state) => Vec::from_iter(
+                generals
+                    .clone()
+                    .map(|from| (from, state.received_from(from))),
+            ),
             AlgorithmState::Signed(_) if general.context.settings.interactive_consistency => {
                 return None;
             }
             AlgorithmState::Signed(_) => return Some(delivered(world)),
         };
-        for (from, order) in told.into_iter().filter(|(from, _)| is_traitor(*from)) {
+        for (from, order) in received.into_iter().filter(|(from, _)| is_traitor(*from)) {
             arrows
                 .received
                 .extend(order.map(|order| (from, to, order.kind())));

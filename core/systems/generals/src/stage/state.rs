@@ -14,10 +14,10 @@ pub(super) fn state(run: &Run<'_>, node: NodeId) -> Value {
     let general = run.node(node);
     let settings = &general.context.settings;
     let kings = matches!(general.state, AlgorithmState::King(_));
-    let has_own = settings.interactive_consistency
+    let has_initial_value = settings.interactive_consistency
         || node == NodeId(0)
         || settings.initial_attackers.is_some();
-    let own = has_own.then(|| settings.order_of(node).name());
+    let own = has_initial_value.then(|| settings.order_of(node).name());
     let mut state = object!({
         "round": general.round,
         "commander": (!kings || settings.initial_attackers.is_none()).then_some(general.commander),
@@ -57,8 +57,8 @@ fn decision(general: &General, commander: NodeId) -> Option<&'static str> {
 fn received(tree: &Tree) -> Value {
     let mut entries = Vec::new();
     for (level, told) in tree.received.iter().enumerate().take(2) {
-        for (place, (path, told)) in tree.paths(level + 1).into_iter().zip(told).enumerate() {
-            let resolved = tree.resolved[level].get(place);
+        for (index, (path, told)) in tree.paths(level + 1).into_iter().zip(told).enumerate() {
+            let resolved = tree.resolved[level].get(index);
             entries.push(object!({
                 "path": Vec::from_iter(path.names()),
                 "order": told.map(Order::name),

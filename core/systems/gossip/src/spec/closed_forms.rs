@@ -49,8 +49,10 @@ fn rounds(scenario: &Scenario) -> Option<f64> {
         Spread::Pull => |n| log2(n) + log2(log(n)),
         Spread::PushPull | Spread::Rumour => return None,
     };
-    let solved = nodes.min(MAX_EXACT);
-    Some(mean_rounds(spread, solved.into()) + growth(nodes.into()) - growth(solved.into()))
+    let exact_nodes = nodes.min(MAX_EXACT);
+    Some(
+        mean_rounds(spread, exact_nodes.into()) + growth(nodes.into()) - growth(exact_nodes.into()),
+    )
 }
 
 /// Returns the mean number of rounds from one infected node to all. This is the time to absorption
@@ -60,12 +62,14 @@ fn mean_rounds(spread: Spread, nodes: usize) -> f64 {
     let mut remaining = vec![0.0; nodes + 1];
     for infected in (1..nodes).rev() {
         let gains = new_infections(spread, infected, nodes - infected);
-        let after: f64 = gains
+        let rounds_after: f64 = gains
             .iter()
             .zip(&remaining[infected..])
             .map(|(p, rounds)| p * rounds)
             .sum();
-        remaining[infected] = (1.0 + after) / (1.0 - gains[0]);
+        // A round may infect nobody, so `remaining[infected]` occurs on both sides of its equation.
+        // The division solves for it.
+        remaining[infected] = (1.0 + rounds_after) / (1.0 - gains[0]);
     }
     remaining[1]
 }
@@ -76,6 +80,8 @@ fn new_infections(spread: Spread, infected: usize, susceptible: usize) -> Vec<f6
     let peers = (infected + susceptible - 1) as f64;
     let mut gains = vec![0.0; susceptible + 1];
     gains[0] = 1.0;
+    // Add the calls one at a time. Each call moves some probability from `gain` to `gain + 1`, and
+    // the descending order keeps it from moving twice.
     for call in 1..=if is_push { infected } else { susceptible } {
         for gain in (0..call.min(susceptible)).rev() {
             let useful_peers = if is_push {
@@ -99,21 +105,25 @@ pub(crate) fn predicted_curve(settings: Settings) -> Vec<f32> {
     let mut infective = 1.0;
     let mut curve = vec![1.0];
     loop {
-        let calls = infective / (n - 1.0);
+        let infective_share = infective / (n - 1.0);
         let not_pushed = libm::pow(1.0 - 1.0 / (n - 1.0), infective);
-        let not_pulled = (1.0 - calls).max(0.0);
-        let escapes = match settings.spread {
+        let not_pulled = (1.0 - infective_share).max(0.0);
+        let stays_susceptible = match settings.spread {
             Spread::Push | Spread::Rumour => not_pushed,
             Spread::Pull => not_pulled,
             // A reply also passes on what was pushed to its sender earlier in the round.
-            Spread::PushPull => not_pushed * not_pulled * (1.0 - exp(-calls)) / calls,
+            Spread::PushPull => {
+                not_pushed * not_pulled * (1.0 - exp(-infective_share)) / infective_share
+            }
         };
-        let gain = susceptible * (1.0 - escapes);
+        let gain = susceptible * (1.0 - stays_susceptible);
+        // Each call that brought no news makes its caller lose interest with probability 1/k.
         if settings.spread == Spread::Rumour {
             infective -= (infective - gain) / f64::from(settings.k);
         }
         (susceptible, infective) = (susceptible - gain, infective + gain);
         curve.push((n - susceptible) as f32);
+        // The curve ends once a round infects only a small fraction of a node.
         if gain < 0.2 {
             return curve;
         }

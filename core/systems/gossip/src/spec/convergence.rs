@@ -73,22 +73,26 @@ impl Checker for Convergence {
 
     fn claim(&mut self, _: &Claim, context: &mut CheckContext<'_>) {
         if let Some(state) = &self.states[context.node.index()]
-            && let Some((other, theirs)) = self.diverged_from(state)
+            && let Some((other, other_state)) = self.diverged_from(state)
         {
             let nodes = [other, context.node];
-            let [by, node] = nodes.map(|node| context.membership.name(node));
-            let [some, last] = [theirs, state].map(|state| state.value.to_string());
+            let [other_name, node] = nodes.map(|node| context.membership.name(node));
+            let [other_value, node_value] =
+                [other_state, state].map(|state| state.value.to_string());
             self.has_diverged = true;
-            let says = t!(
+            let sentence = t!(
                 "{by} and {node} have seen the same updates, but have the values {some} and {last}",
-                by,
+                by = other_name,
                 node,
-                some = some.as_str(),
-                last = last.as_str()
+                some = other_value.as_str(),
+                last = node_value.as_str()
             );
-            context
-                .breaks
-                .push(witness(context.now, &nodes, &[&some, &last], says));
+            context.breaks.push(witness(
+                context.now,
+                &nodes,
+                &[&other_value, &node_value],
+                sentence,
+            ));
         }
     }
 

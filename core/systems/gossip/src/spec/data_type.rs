@@ -19,16 +19,16 @@ pub(crate) fn reconcile(scenario: &mut Scenario, edited: &str) {
     if ![SETTING, removable::SETTING].contains(&edited) {
         return;
     }
-    let owner = removable::removed(settings).map(|rule| match rule {
+    let required_type = removable::removed(settings).map(|rule| match rule {
         flaw::NO_TIE_BREAK => "lww-register",
         flaw::NO_TOMBSTONES => "or-set",
         _ if settings.name(SETTING) == Some("pn-counter") => "pn-counter",
         _ => "g-counter",
     });
-    if owner.is_some() && owner != settings.name(SETTING) {
+    if required_type.is_some() && required_type != settings.name(SETTING) {
         *settings = match edited {
             SETTING => spec.with(settings, removable::SETTING, None),
-            _ => spec.with(settings, SETTING, owner.map(Value::Name)),
+            _ => spec.with(settings, SETTING, required_type.map(Value::Name)),
         };
     }
     for action in &mut scenario.script {
@@ -40,6 +40,8 @@ pub(crate) fn reconcile(scenario: &mut Scenario, edited: &str) {
 
 /// Rewrites the arguments of an `update` action as the closest operation of `data_type`.
 fn convert(update: &mut Args, data_type: Option<&str>) {
+    // Choose the type's operations that add and take away, and the argument that does not apply to
+    // it.
     let (grow, shrink, unused) = match data_type {
         Some("pn-counter") => ("increment", "decrement", "value"),
         Some("lww-register" | "mv-register") => ("assign", "assign", "amount"),

@@ -106,8 +106,8 @@ impl Delivery {
 
     /// Returns the states of the nodes that are up.
     pub(crate) fn live_states(&self) -> impl Iterator<Item = &State> {
-        let all = (0..self.settings.nodes).map(NodeId);
-        let live = all.filter(|node| !self.deadline.down.contains(node));
+        let nodes = (0..self.settings.nodes).map(NodeId);
+        let live = nodes.filter(|node| !self.deadline.down.contains(node));
         live.map(|node| &*self.states[node.index()])
     }
 
@@ -135,28 +135,28 @@ impl Delivery {
             .filter(|node| !self.deadline.down.contains(node))
             .collect();
         let state = |node: &NodeId| &*self.states[node.index()];
-        let fullest = live
+        let best_informed = live
             .iter()
             .map(state)
             .max_by_key(|state| state.seen.len())?;
         let id = live
             .iter()
-            .find_map(|node| state(node).missing_from(fullest))?;
+            .find_map(|node| state(node).missing_from(best_informed))?;
         let lacking = live
             .iter()
             .copied()
             .filter(|node| !state(node).has_seen(id));
-        let named: Vec<NodeId> = lacking.clone().take(1).collect();
+        let first_lacking: Vec<NodeId> = lacking.clone().take(1).collect();
         let fields = Fields::new(&context.membership)
-            .nodes("who", &named)
+            .nodes("who", &first_lacking)
             .text("id", id.to_string())
             .number("count", (live.len() - lacking.count()) as u64)
             .number("all", live.len() as u64);
-        let says = say(
+        let sentence = say(
             "{who} never saw update {id}, which reached only {count} of {all} live nodes",
             &fields,
         );
-        Some(witness(context.now, &named, &[], says.text))
+        Some(witness(context.now, &first_lacking, &[], sentence.text))
     }
 }
 
@@ -181,6 +181,7 @@ impl Checker for Delivery {
         if state.seen.len() > old.seen.len() {
             self.last_news = now;
         }
+        // A new update becomes the newest, so the record of infections starts again.
         if let Cause::Update(id, _) = *cause {
             self.updates += 1;
             self.unheard
@@ -193,6 +194,7 @@ impl Checker for Delivery {
             _ => node,
         };
         let has_newest = self.newest.is_some_and(|(id, _)| state.has_seen(id));
+        // Keep the first time of infection, but forget it if a restart has lost the update.
         let infection = &mut self.infections[node.index()];
         *infection = has_newest.then_some(infection.unwrap_or(Infection { at: now, by }));
     }
@@ -225,6 +227,8 @@ impl Checker for Delivery {
             && self
                 .live_states()
                 .all(|state| state.seen.len() < self.updates);
+        // A verdict is possible if the update was delivered, if the rumour has died out, or if
+        // gossip has had enough time.
         let checked = self.updates > 0
             && !self.has_lost_update
             && (is_delivered || has_died_out || is_due && is_conclusive);

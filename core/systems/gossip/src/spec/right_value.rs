@@ -83,15 +83,16 @@ impl<S: Specification> Checker for Conformance<S> {
         if let Cause::Update(id, operation) = *cause {
             specification.record(id, operation, &state.seen);
         }
-        let right = specification.value_after(&state.seen);
-        self.errors[node.index()] = (right != state.value).then(|| [state.value.clone(), right]);
+        let correct = specification.value_after(&state.seen);
+        self.errors[node.index()] =
+            (correct != state.value).then(|| [state.value.clone(), correct]);
     }
 
     fn claim(&mut self, _: &Claim, context: &mut CheckContext<'_>) {
         if let Some(values) = &self.errors[context.node.index()] {
-            let [value, right] = values.each_ref().map(Value::to_string);
-            let says = S::describe(&context.membership.name(context.node), &value, &right);
-            let found = witness(context.now, &[context.node], &[&value, &right], says);
+            let [value, correct] = values.each_ref().map(Value::to_string);
+            let sentence = S::describe(&context.membership.name(context.node), &value, &correct);
+            let found = witness(context.now, &[context.node], &[&value, &correct], sentence);
             context.breaks.push(found);
         }
     }
@@ -173,9 +174,10 @@ impl RegisterOrSet {
     /// Returns the assignment in `seen` with the highest timestamp. If timestamps are equal, the
     /// earliest assignment wins.
     fn last_write<'a>(&'a self, seen: &'a [UpdateId]) -> Option<&'a Update> {
-        let all = self.among(seen);
+        let updates = self.among(seen);
         Some(
-            all.max_by_key(|(id, update)| (update.counter, id.node, Reverse(id.serial)))?
+            updates
+                .max_by_key(|(id, update)| (update.counter, id.node, Reverse(id.serial)))?
                 .1,
         )
     }
@@ -201,9 +203,11 @@ impl RegisterOrSet {
         let mut counter = 0;
         let mut cancelled = Vec::new();
         let element = match operation {
-            Operation::Assign(element, given) if self.data_type == DataType::LwwRegister => {
-                counter =
-                    given.unwrap_or(1 + self.last_write(seen).map_or(0, |write| write.counter));
+            Operation::Assign(element, given_counter)
+                if self.data_type == DataType::LwwRegister =>
+            {
+                counter = given_counter
+                    .unwrap_or(1 + self.last_write(seen).map_or(0, |write| write.counter));
                 Some(element)
             }
             Operation::Assign(element, _) => {
@@ -248,12 +252,12 @@ impl Specification for RegisterOrSet {
         self.updates.insert(id, update);
     }
 
-    fn describe(node: &str, some: &str, last: &str) -> String {
+    fn describe(node: &str, value: &str, correct: &str) -> String {
         t!(
             "{node} has the value {some}, but the updates that it has seen give {last}",
             node,
-            some,
-            last
+            some = value,
+            last = correct
         )
     }
 

@@ -184,6 +184,7 @@ impl Settings {
 
     /// Returns how many rounds an update is given to reach all nodes: 20 + 4 log₂ n, rounded up.
     pub(crate) const fn rounds_to_deliver(self) -> u64 {
+        // The logarithm of n⁴, rounded up to a power of two, gives 4 log₂ n in integer arithmetic.
         20 + (self.nodes as u64).pow(4).next_power_of_two().ilog2() as u64
     }
 }

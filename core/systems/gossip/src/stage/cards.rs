@@ -23,20 +23,20 @@ pub(super) fn card(run: &Run<'_>, id: NodeId) -> Card {
         card.tag = t(node.status.name()).into();
     }
     let count = node.state.seen.len();
-    let counts = run
+    let count_errors = run
         .world
         .checker::<RightCount>()
         .map(|checker| &checker.errors);
-    let values = run
+    let value_errors = run
         .world
         .checker::<RightValue>()
         .map(|checker| &checker.errors);
-    let error = [counts, values]
+    let error = [count_errors, value_errors]
         .into_iter()
         .find_map(|errors| errors?[id.index()].as_ref());
     let note = match error {
-        Some([_, right]) => Text::from(t!("should be {sum}", sum = right.to_string()))
-            .or(format!("≠ {}", right.brief()))
+        Some([_, correct]) => Text::from(t!("should be {sum}", sum = correct.to_string()))
+            .or(format!("≠ {}", correct.brief()))
             .toned(Tone::Bad)
             .observed(),
         None => {
@@ -74,11 +74,11 @@ pub(super) fn card(run: &Run<'_>, id: NodeId) -> Card {
 
 /// Builds a row of cells from the last `MAX_CELLS` items, and counts the items left out.
 fn row<T: Copy>(label: &str, items: &[T], cell: impl Fn(T) -> Cell) -> Cells {
-    let more = items.len().saturating_sub(MAX_CELLS);
+    let hidden = items.len().saturating_sub(MAX_CELLS);
     Cells {
         label: label.into(),
-        cells: items[more..].iter().copied().map(cell).collect(),
-        more,
+        cells: items[hidden..].iter().copied().map(cell).collect(),
+        more: hidden,
         note: if items.is_empty() { "–" } else { "" }.into(),
         keep_last: true,
         ..Cells::default()
@@ -119,13 +119,13 @@ fn vector(run: &Run<'_>, entries: &Entries, sign: &str) -> Cells {
         }
     };
     let cells = if run.nodes.len() <= MAX_CARDS {
-        let mut all: Entries = (0..run.nodes.len() as u16)
+        let mut every_entry: Entries = (0..run.nodes.len() as u16)
             .map(|index| (NodeId(index), 0))
             .collect();
         entries
             .iter()
-            .for_each(|entry| all[entry.0.index()] = *entry);
-        row(sign, &all, entry)
+            .for_each(|entry| every_entry[entry.0.index()] = *entry);
+        row(sign, &every_entry, entry)
     } else {
         row(sign, entries, entry)
     };

@@ -33,19 +33,19 @@ pub(crate) fn illustrate(world: &dyn World, _selected: Option<NodeId>) -> Illust
         return picture;
     };
     picture.discs = nodes.iter().map(|node| disc(node, delivery)).collect();
-    let count = delivery.infections.iter().flatten().count();
-    let all = nodes.len();
+    let infected = delivery.infections.iter().flatten().count();
+    let node_count = nodes.len();
     picture.description.push(match delivery.newest {
         Some((id, _)) => t!(
             "The newest update, {id}, has reached {count} of {all} nodes.",
             id,
-            count,
-            all
+            count = infected,
+            all = node_count
         )
         .into(),
         None => t!("No node has made an update yet.").into(),
     });
-    if all <= MAX_CARDS {
+    if node_count <= MAX_CARDS {
         picture.placement =
             Placement::CardRing(nodes.iter().map(|node| node.context.id()).collect());
     } else {
@@ -80,8 +80,8 @@ fn disc(node: &Node, delivery: &Delivery) -> Disc {
 
 /// Returns an edge to each infected node from the node that gave it the newest update.
 fn infection_tree(delivery: &Delivery) -> Shape {
-    let all = (0..).map(NodeId).zip(&delivery.infections);
-    let edges = all.filter_map(|(node, infection)| Some((infection.as_ref()?.by, node)));
+    let infections = (0..).map(NodeId).zip(&delivery.infections);
+    let edges = infections.filter_map(|(node, infection)| Some((infection.as_ref()?.by, node)));
     Shape::Edges(
         edges.filter(|(parent, child)| parent != child).collect(),
         INFECTED,
@@ -110,7 +110,7 @@ fn key(discs: &[Disc], has_rumours: bool) -> Shape {
 /// Returns `None` if periodic gossip is off.
 fn plot(world: &dyn World, delivery: &Delivery) -> Option<PredictionPlot> {
     let settings = delivery.settings;
-    let current = delivery.round_at(world.now())?;
+    let current_round = delivery.round_at(world.now())?;
     let mut plot = PredictionPlot::default();
     plot.title = Text::from(t!("Nodes with the update")).or(t!("Nodes"));
     plot.x_label = t!("round").into();
@@ -120,25 +120,27 @@ fn plot(world: &dyn World, delivery: &Delivery) -> Option<PredictionPlot> {
         .iter()
         .flatten()
         .filter_map(|infection| delivery.round_at(infection.at));
-    let origin = delivery
+    let update_round = delivery
         .newest
-        .map_or(Some(current), |newest| delivery.round_at(newest.1))?;
-    let latest = rounds.clone().max().unwrap_or(origin);
-    let last = if rounds.clone().count() == delivery.infections.len() {
-        latest
+        .map_or(Some(current_round), |newest| delivery.round_at(newest.1))?;
+    let latest_infection = rounds.clone().max().unwrap_or(update_round);
+    let last_round = if rounds.clone().count() == delivery.infections.len() {
+        latest_infection
     } else {
         // A round whose calls are still in flight has no point yet.
-        latest.max(current.saturating_sub(1))
+        latest_infection.max(current_round.saturating_sub(1))
     };
-    let first = origin.max(last.saturating_sub(MAX_PLOTTED_ROUNDS));
-    plot.first_x = first as u32;
-    plot.measured = vec![0.0; (last - first + 1) as usize];
-    rounds.for_each(|round| plot.measured[round.saturating_sub(first) as usize] += 1.0);
+    let first_round = update_round.max(last_round.saturating_sub(MAX_PLOTTED_ROUNDS));
+    plot.first_x = first_round as u32;
+    plot.measured = vec![0.0; (last_round - first_round + 1) as usize];
+    // Count the infections of each round, and then accumulate them. Infections before the first
+    // plotted round count towards that round.
+    rounds.for_each(|round| plot.measured[round.saturating_sub(first_round) as usize] += 1.0);
     for index in 1..plot.measured.len() {
         plot.measured[index] += plot.measured[index - 1];
     }
     // Before the first round, the prediction would give away the answer to a lesson's question.
-    if first == origin && current > 0 {
+    if first_round == update_round && current_round > 0 {
         plot.predicted = predicted_curve(settings);
     }
     Some(plot)
@@ -170,8 +172,9 @@ fn draw_conflicts(world: &dyn World, nodes: &[Node], picture: &mut Illustration)
         .checker::<Convergence>()
         .filter(|convergence| convergence.has_diverged);
     let pairs = nodes.iter().filter_map(|node| {
-        let (other, theirs) = checker?.diverged_from(&node.state)?;
-        (theirs.digest < node.state.digest).then_some([other, node.context.id()])
+        let (other, other_state) = checker?.diverged_from(&node.state)?;
+        // Comparing the digests reports each conflict from one side only.
+        (other_state.digest < node.state.digest).then_some([other, node.context.id()])
     });
     for pair in pairs.take(MAX_CONFLICTS) {
         let label = Text::from(t!("same updates, different values")).or("≠");

@@ -31,7 +31,7 @@ pub(super) const IC1: Declared<Property> = Property::builder("IC1")
 /// Returns whether agreement is guaranteed under these assumptions, and if not, why.
 fn given(assumptions: &FaultAssumptions) -> Guarantee {
     let (settings, traitors) = match traitors(assumptions) {
-        Ok(known) => known,
+        Ok(settings_and_count) => settings_and_count,
         Err(why) => return why,
     };
     let n = u32::from(assumptions.membership.total());

@@ -79,8 +79,8 @@ impl AmongCorrect {
     /// Recomputes `faulty`, and reports those generals to the inner checker as down.
     fn count(&mut self) {
         // A later failure may account for the links, but not for what was decided before it.
-        let is_settled = self.is_beyond_bound && self.has_decision;
-        let with_links = self.accounting_for_links().filter(|_| !is_settled);
+        let stays_beyond_bound = self.is_beyond_bound && self.has_decision;
+        let with_links = self.accounting_for_links().filter(|_| !stays_beyond_bound);
         self.is_beyond_bound = with_links.is_none();
         self.faulty = with_links.unwrap_or_else(|| self.failed.clone());
         self.inner.changed(&EnvironmentChange {
@@ -101,6 +101,7 @@ impl AmongCorrect {
         for ends in &self.links {
             if !ends.iter().any(|end| faulty.contains(end)) {
                 faulty.push(*ends.iter().max_by_key(degree)?);
+                // Give up as soon as more generals are blamed than the algorithm tolerates.
                 (faulty.len() <= self.tolerated).then_some(())?;
             }
         }
@@ -135,6 +136,7 @@ impl Checker for AmongCorrect {
             return;
         }
         let mut groups = action.args.groups("groups").to_vec();
+        // A partition that lists one group separates that group from everyone else.
         if let [only] = &groups[..] {
             let rest = (0..self.generals)
                 .map(NodeId)
@@ -192,28 +194,28 @@ impl Checker for AmongCorrect {
 pub(crate) fn is_faulty(world: &dyn World, node: NodeId) -> bool {
     world
         .checker::<AmongCorrect>()
-        .is_some_and(|all| all.faulty.contains(&node))
+        .is_some_and(|checker| checker.faulty.contains(&node))
 }
 
 /// Returns whether the properties apply to a general's decision.
 pub(crate) fn is_bound(world: &dyn World, node: NodeId) -> bool {
     let is_excused = world
         .checker::<AmongCorrect>()
-        .is_some_and(|all| all.excused.contains(&node));
+        .is_some_and(|checker| checker.excused.contains(&node));
     world.node_status(node).honest && !is_excused
 }
 
 /// Adds all faulty generals to `assumptions`. A fault that is blamed on a general no longer counts
 /// as a disturbance.
 pub(crate) fn count_faulty(world: &dyn World, assumptions: &mut FaultAssumptions) {
-    let Some(all) = world.checker::<AmongCorrect>() else {
+    let Some(checker) = world.checker::<AmongCorrect>() else {
         return;
     };
-    assumptions.down = (all.faulty.len() as u32).saturating_sub(assumptions.byzantine);
+    assumptions.down = (checker.faulty.len() as u32).saturating_sub(assumptions.byzantine);
     assumptions.disturbed &= world.begun_actions().iter().any(|begun| {
         let is_accounted_for = match begun.action.fault.family {
             Family::Node | Family::Byzantine | Family::Control => true,
-            _ => is_on_links(begun.action) && !all.is_beyond_bound,
+            _ => is_on_links(begun.action) && !checker.is_beyond_bound,
         };
         begun.has_acted && !is_accounted_for
     });

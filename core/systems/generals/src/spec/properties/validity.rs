@@ -87,11 +87,12 @@ impl Checker for Validity {
     }
 
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
-        let Some((whose, order)) = decided(ORDERS, claim).filter(|_| self.has_commander()) else {
+        let Some((path_number, order)) = decided(ORDERS, claim).filter(|_| self.has_commander())
+        else {
             return;
         };
         self.decided = true;
-        let commander = Path::from_number(whose).first();
+        let commander = Path::from_number(path_number).first();
         let Some(commander) =
             commander.filter(|node| context.honest[node.index()] && !self.faulty.contains(node))
         else {
@@ -99,26 +100,26 @@ impl Checker for Validity {
         };
         self.checked = true;
         let order = Order::ALL[order];
-        let given = self.settings.order_of(commander);
-        if given == order {
+        let given_order = self.settings.order_of(commander);
+        if given_order == order {
             return;
         }
         let node = context.node;
         let fields = Fields::new(&context.membership)
             .node("commander", commander)
-            .text("order", given.to_string())
+            .text("order", given_order.to_string())
             .node("who", node)
             .text("other", order.to_string());
-        let says = say(
+        let sentence = say(
             "{commander} ordered {order}, and {who} obeys {other}",
             &fields,
         );
         context.breaks.push(Witness {
             at: context.now,
             nodes: vec![commander, node],
-            sequence: whose,
-            values: vec![given.to_string(), order.to_string()],
-            says: says.text,
+            sequence: path_number,
+            values: vec![given_order.to_string(), order.to_string()],
+            says: sentence.text,
         });
     }
 
