@@ -55,12 +55,12 @@ fn datanode_heads(world: &dyn World) -> impl Iterator<Item = Head> + '_ {
     let membership = &scenario.membership;
     let racks = settings(&scenario.settings, membership).racks;
     let nodes = membership.nodes_of(DATANODES);
-    let first = nodes.start;
+    let first_datanode = nodes.start;
     let count = nodes.len() as u32;
     nodes.map(NodeId).map(move |node| Head {
         name: membership.short(node),
         node: Some(node),
-        group: rack(node.0 - first, count, racks),
+        group: rack(node.0 - first_datanode, count, racks),
         note: if world.node_status(node).up {
             ""
         } else {
@@ -84,7 +84,7 @@ fn blocks(world: &dyn World) -> Plot {
     let mut held = Vec::new();
     let mut arriving = Vec::new();
     for head in datanode_heads(world) {
-        let up = head.note.is_empty();
+        let is_up = head.note.is_empty();
         let details = head
             .node
             .map(|node| world.details(node))
@@ -100,13 +100,14 @@ fn blocks(world: &dyn World) -> Plot {
         let log: Vec<(u64, u8)> = log.collect();
         for (block, state) in &log {
             let ids = replicas.get(block).copied().unwrap_or(0);
-            replicas.insert(*block, ids + usize::from(up && *state == 0));
-            if up && *state == IN_TRANSIT {
+            replicas.insert(*block, ids + usize::from(is_up && *state == 0));
+            if is_up && *state == IN_TRANSIT {
                 arriving.push(*block);
             }
         }
         held.push((head, log));
     }
+    // Build one row for each DataNode, and then one column header for each block.
     let ids: Vec<u64> = replicas.keys().copied().collect();
     let rows = held.into_iter().map(|(head, log)| {
         let mut states = vec![None; ids.len()];
@@ -118,6 +119,7 @@ fn blocks(world: &dyn World) -> Plot {
         (head, states)
     });
     let rows = rows.collect();
+    // A block is not lost while a replica is still on its way to a disk.
     let is_lost = |block: &u64| replicas.get(block) == Some(&0) && !arriving.contains(block);
     let lost = ids.iter().filter(|block| is_lost(block)).count();
     let column = |(block, count): (&u64, &usize)| Head {
@@ -131,12 +133,12 @@ fn blocks(world: &dyn World) -> Plot {
         ..Head::default()
     };
     let columns: Vec<Head> = replicas.iter().map(column).collect();
-    let too_few = columns
+    let incomplete = columns
         .iter()
         .filter(|column| !column.note.is_empty())
         .count();
     Plot {
-        caption: replication_summary(ids.len(), lost, too_few - lost, replication),
+        caption: replication_summary(ids.len(), lost, incomplete - lost, replication),
         shape: ChartShape::Matrix(Matrix {
             of: (text!("DataNode"), text!("block")),
             states: REPLICA_LEGEND,
@@ -166,30 +168,35 @@ fn lost_blocks(world: &dyn World) -> Vec<u64> {
 }
 
 /// Returns a sentence with the numbers of lost and under-replicated blocks.
-fn replication_summary(all: usize, lost: usize, too_few: usize, replication: usize) -> String {
-    match (all, too_few) {
-        (all, 0) if lost > 0 => t!(
+fn replication_summary(
+    total: usize,
+    lost: usize,
+    under_replicated: usize,
+    replication: usize,
+) -> String {
+    match (total, under_replicated) {
+        (total, 0) if lost > 0 => t!(
             "{lost} of {all:# block|# blocks} {lost:has|have} no intact replica on a live DataNode.",
             lost,
-            all
+            all = total
         ),
-        (all, too_few) if lost > 0 => t!(
+        (total, under_replicated) if lost > 0 => t!(
             "{lost} of {all} blocks {lost:has|have} no intact replica on a live DataNode, and {short} \
                 {short:is|are} under-replicated.",
             lost,
-            all,
-            short = too_few
+            all = total,
+            short = under_replicated
         ),
         (0, _) => t!("No block has been written yet.").into(),
-        (all, 0) => t!(
+        (total, 0) => t!(
             "{all:# block|# blocks}, each with {wanted:# live replica|# live replicas}.",
-            all,
+            all = total,
             wanted = replication
         ),
-        (all, too_few) => t!(
+        (total, under_replicated) => t!(
             "{short} of {all} blocks {short:is|are} under-replicated: the replication factor is {wanted}.",
-            short = too_few,
-            all,
+            short = under_replicated,
+            all = total,
             wanted = replication
         ),
     }
@@ -211,14 +218,14 @@ const TASK_LEGEND: &[Key] = &[
 /// Builds a lane for each DataNode from the run's history, with its task attempts and its downtime.
 fn tasks(world: &dyn World) -> Plot {
     let now = world.now();
-    let first = world.scenario().membership.nodes_of(DATANODES).start;
+    let first_datanode = world.scenario().membership.nodes_of(DATANODES).start;
     let mut rows: Vec<(Head, Vec<Piece>)> = datanode_heads(world)
         .map(|head| (head, Vec::new()))
         .collect();
     // Per DataNode, the open intervals: a task (`None` while down) and its start time.
     let mut open: Vec<Vec<(Option<Task>, Time)>> = vec![Vec::new(); rows.len()];
     for event in world.history() {
-        let Some(index) = event.node.0.checked_sub(first).map(usize::from) else {
+        let Some(index) = event.node.0.checked_sub(first_datanode).map(usize::from) else {
             continue;
         };
         let (Some(open), Some((_, intervals))) = (open.get_mut(index), rows.get_mut(index)) else {
@@ -226,13 +233,13 @@ fn tasks(world: &dyn World) -> Plot {
         };
         match event.annotation {
             Annotation::Began(task) => open.push((Some(task), event.at)),
-            Annotation::Ended(task, done) => {
-                if let Some(at) = open
+            Annotation::Ended(task, is_useful) => {
+                if let Some(position) = open
                     .iter()
                     .position(|(running_task, _)| *running_task == Some(task))
                 {
-                    let (_, since) = open.remove(at);
-                    intervals.push(interval(Some(task), since, event.at, done));
+                    let (_, since) = open.remove(position);
+                    intervals.push(interval(Some(task), since, event.at, is_useful));
                 }
             }
             Annotation::Down => {
@@ -256,6 +263,7 @@ fn tasks(world: &dyn World) -> Plot {
         .flatten()
         .filter(|(task, _)| task.is_some())
         .count();
+    // Intervals that are still open end at the present instant.
     for ((_, intervals), open) in rows.iter_mut().zip(open) {
         intervals.extend(
             open.into_iter()
@@ -332,6 +340,8 @@ fn shuffle(world: &dyn World) -> Plot {
             Annotation::Began(task) => Some(task.job),
             _ => None,
         });
+    // The states index `SHUFFLE_LEGEND`: 0 means that the map is done, and 1 that its output has
+    // been fetched.
     let mut states = vec![vec![None; maps]; reduces];
     for event in history {
         match event.annotation {
@@ -405,10 +415,10 @@ fn words(world: &dyn World) -> Plot {
             .iter()
             .filter_map(|request| Some((request.response?.0, request.op)))
     });
-    let last = responses
+    let latest_response = responses
         .filter(|(at, _)| *at <= world.now())
         .max_by_key(|(at, _)| *at);
-    let counts = last.map(|(_, op)| {
+    let counts = latest_response.map(|(_, op)| {
         let counted = world.visuals().state(op.client)["word_counts"].take();
         (counted, settings.input(op).to_value())
     });

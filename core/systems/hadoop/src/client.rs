@@ -7,6 +7,8 @@
 //! Every step has a timeout. When a DataNode does not answer, the client tries another. When the
 //! NameNode does not answer, the client repeats its request, and alternates between the NameNodes
 //! if there are two.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/hadoop.md`.
 
 use super::content::{Content, WORDS};
 use super::message::Nodes;
@@ -257,6 +259,7 @@ impl Client {
                 out.record_rule(rules::ELSEWHERE, operation_label(operation_id(workflow.op)));
             }
             Step::Reading { .. } => return self.read_next_replicas(index, now, out),
+            // In every other step, the NameNode did not respond.
             step => {
                 if matches!(step, Step::AwaitingJob) {
                     workflow.attempt += 1;
@@ -300,6 +303,7 @@ impl Client {
     fn switch_namenode(&mut self) {
         let namenodes =
             self.context.membership.count(NAMENODES) + self.context.membership.count(STANDBYS);
+        // The NameNodes have the lowest node IDs.
         self.namenode = NodeId((self.namenode.0 + 1) % namenodes.max(1));
     }
 
@@ -364,12 +368,13 @@ impl Client {
     /// the file was never lost and the job is only slow [31].
     fn on_completed(&mut self, index: usize, now: i64, out: &mut Out<Hadoop>) {
         let workflow = &mut self.workflows[index];
-        let closing = matches!(workflow.step, Step::Closing);
-        let rewriting = matches!(workflow.step, Step::Allocating { .. }) && workflow.rewrites > 0;
-        if !(closing || rewriting && workflow.block_index == 0) {
+        let is_closing = matches!(workflow.step, Step::Closing);
+        let is_rewriting =
+            matches!(workflow.step, Step::Allocating { .. }) && workflow.rewrites > 0;
+        if !(is_closing || is_rewriting && workflow.block_index == 0) {
             return;
         }
-        if closing || !workflow.closed {
+        if is_closing || !workflow.closed {
             self.stats.written.record(workflow.started_at, now);
         }
         workflow.closed = true;
@@ -386,7 +391,7 @@ impl Client {
         now: i64,
         out: &mut Out<Hadoop>,
     ) {
-        let Some(first) = nodes.first() else {
+        let Some(first_datanode) = nodes.first() else {
             return;
         };
         let settings = &self.context.settings;
@@ -403,7 +408,7 @@ impl Client {
             excluded,
         };
         out.send(
-            *first,
+            *first_datanode,
             Msg::Block {
                 block,
                 nodes: Rc::clone(nodes),
@@ -417,8 +422,8 @@ impl Client {
 
     /// Handles a pipeline's acknowledgement: writes the next block, or closes the file.
     fn on_ack(&mut self, stored: Block, now: i64, out: &mut Out<Hadoop>) {
-        let storing = |workflow: &Workflow| matches!(workflow.step, Step::Writing { block, .. } if block == stored);
-        let Some(index) = self.workflows.iter().position(storing) else {
+        let is_writing_block = |workflow: &Workflow| matches!(workflow.step, Step::Writing { block, .. } if block == stored);
+        let Some(index) = self.workflows.iter().position(is_writing_block) else {
             return;
         };
         super::namenode::claim_stage(stages::ACKNOWLEDGED, block_label(stored), out);

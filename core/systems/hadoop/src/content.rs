@@ -3,6 +3,8 @@
 //! A block holds only the count of each word, with a checksum. Generated words follow Zipf's law
 //! and depend only on the operation and their position, so the correct result of a job can be
 //! computed again at any time.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/hadoop.md`.
 
 use super::names::Attempt;
 use super::word_counts::{self, TextCounts, WordCounts};
@@ -91,8 +93,11 @@ pub(super) fn generate_block(op: Op, block_index: u32, words: u32) -> Counts {
 #[inline]
 pub(super) fn word_at(op: Op, block_index: u32, index: u32) -> usize {
     let position = u64::from(block_index) << 32 | u64::from(index);
-    let all = CUMULATIVE_WEIGHTS[WORDS.len() - 1];
-    let sample = below(mix(op.random_bits ^ mix(position.wrapping_add(1))), all);
+    let total_weight = CUMULATIVE_WEIGHTS[WORDS.len() - 1];
+    let sample = below(
+        mix(op.random_bits ^ mix(position.wrapping_add(1))),
+        total_weight,
+    );
     CUMULATIVE_WEIGHTS.partition_point(|cumulative| *cumulative <= sample)
 }
 
@@ -116,11 +121,11 @@ pub(super) fn add(sums: &mut Counts, counts: &Counts) {
 
 /// Returns the correct word counts of a client's file.
 pub(super) fn expected_counts(op: Op, blocks: u32, words: u32) -> Counts {
-    let mut all = [0; WORDS.len()];
+    let mut sums = [0; WORDS.len()];
     for block_index in 0..blocks {
-        add(&mut all, &generate_block(op, block_index, words));
+        add(&mut sums, &generate_block(op, block_index, words));
     }
-    all
+    sums
 }
 
 /// Returns a hash of the counts.

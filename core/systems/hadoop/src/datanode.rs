@@ -8,6 +8,8 @@
 //!
 //! This module holds the state and dispatches the inputs. `pipeline` writes blocks, and `map_task`
 //! and `reduce_task` run the tasks.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/hadoop.md`.
 
 mod map_task;
 mod pipeline;
@@ -112,15 +114,16 @@ impl DataNode {
     /// Returns the DataNode's state after a restart. Blocks survive unless `kept` says that they
     /// were lost; tasks and map outputs never survive.
     pub(super) fn rebooted(&self, kept: DiskState) -> Self {
-        let keeps = match kept {
+        let kept_blocks = match kept {
             DiskState::Nothing => 0,
             DiskState::AllBut(lost) => self.disk.len().saturating_sub(lost as usize),
             _ => self.disk.len(),
         };
-        let lost = self.disk.iter().map(|(block, _)| *block).skip(keeps);
+        // The blocks with the highest IDs are the ones that are lost.
+        let lost = self.disk.iter().map(|(block, _)| *block).skip(kept_blocks);
         let lost: Vec<Block> = lost.collect();
         let mut disk = self.disk.clone();
-        disk.retain(|block, _| lost.first().is_none_or(|first| block < first));
+        disk.retain(|block, _| lost.first().is_none_or(|first_lost| block < first_lost));
         Self {
             incarnation: self.incarnation + 1,
             disk,
@@ -168,7 +171,7 @@ impl DataNode {
                         DataNodeDeadline::Ack(block) => self.on_ack_timeout(block, out),
                         DataNodeDeadline::Read(attempt) => self.on_read_timeout(attempt, now, out),
                         DataNodeDeadline::Reduce(attempt) => {
-                            self.on_reduce_timeout(attempt, now, out)
+                            self.on_reduce_timeout(attempt, now, out);
                         }
                     }
                 }
@@ -335,6 +338,7 @@ impl DataNode {
         if !self.output_locations.keys().all(|(job, _)| is_running(job)) {
             Rc::make_mut(&mut self.output_locations).retain(|(job, _), _| is_running(job));
         }
+        // A repeated assignment of a running reduce may bring new output locations.
         if let (Task::Reduce { sources }, Some(index)) = (input, self.reduce_index(attempt)) {
             return self.update_sources(index, sources, now, out);
         }
@@ -345,8 +349,8 @@ impl DataNode {
         {
             Rc::make_mut(&mut self.done).retain(|(attempt, _)| is_running(&attempt.job));
         }
-        let maps = self.maps.iter().any(|map| map.attempt == attempt);
-        if maps || self.done.iter().any(|(done, _)| *done == attempt) {
+        let is_map_running = self.maps.iter().any(|map| map.attempt == attempt);
+        if is_map_running || self.done.iter().any(|(done, _)| *done == attempt) {
             return;
         }
         match input {
@@ -370,18 +374,19 @@ impl DataNode {
 
     /// Stops an attempt and discards its map output [25].
     fn kill(&mut self, attempt: Attempt, out: &mut Out<Hadoop>) {
-        let running = self.maps.len() + self.reduces.len();
+        let running_before = self.maps.len() + self.reduces.len();
         self.maps.retain(|map| map.attempt != attempt);
         self.reduces.retain(|reduce| reduce.attempt != attempt);
-        if self.maps.len() + self.reduces.len() < running {
+        if self.maps.len() + self.reduces.len() < running_before {
             out.note(Annotation::Ended(attempt.to_task(), false));
         }
-        let done = self.done.len();
+        let done_before = self.done.len();
         Rc::make_mut(&mut self.done).retain(|(other, _)| *other != attempt);
         let is_same_map = |(other, _): &(Attempt, Block)| {
             !other.reduce && (other.job, other.task) == (attempt.job, attempt.task)
         };
-        if self.done.len() < done && !attempt.reduce && !self.done.iter().any(is_same_map) {
+        // Keep the output if another completed attempt of the same map also produced it.
+        if self.done.len() < done_before && !attempt.reduce && !self.done.iter().any(is_same_map) {
             Rc::make_mut(&mut self.outputs).remove(&(attempt.job, attempt.task));
         }
     }
@@ -390,6 +395,8 @@ impl DataNode {
     /// task takes `total`, and `tenths` of its steps are done.
     fn start_task_step(&mut self, total: Span, tenths: u8, out: &mut Out<Hadoop>) -> u32 {
         self.work_id += 1;
+        // Taking differences of the cumulative time makes the steps add up to `total` despite
+        // rounding.
         let until = |steps: u8| total.0 * u64::from(steps) / u64::from(TASK_STEPS);
         let span = Span(until(tenths + 1) - until(tenths));
         out.work(Timer::TaskStep(self.work_id), span, Resource::Core);
@@ -413,8 +420,8 @@ impl DataNode {
     /// Sends a heartbeat with this DataNode's tasks and blocks, and schedules the next [4].
     fn send_heartbeat(&mut self, out: &mut Out<Hadoop>) {
         out.set_timer(Timer::Heartbeat, self.context.settings.heartbeat);
-        let busy = !self.maps.is_empty() || !self.reduces.is_empty();
-        if busy && self.context.flawed(flaw::SILENT_AT_WORK) {
+        let is_busy = !self.maps.is_empty() || !self.reduces.is_empty();
+        if is_busy && self.context.flawed(flaw::SILENT_AT_WORK) {
             return;
         }
         let maps = self.maps.iter().map(|map| (map.attempt, map.tenths));
@@ -442,10 +449,10 @@ impl DataNode {
 
     pub(super) fn summary(&self) -> NodeSummary {
         let working = |tenths: &mut dyn Iterator<Item = u8>| tenths.max().is_some();
-        let maps = working(&mut self.maps.iter().map(|map| map.tenths));
-        let reduces = working(&mut self.reduces.iter().map(|reduce| reduce.tenths));
+        let is_mapping = working(&mut self.maps.iter().map(|map| map.tenths));
+        let is_reducing = working(&mut self.reduces.iter().map(|reduce| reduce.tenths));
         NodeSummary {
-            phase: match (reduces, maps, self.writes.is_empty()) {
+            phase: match (is_reducing, is_mapping, self.writes.is_empty()) {
                 (true, ..) => text!("reducing"),
                 (_, true, _) => text!("mapping"),
                 (.., false) => text!("storing"),

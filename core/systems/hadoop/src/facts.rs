@@ -10,7 +10,7 @@ use quorumscope_engine::t;
 
 /// Returns the facts that explain a violation of any of Hadoop's properties.
 pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
-    let slot = violation.witness.sequence;
+    let block_id = violation.witness.sequence;
     match violation.property {
         properties::name::DURABLE | properties::name::READABLE => missing_block(violation),
         properties::name::COUNTS => {
@@ -18,15 +18,16 @@ pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
         }
         properties::name::COUNTED_ONCE => {
             let (node, label) = violation.cause_label()?;
-            let mut earlier = violation.reached(COMMITTED);
-            let (first, _) = earlier.find(|commit| task_in(&commit.1) == task_in(&label))?;
+            let mut commits = violation.reached(COMMITTED);
+            let (first_commit, _) = commits.find(|commit| task_in(&commit.1) == task_in(&label))?;
             let text = t!("committed reduce task {round}", round = task_in(&label).1);
             let again = fact(node, t!("committed it again")).or(t!("again"));
-            Some(fact(first.node, text).or(t!("committed")).and(again))
+            Some(fact(first_commit.node, text).or(t!("committed")).and(again))
         }
         properties::name::ONE_MASTER => {
-            let block = t!("block {slot}", slot);
-            let allocated = |node| fact(node, t!("allocated block {slot}", slot)).or(&block);
+            let block = t!("block {slot}", slot = block_id);
+            let allocated =
+                |node| fact(node, t!("allocated block {slot}", slot = block_id)).or(&block);
             Some(allocated(violation.node(0)?).and(allocated(violation.node(1)?)))
         }
         _ => common::facts(violation),
@@ -37,6 +38,8 @@ pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
 /// and the last DataNode that had a replica.
 fn missing_block(violation: &Violation<'_>) -> Option<Facts> {
     let slot = violation.witness.sequence;
+    // This closure finds the node that reported a stage of the block, in the violation's cause or
+    // else in an earlier claim.
     let reporter = |stage| {
         let cause = violation
             .cause()

@@ -2,6 +2,8 @@
 //!
 //! The NameNode, its standby and each JournalNode keep one on disk. A failover raises the epoch,
 //! and a node that has seen the new epoch rejects edits from older ones.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/hadoop.md`.
 
 use super::Msg;
 use super::names::{Block, File, OperationId};
@@ -72,8 +74,8 @@ impl EditLog {
     pub(super) fn allocated_in_epoch(&self, block: Block) -> bool {
         let is_allocation = |entry: &&Entry| matches!(entry.change, Change::AddBlock { block: id, .. } if id == block);
         // Search from the end, because most lookups are for recent blocks.
-        let latest = (0..self.log.len()).rev();
-        let allocation = latest
+        let newest_first = (0..self.log.len()).rev();
+        let allocation = newest_first
             .filter_map(|index| self.log.get(index))
             .find(is_allocation);
         allocation.is_some_and(|entry| entry.epoch == self.epoch)
@@ -91,9 +93,9 @@ impl EditLog {
                 self.synced = true;
             } else if self.synced {
                 let overlap = self.entry_count().checked_sub(after);
-                let new = overlap.and_then(|overlap| entries.get(overlap as usize..));
-                let new = new.unwrap_or_default().iter();
-                new.for_each(|entry| self.log.push(entry.clone()));
+                let unseen = overlap.and_then(|overlap| entries.get(overlap as usize..));
+                let unseen = unseen.unwrap_or_default().iter();
+                unseen.for_each(|entry| self.log.push(entry.clone()));
             }
         }
         Msg::EditAck {

@@ -3,6 +3,8 @@
 //! The messages fall into four groups: writing and reading blocks, monitoring DataNodes, running
 //! jobs, and replicating the edit log. A name in camel case, such as `addBlock`, is that of the
 //! corresponding call in HDFS.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/hadoop.md`.
 
 use super::content::{Content, Counts};
 use super::ledger::Entry;

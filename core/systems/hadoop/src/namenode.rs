@@ -9,6 +9,8 @@
 //! A standby runs the same code, but only follows the edit log and the DataNodes' reports until it
 //! takes over. This module holds the state, dispatches the inputs and answers requests about files.
 //! The submodules handle heartbeats, replica placement, jobs and failover.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/hadoop.md`.
 
 pub(super) mod datanodes;
 mod early_shuffle;
@@ -141,10 +143,10 @@ impl NameNode {
         let settings = &self.context.settings;
         let journal = self.journal.rebooted(&self.context, kept);
         let namespace = Namespace::replay(journal.log());
-        let remembers = self.context.flawed(flaw::PLACES_ON_DISK);
+        let remembers_locations = self.context.flawed(flaw::PLACES_ON_DISK);
         Self {
             namespace,
-            replicas: if remembers {
+            replicas: if remembers_locations {
                 self.replicas.clone()
             } else {
                 ReplicaMap::default()
@@ -154,9 +156,9 @@ impl NameNode {
                 settings.racks,
                 settings.slots,
                 self.context.flawed(flaw::ONE_KIND_OF_SLOT),
-                remembers,
+                remembers_locations,
             ),
-            safe_mode: !remembers,
+            safe_mode: !remembers_locations,
             stats: self.stats,
             deduplicator: self.deduplicator.rebooted(),
             journal,
@@ -172,11 +174,11 @@ impl NameNode {
     /// urgent heartbeat timeout.
     pub(super) fn timeout_left(&self, now: i64) -> Option<f32> {
         let timeout = self.context.settings.dead_after.0.max(1) as f32;
-        let known = self
+        let records = self
             .datanodes
             .all()
             .filter_map(|datanode| self.datanodes.info(datanode));
-        let last_seen = known
+        let last_seen = records
             .filter(|info| info.live)
             .map(|info| info.last_seen)
             .min();
@@ -193,12 +195,12 @@ impl NameNode {
             None | Some((_, NameNodeDeadline::SafeModeExit)) => false,
             // A heartbeat does not move this deadline, which is only checked when it is due.
             Some((due, NameNodeDeadline::HeartbeatTimeout(_))) => {
-                let since = due.saturating_sub_unsigned(self.context.settings.dead_after.0);
-                let mut known = self
+                let silent_since = due.saturating_sub_unsigned(self.context.settings.dead_after.0);
+                let mut records = self
                     .datanodes
                     .all()
                     .filter_map(|datanode| self.datanodes.info(datanode));
-                known.any(|info| info.live && info.last_seen <= since)
+                records.any(|info| info.live && info.last_seen <= silent_since)
             }
             Some(_) => true,
         }
@@ -258,7 +260,7 @@ impl NameNode {
     ) {
         match deadline {
             NameNodeDeadline::HeartbeatTimeout(datanode) => {
-                self.check_liveness(datanode, now, moment, out)
+                self.check_liveness(datanode, now, moment, out);
             }
             NameNodeDeadline::Replication(block, to) => {
                 self.replicas
@@ -380,6 +382,7 @@ impl NameNode {
         if attempt > ATTEMPTS_PER_REWRITE {
             self.namespace.reserve_id(self.highest_reported);
         }
+        // Reuse the block if an earlier NameNode has already allocated one for this attempt.
         let existing = self.namespace.allocated(&file, index, attempt);
         let block = existing.unwrap_or_else(|| self.namespace.next_block_id());
         out.record_rule(rules::PLACE, block_label(block));
@@ -431,12 +434,12 @@ impl NameNode {
             return false;
         }
         // After a restart or failover, a lost edit may have replaced the last block.
-        let last = self
+        let last_block = self
             .namespace
             .input(op_id)
             .and_then(|input| input.last().copied());
         let is_known = self.allocations.remove(&File::Input(op_id)).is_some()
-            || last.is_some_and(|block| self.replicas.count(block) > 0);
+            || last_block.is_some_and(|block| self.replicas.count(block) > 0);
         if is_known {
             self.log_edit(Change::Close(op_id), moment, out);
         }

@@ -1,5 +1,7 @@
 //! The identifiers of blocks, files, jobs and task attempts, and their encoding in the labels of
 //! the trace.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/hadoop.md`.
 
 use quorumscope_engine::base::rng::mix;
 use quorumscope_engine::model::protocol::{Label, NodeId, Op};
@@ -45,6 +47,8 @@ impl Attempt {
             op_id: (client, number),
             submission,
         } = self.job;
+        // The job's number packs the client with the low bytes of the operation's number and of the
+        // submission.
         Task {
             job: (client.0 as u32) << 16 | (number & 0xff) << 8 | submission & 0xff,
             kind: if self.reduce { REDUCE_TASK } else { MAP_TASK },

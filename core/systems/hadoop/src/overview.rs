@@ -55,8 +55,8 @@ fn on_datanode(scenario: &Scenario, name: &str) -> Option<Value> {
 /// Returns a DataNode that is running a task and that the script does not name.
 fn busy_datanode(world: &dyn World) -> Option<NodeId> {
     let scenario = world.scenario();
-    let mut all = scenario.membership.nodes_of(crate::DATANODES).map(NodeId);
-    all.rfind(|node| world.summary(*node).waiting > 0 && !is_named(scenario, *node))
+    let mut datanodes = scenario.membership.nodes_of(crate::DATANODES).map(NodeId);
+    datanodes.rfind(|node| world.summary(*node).waiting > 0 && !is_named(scenario, *node))
 }
 
 /// Returns the busy DataNode if it is running a map task. A slowdown late in a reduce task would

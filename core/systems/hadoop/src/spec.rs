@@ -1,4 +1,6 @@
 //! The specification of Hadoop: roles, message kinds, settings and properties.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/hadoop.md`.
 
 pub(crate) mod metrics;
 pub(crate) mod properties;

@@ -69,16 +69,17 @@ fn arrangement(run: &Run<'_>) -> Arrangement {
     let membership = run.membership();
     let namenodes = 0..membership.nodes_of(STANDBYS).end;
     let datanodes = membership.nodes_of(DATANODES);
-    let count = datanodes.len() as u32;
-    let all_racks = settings(run).racks;
+    let datanode_count = datanodes.len() as u32;
+    let rack_count = settings(run).racks;
     let mut racks = Vec::new();
-    let mut first = datanodes.start;
+    let mut rack_start = datanodes.start;
+    // The DataNodes of a rack are consecutive, so close a group at the last node of each rack.
     for node in datanodes.clone() {
-        let rack_of = |node| rack(node - datanodes.start, count, all_racks);
+        let rack_of = |node| rack(node - datanodes.start, datanode_count, rack_count);
         if node + 1 == datanodes.end || rack_of(node + 1) != rack_of(node) {
             let title = t!("rack {rack}", rack = racks.len() + 1);
-            racks.push(Group::each(first..=node, 150).framed(title));
-            first = node + 1;
+            racks.push(Group::each(rack_start..=node, 150).framed(title));
+            rack_start = node + 1;
         }
     }
     let mut links = Vec::new();
@@ -120,9 +121,13 @@ fn headline(run: &Run<'_>) -> Headline {
         return run.world.default_headline();
     };
     let phase = |label: &str, reduce| {
-        let (done, all) = namenode::progress(run, namenode, reduce);
-        let tone = if done == all { Tone::Good } else { Tone::Plain };
-        HeadlineMetric::new(label, Text::from(format!("{done} / {all}")).toned(tone))
+        let (done, total) = namenode::progress(run, namenode, reduce);
+        let tone = if done == total {
+            Tone::Good
+        } else {
+            Tone::Plain
+        };
+        HeadlineMetric::new(label, Text::from(format!("{done} / {total}")).toned(tone))
     };
     // A NameNode that is down or in safe mode has no current block locations.
     let under_replicated = if is_up(run, node) && !namenode.safe_mode {
@@ -216,19 +221,20 @@ fn attempt_name(attempt: &Attempt) -> String {
 /// Formats the first words with their counts, and the number of other words, as in
 /// `the: 3, of: 2 (+4)`. The short form has one word.
 fn counts_text(counts: &WordCounts) -> Text {
-    let all = counts.non_zero().count();
+    let word_count = counts.non_zero().count();
+    // This closure formats the first `limit` words, followed by the number of the others.
     let first = |limit: usize| {
         let pairs = counts.non_zero().take(limit);
         let text = Vec::from_iter(
             pairs.map(|(word, count)| format!("{}: {count}", elided(word, SHOWN_LENGTH))),
         )
         .join(", ");
-        match all.saturating_sub(limit) {
+        match word_count.saturating_sub(limit) {
             0 => text,
             others => format!("{text} (+{others})"),
         }
     };
-    match all {
+    match word_count {
         0 => t!("no words").into(),
         _ => Text::from(first(2)).or(first(1)),
     }

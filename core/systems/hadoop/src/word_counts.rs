@@ -1,4 +1,6 @@
 //! Word counts of generated blocks or of a given text, as tasks partition and sum them [21, 22].
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/hadoop.md`.
 
 use super::content::{self, Counts, WORDS};
 use quorumscope_engine::base::rng::mix;
@@ -66,8 +68,8 @@ impl WordCounts {
     /// Returns the words that occur, with their counts.
     pub(super) fn non_zero(&self) -> impl Iterator<Item = (&'static str, u32)> + '_ {
         let generated = WORDS.into_iter().zip(self.generated);
-        let all = generated.chain(self.from_text.iter().copied());
-        all.filter(|(_, count)| *count > 0)
+        let counts = generated.chain(self.from_text.iter().copied());
+        counts.filter(|(_, count)| *count > 0)
     }
 
     /// Returns the non-zero counts as a JSON object.
@@ -101,6 +103,8 @@ pub(super) fn digest(generated: &Counts, from_text: &TextCounts) -> u64 {
 
 /// Returns the hash that Hadoop's `HashPartitioner` takes of a `Text` key.
 pub(super) fn hash(word: &str) -> u32 {
+    // The arithmetic is Java's, with signed bytes and 32-bit wrapping. The sign bit is cleared at
+    // the end.
     let step = |hash: i32, byte: u8| hash.wrapping_mul(31).wrapping_add((byte as i8).into());
     (word.bytes().fold(1, step) & i32::MAX).unsigned_abs()
 }

@@ -69,13 +69,17 @@ fn layers(world: &dyn World) -> Plot {
     let columns = drawn
         .iter()
         .map(|node| head(&membership.short(*node), Some(*node), 0));
-    let mut says = t!("Hadoop runs on top of each machine's own OS.").to_owned();
+    let mut caption = t!("Hadoop runs on top of each machine's own OS.").to_owned();
     if drawn.len() < machines.len() {
         let drawn = drawn.len();
-        let all = machines.len();
-        says = format!(
-            "{says} {}",
-            t!("The first {drawn} of {all} machines are shown.", drawn, all)
+        let total = machines.len();
+        caption = format!(
+            "{caption} {}",
+            t!(
+                "The first {drawn} of {all} machines are shown.",
+                drawn,
+                all = total
+            )
         );
     }
     let shape = ChartShape::Matrix(Matrix {
@@ -84,8 +88,5 @@ fn layers(world: &dyn World) -> Plot {
         rows: rows.into(),
         columns: columns.collect(),
     });
-    Plot {
-        caption: says,
-        shape,
-    }
+    Plot { caption, shape }
 }

@@ -114,10 +114,11 @@ fn description(without: &[f64], with: &[f64]) -> String {
         return t!("The first run is under way.").into();
     }
     let mean = |times: &[f64]| times.iter().sum::<f64>() / times.len() as f64 / 1000.0;
-    let slow = mean(without);
-    let fast = mean(with);
+    let mean_without = mean(without);
+    let mean_with = mean(with);
     let seeds = with.len();
-    let gain = 100.0 * (1.0 - fast / slow.max(1e-9));
+    // The gain is in percent. A difference of less than 1 % counts as none.
+    let gain = 100.0 * (1.0 - mean_with / mean_without.max(1e-9));
     let gain = match gain {
         1.0.. => t!("{gain} % sooner", gain = format!("{gain:.0}")),
         ..=-1.0 => t!("{loss} % later", loss = format!("{:.0}", -gain)),
@@ -127,8 +128,8 @@ fn description(without: &[f64], with: &[f64]) -> String {
         "Over {seeds} random seeds, a job takes {slow} s on average without speculative execution \
             and {fast} s with it: {gain}.",
         seeds,
-        slow = decimal(slow, 1),
-        fast = decimal(fast, 1),
+        slow = decimal(mean_without, 1),
+        fast = decimal(mean_with, 1),
         gain
     )
 }

@@ -3,6 +3,8 @@
 //! The task prefers an intact replica on its own DataNode. Otherwise it asks the other holders one
 //! by one, starting in its own rack, and moves on after a timeout or a bad checksum. The attempt
 //! fails when no replica is left.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/hadoop.md`.
 
 use super::super::content::Content;
 use super::super::message::Nodes;
@@ -75,6 +77,7 @@ impl DataNode {
         let rack = |node: NodeId| rack(node.0 - datanodes.start, datanodes.len() as u32, racks);
         let own_rack = rack(self.context.id());
         let untried = holders.iter().filter(|node| **node != self.context.id());
+        // The low 16 bits hold the node ID, and the bit above them marks another rack.
         let distance_key =
             |node: &NodeId| u64::from(rack(*node) != own_rack) << 16 | u64::from(node.0);
         let nearest_first = ascending(untried.map(distance_key)).into_iter();
@@ -127,10 +130,10 @@ impl DataNode {
         now: i64,
         out: &mut Out<Hadoop>,
     ) {
-        let waits = |map: &MapTask| {
+        let awaits_block = |map: &MapTask| {
             map.block == block && map.pending_read.is_some_and(|(node, _)| node == from)
         };
-        while let Some(index) = self.maps.iter().position(waits) {
+        while let Some(index) = self.maps.iter().position(awaits_block) {
             if content.is_intact() {
                 let map = &mut self.maps[index];
                 if let Some((_, deadline)) = map.pending_read.take() {
@@ -186,6 +189,7 @@ impl DataNode {
             outputs.insert((attempt.job, attempt.task), content);
         }
         self.tasks += 1;
+        // A map has no output block, so the block ID is a placeholder.
         Rc::make_mut(&mut self.done).push((attempt, 0));
         out.record_rule(rules::MAPPED, task_label(attempt.task));
         out.note(Annotation::Ended(attempt.to_task(), true));

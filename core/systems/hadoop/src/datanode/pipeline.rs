@@ -4,6 +4,8 @@
 //! Acknowledgements travel back along the pipeline: a DataNode sends its own when the block is on
 //! its disk and the next DataNode has acknowledged. If the next DataNode stays silent, the write
 //! succeeds with fewer replicas, and the NameNode adds the missing ones later.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/hadoop.md`.
 
 use super::super::content::Content;
 use super::super::message::Nodes;
@@ -64,6 +66,8 @@ impl DataNode {
             return out.record_rule(rules::REJECT, block_label(block));
         }
         let upstream = from.map_or(Upstream::Nobody, Upstream::Node);
+        // The block is already stored, so repeat the report. Also repeat the acknowledgement,
+        // unless the first write still waits for the downstream nodes.
         if self.disk.get(block).is_some() {
             self.send_block_received(block, out);
             if !self.writes.contains_key(&block)

@@ -7,6 +7,8 @@
 //!
 //! The computation starts only when every partition has arrived. The task then writes its output as
 //! an HDFS block, and is done when the write pipeline has acknowledged that block.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/hadoop.md`.
 
 use super::super::content::Content;
 use super::super::message::{Nodes, PENDING};
@@ -91,7 +93,7 @@ impl DataNode {
                 .output_locations
                 .get(&(attempt.job, map))
                 .unwrap_or(source),
-            known => known,
+            location => location,
         };
         let sources = (0..).zip(sources.iter()).map(source).collect();
         self.reduces.push(ReduceTask {
@@ -233,6 +235,7 @@ impl DataNode {
     /// Starts the reduce computation once the shuffle is complete.
     fn maybe_start_reduce(&mut self, index: usize, now: i64, out: &mut Out<Hadoop>) {
         let reduce = &self.reduces[index];
+        // A work ID of 0 means that the computation has not started.
         if reduce.missing.is_empty() && reduce.work_id == 0 {
             let attempt = reduce.attempt;
             out.record_rule(rules::SHUFFLED, task_label(attempt.task));
@@ -261,6 +264,7 @@ impl DataNode {
         } else {
             reduce.timeouts + 1
         };
+        // A count of zero passes this test too, but then nothing is overdue.
         if reduce.timeouts.is_multiple_of(TIMEOUTS_PER_REPORT) {
             for map in overdue {
                 let source = reduce.sources[map as usize];
@@ -301,6 +305,7 @@ impl DataNode {
             if attempt.job != job || reduce.sources.len() <= map as usize {
                 continue;
             }
+            // The map has finished for the first time. Otherwise its output has moved.
             if reduce.sources[map as usize] == PENDING {
                 self.on_map_output_ready(index, map, to, out);
                 self.maybe_start_reduce(index, now, out);
@@ -314,7 +319,7 @@ impl DataNode {
                 self.fetch(index, out);
                 self.maybe_start_reduce(index, now, out);
             } else {
-                out.send(to, Msg::Fetch { attempt, map })
+                out.send(to, Msg::Fetch { attempt, map });
             }
         }
     }
@@ -329,6 +334,7 @@ impl DataNode {
                 self.start_task_step(self.context.settings.reduce, tenths, out);
             return;
         }
+        // This ID matches no work item, and is not 0, so the computation does not start again.
         reduce.work_id = u32::MAX;
         reduce.allocating = true;
         self.allocate(index, now, out);

@@ -4,6 +4,8 @@
 //! heartbeat is compared with the record to find missing attempts and ignored deletions. The sets
 //! of live DataNodes and of free slots are updated along with the records, so placement and
 //! scheduling need not scan the cluster.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/hadoop.md`.
 
 use super::super::names::{Attempt, Block, Job};
 use super::node_set::NodeSet;
@@ -177,22 +179,22 @@ impl DataNodes {
         let Some(info) = self.info_mut(node) else {
             return (Vec::new(), Vec::new());
         };
-        let last = info.blocks.replace(Rc::clone(blocks)).unwrap_or_default();
-        if Rc::ptr_eq(&last, blocks) {
+        let previous = info.blocks.replace(Rc::clone(blocks)).unwrap_or_default();
+        if Rc::ptr_eq(&previous, blocks) {
             return (Vec::new(), Vec::new());
         }
         // Both lists are sorted and new blocks usually come last, so skip the common prefix.
-        let same = last
+        let prefix = previous
             .iter()
             .zip(&**blocks)
             .take_while(|(one, other)| one == other);
-        let same = same.count();
-        let new = |block: &&Block| last[same..].binary_search(block).is_err();
+        let prefix = prefix.count();
+        let is_new = |block: &&Block| previous[prefix..].binary_search(block).is_err();
         let mut missing = std::mem::take(&mut info.reported);
-        missing.extend(&last[same..]);
+        missing.extend(&previous[prefix..]);
         missing.retain(|block| blocks.binary_search(block).is_err());
         (
-            blocks[same..].iter().filter(new).copied().collect(),
+            blocks[prefix..].iter().filter(is_new).copied().collect(),
             missing,
         )
     }
@@ -334,6 +336,8 @@ impl DataNodes {
         };
         let info = &mut self.infos[index];
         let mut missing = Vec::new();
+        // This closure returns an attempt's new count of misses. The count starts again once the
+        // attempt is reported as missing.
         let mut update = |attempt: &Attempt, missed: u8| {
             let missed = if is_reported(attempt) { 0 } else { missed + 1 };
             missing.extend((missed >= MAX_MISSES).then_some(*attempt));
@@ -343,10 +347,10 @@ impl DataNodes {
             *missed = update(attempt, *missed);
         }
         for index in 0..info.map_outputs.len() {
-            let (attempt, before) = info.map_outputs[index];
-            let missed = update(&attempt, before);
+            let (attempt, missed_before) = info.map_outputs[index];
+            let missed = update(&attempt, missed_before);
             // Avoid copying the shared list if nothing has changed.
-            if missed != before {
+            if missed != missed_before {
                 Rc::make_mut(&mut info.map_outputs)[index].1 = missed;
             }
         }

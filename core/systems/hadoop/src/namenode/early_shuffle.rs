@@ -4,6 +4,8 @@
 //! Such a reduce learns the remaining output locations from separate messages. If one of those is
 //! lost, the reduce stalls, so the NameNode repeats the assignment when heartbeats show no
 //! progress.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/hadoop.md`.
 
 use super::super::Hadoop;
 use super::super::names::Attempt;

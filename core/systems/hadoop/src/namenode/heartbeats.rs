@@ -6,6 +6,8 @@
 //!
 //! Each heartbeat lists the sender's blocks and task attempts. By comparing those lists with its
 //! own records, the NameNode notices lost commands and reports.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/hadoop.md`.
 
 use super::super::message::HeartbeatStatus;
 use super::super::names::{Attempt, Block};
@@ -43,6 +45,7 @@ impl NameNode {
         }
         self.forget_datanode(from, out);
         self.datanodes.register(from, incarnation, now);
+        // A live DataNode already has a heartbeat deadline.
         if !was_live {
             self.deadlines.set(
                 now,
@@ -113,8 +116,9 @@ impl NameNode {
         moment: &Moment,
         out: &mut Out<Hadoop>,
     ) {
-        let registered = self.datanodes.info(from).map(|info| info.incarnation);
-        if registered != Some(incarnation)
+        // A different incarnation means that the DataNode has restarted since it registered.
+        let registered_incarnation = self.datanodes.info(from).map(|info| info.incarnation);
+        if registered_incarnation != Some(incarnation)
             && !skips!(
                 self.context,
                 flaw::MISSES_BLINKS,
@@ -224,13 +228,15 @@ impl NameNode {
         heartbeat: &HeartbeatStatus,
         out: &mut Out<Hadoop>,
     ) {
-        let mut next = 0;
+        let mut search_start = 0;
         let is_reported = |attempt: &Attempt| {
             // Both lists are nearly in order of completion, so search from the last match.
-            let (head, tail) = heartbeat.done.split_at(next);
+            let (head, tail) = heartbeat.done.split_at(search_start);
             let mut done = tail.iter().chain(head).map(|(done, _)| done);
             let found = done.position(|done| done == attempt);
-            next = found.map_or(next, |offset| (next + offset + 1) % heartbeat.done.len());
+            search_start = found.map_or(search_start, |offset| {
+                (search_start + offset + 1) % heartbeat.done.len()
+            });
             found.is_some() || heartbeat.running.iter().any(|(run, _)| run == attempt)
         };
         let missing = self.datanodes.missing_attempts(from, is_reported);

@@ -6,6 +6,8 @@
 //!
 //! A map's output stays on its DataNode's local disk, so even a committed map runs again if that
 //! DataNode dies or cannot be reached. The submodule `scheduler` decides which task runs where.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/hadoop.md`.
 
 mod scheduler;
 
@@ -91,8 +93,8 @@ impl Phase {
 
     /// Marks a task as pending, unless it is running or done.
     fn requeue(&mut self, task: u32) {
-        let idle = |state: &Task| state.runs.is_empty() && state.done.is_none();
-        if self.tasks.get(task as usize).is_some_and(idle) {
+        let is_idle = |state: &Task| state.runs.is_empty() && state.done.is_none();
+        if self.tasks.get(task as usize).is_some_and(is_idle) {
             self.pending.set(task, true);
         }
     }
@@ -227,7 +229,7 @@ impl NameNode {
         out: &mut Out<Hadoop>,
     ) {
         let job_state = &mut self.jobs[job];
-        let early = reduce && !job_state.phases[0].finished();
+        let is_early_reduce = reduce && !job_state.phases[0].finished();
         let phase = &mut job_state.phases[usize::from(reduce)];
         phase.pending.set(task, false);
         let Some(state) = phase.tasks.get_mut(task as usize) else {
@@ -243,7 +245,7 @@ impl NameNode {
             tenths: 0,
             heartbeats: 0,
             order: job_state.assigned,
-            idle: early.then_some(0),
+            idle: is_early_reduce.then_some(0),
         });
         let attempt = job_state.attempt(reduce, task, number);
         if !reduce {
@@ -301,7 +303,7 @@ impl NameNode {
         attempt: &Attempt,
         tenths: u8,
     ) -> bool {
-        let runs = self.is_running(datanode, attempt);
+        let is_running = self.is_running(datanode, attempt);
         // The heartbeat may be older than the attempt's or the job's completion.
         let job_finished = self.namespace.result(attempt.job.op_id).is_some();
         let Some(task) = self
@@ -318,7 +320,7 @@ impl NameNode {
             run.tenths = tenths;
             run.heartbeats += 1;
         }
-        runs || task.done.is_some_and(|done| done.number == attempt.number)
+        is_running || task.done.is_some_and(|done| done.number == attempt.number)
     }
 
     /// Handles a completed attempt. The first attempt of a task to finish is committed, and all
@@ -334,12 +336,14 @@ impl NameNode {
         self.datanodes.remove_attempt(from, attempt);
         self.allocations.remove(&File::Output(attempt));
         let commits_duplicates = self.context.flawed(flaw::COUNTS_BOTH);
-        let Some(work) = self.job_mut(attempt.job) else {
+        let Some(job_state) = self.job_mut(attempt.job) else {
             return self.schedule(out);
         };
-        let Some(task) = work.task(&attempt) else {
+        let Some(task) = job_state.task(&attempt) else {
             return;
         };
+        // The task is already committed. Ignore a repeated report, and discard the result of any
+        // other attempt.
         if let Some(done) = task.done {
             if done.number != attempt.number {
                 if attempt.reduce
@@ -357,19 +361,20 @@ impl NameNode {
             }
             return self.schedule(out);
         }
+        // This attempt is the first to finish, so commit it and kill the others.
         task.done = Some(CommittedAttempt {
             number: attempt.number,
             datanode: from,
             block,
         });
-        let others = std::mem::take(&mut task.runs);
-        let phase = &mut work.phases[usize::from(attempt.reduce)];
+        let other_runs = std::mem::take(&mut task.runs);
+        let phase = &mut job_state.phases[usize::from(attempt.reduce)];
         phase.pending.set(attempt.task, false);
         phase.done += 1;
         debug_assert!(phase.done <= phase.tasks.len(), "a task commits once");
         self.stats.tasks += 1;
-        let others = others.iter().filter(|run| run.number != attempt.number);
-        for run in others.filter(|_| !(commits_duplicates && attempt.reduce)) {
+        let other_runs = other_runs.iter().filter(|run| run.number != attempt.number);
+        for run in other_runs.filter(|_| !(commits_duplicates && attempt.reduce)) {
             let other = Attempt {
                 number: run.number,
                 ..attempt
@@ -379,9 +384,9 @@ impl NameNode {
             out.send(run.datanode, kill(other));
         }
         if attempt.reduce {
-            self.on_reduce_done(attempt, block, moment, out)
+            self.on_reduce_done(attempt, block, moment, out);
         } else {
-            self.on_map_done(attempt, from, out)
+            self.on_map_done(attempt, from, out);
         }
         self.schedule(out);
     }
@@ -430,6 +435,7 @@ impl NameNode {
             self.on_state_change(&[block], out);
             return self.re_replicate(moment.local(), moment, out);
         }
+        // The last reduce is done, so the job is finished.
         let job_state = self.jobs.remove(index);
         self.datanodes.forget_job(job_state.id);
         let blocks = job_state.phases[1].tasks.iter();
@@ -483,14 +489,14 @@ impl NameNode {
     /// disk. Reduce output is in HDFS and survives [23].
     pub(super) fn fail_attempts_on(&mut self, datanode: NodeId, out: &mut Out<Hadoop>) {
         self.locality_version += 1;
-        let keeps = self.context.flawed(flaw::KEEPS_LOST_MAPS);
+        let keeps_lost_maps = self.context.flawed(flaw::KEEPS_LOST_MAPS);
         let info = self.datanodes.info(datanode);
         let lost: Vec<Attempt> = info
             .into_iter()
             .flat_map(DataNodeInfo::all_attempts)
             .collect();
         for attempt in lost {
-            if keeps && !self.is_running(datanode, &attempt) {
+            if keeps_lost_maps && !self.is_running(datanode, &attempt) {
                 continue;
             }
             out.record_rule(rules::AGAIN, task_label(attempt.task));

@@ -8,6 +8,8 @@
 //! active. With JournalNodes, responses wait until a quorum has stored the edit, and a new NameNode
 //! needs a quorum's promise to reject older epochs. The first three DataNodes act as the
 //! JournalNodes.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/hadoop.md`.
 
 use super::super::ledger::{Change, EditLog, Entry};
 use super::super::{
@@ -57,17 +59,17 @@ pub(in super::super) struct Journal {
 
 impl Journal {
     pub(super) fn new(context: &NodeContext) -> Self {
-        let first = context
+        let starts_active = context
             .membership
             .nodes_of(NAMENODES)
             .contains(&context.id().0);
         Self {
-            edit_log: if first {
+            edit_log: if starts_active {
                 EditLog::first()
             } else {
                 EditLog::default()
             },
-            active: first,
+            active: starts_active,
             standby: context.settings.standby,
             peers: Vec::new(),
             committed: 0,
@@ -187,6 +189,7 @@ impl Journal {
             Standby::Quorum => {
                 let journals = self.peers.iter().filter(|peer| peer.is_journal);
                 let acked = ascending(journals.map(|peer| peer.acked.into()));
+                // The QUORUM-th highest count is the number of edits that a quorum has stored.
                 let quorum_acked = acked.iter().rev().nth(QUORUM - 1);
                 quorum_acked
                     .map_or(0, |acked| *acked as u32)
@@ -194,8 +197,8 @@ impl Journal {
             }
             _ => self.edit_log.entry_count(),
         };
-        while let Some((number, ..)) = self.waiting.front()
-            && *number <= self.committed
+        while let Some((needed_edits, ..)) = self.waiting.front()
+            && *needed_edits <= self.committed
             && let Some((_, to, msg)) = self.waiting.pop_front()
         {
             self.send_response(to, msg, out);
@@ -206,9 +209,9 @@ impl Journal {
     pub(super) fn respond(&mut self, to: NodeId, msg: Msg, out: &mut Out<Hadoop>) {
         let log_len = self.edit_log.entry_count();
         if log_len <= self.committed {
-            self.send_response(to, msg, out)
+            self.send_response(to, msg, out);
         } else {
-            self.waiting.push_back((log_len, to, msg))
+            self.waiting.push_back((log_len, to, msg));
         }
     }
 
@@ -234,6 +237,7 @@ impl Journal {
         let peer = self.peers.iter_mut().find(|peer| peer.node == from);
         if let Some(peer) = peer.filter(|_| epoch == self.edit_log.epoch) {
             peer.acked = acked;
+            // A peer that is not in sync reports no edits, and needs the whole log.
             if acked == 0 {
                 peer.sent = 0;
             }
@@ -274,6 +278,7 @@ impl NameNode {
             self.journal.rewind_to_acked();
             self.journal.send_edits(true, out);
         }
+        // Four heartbeats fit into one failover timeout.
         out.set_timer(Timer::Heartbeat, Span(self.context.settings.failover.0 / 4));
     }
 
@@ -284,12 +289,16 @@ impl NameNode {
         }
         // After a restart the original NameNode waits twice as long, so the standby takes over
         // first.
-        let first = self
+        let is_original = self
             .context
             .membership
             .nodes_of(NAMENODES)
             .contains(&self.context.id().0);
-        let timeout = self.context.settings.failover.times(1 + u64::from(first));
+        let timeout = self
+            .context
+            .settings
+            .failover
+            .times(1 + u64::from(is_original));
         if let Some(deadline) = self.failover_deadline.take() {
             self.deadlines.cancel(deadline, NameNodeDeadline::Failover);
         }
@@ -312,6 +321,8 @@ impl NameNode {
                 entries,
             } => {
                 let is_stale = *epoch < self.journal.epoch();
+                // Edits of a newer epoch depose an active NameNode. At a standby, any edits that
+                // are not stale restart the failover timeout.
                 if !is_stale && (*epoch > self.journal.epoch() || !self.is_active()) {
                     self.become_standby(now);
                 }
@@ -329,11 +340,11 @@ impl NameNode {
             }
             Msg::NewEpochReply { epoch, log } => {
                 // Edits of a newer epoch may have overtaken the promises.
-                let current =
+                let is_current =
                     *epoch == self.journal.highest_epoch && *epoch >= self.journal.epoch();
-                if !self.is_active() && current {
-                    let known = self.journal.promises.iter().any(|(node, _)| *node == from);
-                    if !known {
+                if !self.is_active() && is_current {
+                    let is_duplicate = self.journal.promises.iter().any(|(node, _)| *node == from);
+                    if !is_duplicate {
                         self.journal.promises.push((from, Rc::clone(log)));
                     }
                     if self.journal.promises.len() >= QUORUM {

@@ -3,6 +3,8 @@
 //! The active NameNode applies each edit as it logs it, and a restarted or newly active NameNode
 //! replays the whole log. The namespace also tracks the state of each block, which decides whether
 //! its replicas are repaired, kept or deleted.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/hadoop.md`.
 
 use super::super::client::ATTEMPTS_PER_REWRITE;
 use super::super::ledger::{Change, Entry};
@@ -74,10 +76,10 @@ impl Namespace {
                 block,
             } => self.add_block(*file, *index as usize, *block, *attempt),
             Change::Close(op_id) => {
-                let last = self.inputs.get(op_id).and_then(|blocks| blocks.last());
-                let last: Vec<Block> = last.iter().map(|(block, _)| *block).collect();
-                self.set_all(&last, BlockState::Complete);
-                last
+                let last_block = self.inputs.get(op_id).and_then(|blocks| blocks.last());
+                let last_block: Vec<Block> = last_block.iter().map(|(block, _)| *block).collect();
+                self.set_all(&last_block, BlockState::Complete);
+                last_block
             }
             Change::Finish(op_id, blocks) => {
                 self.results.insert(*op_id, Rc::clone(blocks));
@@ -110,8 +112,8 @@ impl Namespace {
             .and_then(|previous| blocks.get(previous));
         let previous = previous.map(|(block, _)| *block);
         // A retry discards the block that failed; a rewrite leaves the old blocks in place [31].
-        let replaced = blocks.get(index).filter(|(_, earlier)| {
-            earlier / ATTEMPTS_PER_REWRITE == attempt / ATTEMPTS_PER_REWRITE
+        let replaced = blocks.get(index).filter(|(_, earlier_attempt)| {
+            earlier_attempt / ATTEMPTS_PER_REWRITE == attempt / ATTEMPTS_PER_REWRITE
         });
         let replaced = replaced.map(|(block, _)| *block);
         blocks.truncate(index);
@@ -140,11 +142,15 @@ impl Namespace {
         attempt: u32,
     ) -> bool {
         let blocks = self.inputs.get(&op_id).map_or(&[][..], |blocks| blocks);
+        // A complete last block means that the file is closed. The last block may be requested
+        // again, but an earlier block only by a later attempt.
         match blocks.last() {
             Some((last, _)) if self.state(*last) == BlockState::Complete => false,
-            Some((_, latest)) if index as usize + 1 == blocks.len() => attempt >= *latest,
+            Some((_, latest_attempt)) if index as usize + 1 == blocks.len() => {
+                attempt >= *latest_attempt
+            }
             _ => match blocks.get(index as usize) {
-                Some((_, latest)) => attempt > *latest,
+                Some((_, latest_attempt)) => attempt > *latest_attempt,
                 None => index as usize == blocks.len(),
             },
         }
@@ -171,8 +177,9 @@ impl Namespace {
             return None;
         };
         let blocks = self.inputs.get(op_id)?;
-        let (block, latest) = *blocks.get(index as usize)?;
-        (latest == attempt && self.state(block) == BlockState::UnderConstruction).then_some(block)
+        let (block, latest_attempt) = *blocks.get(index as usize)?;
+        (latest_attempt == attempt && self.state(block) == BlockState::UnderConstruction)
+            .then_some(block)
     }
 
     pub(in super::super) fn next_block_id(&self) -> Block {

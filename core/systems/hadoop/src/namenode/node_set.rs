@@ -51,31 +51,34 @@ impl NodeSet {
 
     /// Returns the members whose indexes lie inside `range`, or outside it if `inside` is false.
     pub(super) fn filter_range(&self, range: &Range<usize>, inside: bool) -> Self {
+        // This closure masks the bits of a word whose overall positions are below `index`.
         let ones = |index: usize, word: usize| match index.saturating_sub(word * 64) {
             64.. => u64::MAX,
             bits => (1 << bits) - 1,
         };
-        let part = |(at, word): (usize, &u64)| {
-            let in_range = ones(range.end, at) & !ones(range.start, at);
+        let filter_word = |(word_index, word): (usize, &u64)| {
+            let in_range = ones(range.end, word_index) & !ones(range.start, word_index);
             word & if inside { in_range } else { !in_range }
         };
         Self {
             first: self.first,
-            words: self.words.iter().enumerate().map(part).collect(),
+            words: self.words.iter().enumerate().map(filter_word).collect(),
         }
     }
 
     /// Returns a uniformly random member, chosen by the random `bits`, or `None` if the set is
     /// empty.
     pub(super) fn choose(&self, bits: u64) -> Option<NodeId> {
-        let all = self.words.iter().map(|word| word.count_ones());
-        let mut rank = below(bits, all.sum::<u32>().max(1).into()) as u32;
-        for (at, word) in (0..).step_by(64).zip(&self.words) {
+        let counts = self.words.iter().map(|word| word.count_ones());
+        let mut rank = below(bits, counts.sum::<u32>().max(1).into()) as u32;
+        for (first_bit, word) in (0..).step_by(64).zip(&self.words) {
             if rank < word.count_ones() {
                 // Clear the `rank` lowest set bits, so that the chosen member is the lowest that
                 // remains.
                 let rest = (0..rank).fold(*word, |rest, _| rest & (rest - 1));
-                return Some(NodeId(self.first + at + rest.trailing_zeros() as u16));
+                return Some(NodeId(
+                    self.first + first_bit + rest.trailing_zeros() as u16,
+                ));
             }
             rank -= word.count_ones();
         }

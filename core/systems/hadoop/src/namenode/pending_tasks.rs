@@ -22,13 +22,13 @@ impl PendingTasks {
     pub(super) fn set(&mut self, task: u32, is_pending: bool) {
         let word = &mut self.words[task as usize / 64];
         let bit = 1 << (task % 64);
-        let before = word.count_ones();
+        let count_before = word.count_ones();
         *word = if is_pending {
             *word | bit
         } else {
             *word & !bit
         };
-        self.count = self.count + word.count_ones() - before;
+        self.count = self.count + word.count_ones() - count_before;
     }
 
     pub(super) const fn is_empty(&self) -> bool {
@@ -38,11 +38,12 @@ impl PendingTasks {
     /// Returns the pending tasks in ascending order.
     pub(in super::super) fn iter(&self) -> impl Iterator<Item = u32> + '_ {
         let words = (0..).step_by(64).zip(&self.words);
-        words.flat_map(|(first, word)| {
+        words.flat_map(|(first_task, word)| {
+            // `x & (x - 1)` clears the lowest set bit, so each successive value yields one task.
             let without_lowest = |rest: &u64| rest.checked_sub(1).map(|less| rest & less);
             let rest = std::iter::successors(Some(*word), without_lowest);
             let rest = rest.take_while(|rest| *rest != 0);
-            rest.map(move |rest| first + rest.trailing_zeros())
+            rest.map(move |rest| first_task + rest.trailing_zeros())
         })
     }
 }

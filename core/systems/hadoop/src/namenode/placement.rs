@@ -4,6 +4,8 @@
 //! Afterwards it keeps every complete block at the replication factor: it orders copies when
 //! replicas are lost or corrupt, and deletes replicas in excess. Blocks with the fewest replicas
 //! are copied first, and each DataNode sends only a limited number of copies at a time.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/hadoop.md`.
 
 use super::super::names::Block;
 use super::super::spec::Placement;
@@ -33,14 +35,14 @@ impl NameNode {
             .into_iter()
             .filter(|node| candidates.contains(*node))
             .collect();
-        let count = self.datanodes.all().count() as u32;
+        let datanode_count = self.datanodes.all().count() as u32;
         for replica in 0..self.context.settings.replication {
             if chosen.len() >= self.context.settings.replication as usize {
                 break;
             }
             let next = match self.context.settings.placement {
                 Placement::RoundRobin => {
-                    let from = chosen.last().map_or(place % count.max(1), |last| {
+                    let from = chosen.last().map_or(place % datanode_count.max(1), |last| {
                         u32::from(last.0 - self.first_datanode().0) + 1
                     });
                     self.round_robin(from, &candidates.without(&chosen))
@@ -58,11 +60,11 @@ impl NameNode {
 
     /// Returns the first candidate at or after the index `from`, wrapping around.
     fn round_robin(&self, from: u32, candidates: &NodeSet) -> Option<NodeId> {
-        let all = self.datanodes.all().count() as u32;
-        let first = self.first_datanode().0;
-        let indices = (from..from + all).map(|index| index % all.max(1));
+        let datanode_count = self.datanodes.all().count() as u32;
+        let first_id = self.first_datanode().0;
+        let indices = (from..from + datanode_count).map(|index| index % datanode_count.max(1));
         indices
-            .map(|index| NodeId(first + index as u16))
+            .map(|index| NodeId(first_id + index as u16))
             .find(|node| candidates.contains(*node))
     }
 
@@ -93,11 +95,13 @@ impl NameNode {
             return;
         }
         let queue = self.replicas.under_replicated();
-        for (k, &block) in (0..).zip(&queue) {
+        for (position, &block) in (0..).zip(&queue) {
             let expected = self.replicas.count(block) + self.pending_targets(block).count();
             for replica in 0..self.target_replicas(block).saturating_sub(expected) as u32 {
+                // Each choice uses its own random number: 16 are set aside for each block, starting
+                // at 64.
                 let Some(replication) =
-                    self.next_replication(block, moment.bits(64 + k * 16 + replica))
+                    self.next_replication(block, moment.bits(64 + position * 16 + replica))
                 else {
                     break;
                 };
@@ -105,8 +109,8 @@ impl NameNode {
                 self.start_replication(replication, now, out);
             }
         }
-        for (k, block) in (queue.len() as u32..).zip(self.single_rack_blocks()) {
-            let bits = moment.bits(64 + k * 16);
+        for (position, block) in (queue.len() as u32..).zip(self.single_rack_blocks()) {
+            let bits = moment.bits(64 + position * 16);
             if let Some(from) = self.choose_source(block)
                 && let Some(to) = self.in_another_rack(block, bits)
             {
@@ -125,6 +129,7 @@ impl NameNode {
         );
         out.send(from, Msg::Replicate { block, to });
         self.replicas.pending.push(pending);
+        // A copy is allowed five ack timeouts.
         let timeout = self.context.settings.ack.times(5);
         if !self.context.flawed(flaw::WAITS_FOR_EVER) {
             self.deadlines
@@ -156,7 +161,8 @@ impl NameNode {
                 .count()
         };
         let holders = self.intact_holders(block).map(|node| (streams(node), node));
-        let free = holders.filter(|(busy, _)| *busy < self.context.settings.streams as usize);
+        let free = holders
+            .filter(|(stream_count, _)| *stream_count < self.context.settings.streams as usize);
         free.min().map(|(_, node)| node)
     }
 
@@ -225,8 +231,8 @@ impl NameNode {
     fn remove_excess(&mut self, block: Block, out: &mut Out<Hadoop>) {
         let wanted = self.context.settings.replication as usize;
         while self.replicas.count(block) > wanted {
-            let bad = self.replicas.corrupt.iter().find(|(id, _)| *id == block);
-            let Some(node) = bad
+            let corrupt = self.replicas.corrupt.iter().find(|(id, _)| *id == block);
+            let Some(node) = corrupt
                 .map(|(_, at)| *at)
                 .or_else(|| self.excess_replica(block))
             else {
@@ -282,9 +288,9 @@ impl NameNode {
     /// Returns the number of replicas to aim for, with one extra for each corrupt replica [8]. The
     /// target is 0 unless the block is complete.
     fn target_replicas(&self, block: Block) -> usize {
-        let bad = self.replicas.corrupt.iter().filter(|(id, _)| *id == block);
+        let corrupt = self.replicas.corrupt.iter().filter(|(id, _)| *id == block);
         match self.namespace.state(block) {
-            BlockState::Complete => self.context.settings.replication as usize + bad.count(),
+            BlockState::Complete => self.context.settings.replication as usize + corrupt.count(),
             _ => 0,
         }
     }

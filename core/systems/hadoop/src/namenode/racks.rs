@@ -1,4 +1,6 @@
 //! Rack awareness in re-replication: which replica is deleted, and where a new one goes [5].
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/hadoop.md`.
 
 use super::super::flaw;
 use super::super::names::Block;
@@ -11,13 +13,13 @@ impl NameNode {
     /// requires two racks.
     pub(super) fn only_rack(&self, nodes: impl Iterator<Item = NodeId>) -> Option<u32> {
         let settings = &self.context.settings;
-        let spreads = settings.placement == Placement::RackAware
+        let needs_two_racks = settings.placement == Placement::RackAware
             && settings.replication > 1
             && settings.racks > 1
             && !self.context.flawed(flaw::ONE_RACK);
         let mut racks = nodes.map(|node| self.datanodes.rack(node));
-        let first = racks.next().filter(|_| spreads)?;
-        racks.all(|rack| rack == first).then_some(first)
+        let first_rack = racks.next().filter(|_| needs_two_racks)?;
+        racks.all(|rack| rack == first_rack).then_some(first_rack)
     }
 
     /// Returns the blocks that are confined to one rack, or nothing while no other rack has a live

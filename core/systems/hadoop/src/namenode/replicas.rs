@@ -3,6 +3,8 @@
 //!
 //! Under-replicated blocks wait in a queue that is ordered by replica count, so the blocks nearest
 //! to being lost are copied first.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/hadoop.md`.
 
 use super::super::names::Block;
 use quorumscope_engine::base::persistent_list::PersistentList;
@@ -112,8 +114,8 @@ impl ReplicaMap {
 
     /// Removes all replicas of a DataNode, and returns their blocks.
     pub(in super::super) fn forget(&mut self, node: NodeId) -> Vec<Block> {
-        let all = (1..).zip(self.by_block.iter());
-        let held = all.filter(|(_, holders)| holders.list().contains(&node.0));
+        let blocks = (1..).zip(self.by_block.iter());
+        let held = blocks.filter(|(_, holders)| holders.list().contains(&node.0));
         let held: Vec<Block> = held.map(|(block, _)| block).collect();
         for block in &held {
             self.remove(*block, node);

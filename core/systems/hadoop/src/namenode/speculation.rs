@@ -3,6 +3,8 @@
 //! The NameNode considers speculation when a DataNode with a free slot sends a heartbeat and no
 //! task is pending. The policy chooses the task: the oldest running attempt, an attempt far behind
 //! the mean progress, or, with LATE, the attempt that is expected to finish last.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/hadoop.md`.
 
 use super::super::names::task_label;
 use super::super::spec::Backups;
@@ -62,6 +64,7 @@ impl NameNode {
         let rates = ascending(runs.map(|run| progress_rate(run).into()));
         // A task counts as slow if its progress rate is in the lowest quartile.
         let threshold = rates.get(rates.len() / 4).copied()?;
+        // The remaining tenths divided by the rate, scaled up to keep precision in integers.
         let time_left = |run: &RunningAttempt| {
             (10 - u64::from(run.tenths.min(10))) * 1_000_000 / u64::from(progress_rate(run).max(1))
         };
@@ -80,8 +83,8 @@ impl NameNode {
         }
         let sorted = ascending(speeds.values().map(|speed| (*speed).into()));
         let quartile = sorted.get(sorted.len() / 4).copied().unwrap_or(0);
-        let own = speeds.get(&datanode).copied();
-        own.is_some_and(|speed| u64::from(speed) < quartile)
+        let node_speed = speeds.get(&datanode).copied();
+        node_speed.is_some_and(|speed| u64::from(speed) < quartile)
     }
 }
 
@@ -114,9 +117,10 @@ fn gap_candidate(phase: &Phase, datanode: NodeId) -> Option<(u32, &RunningAttemp
         .tasks
         .iter()
         .filter_map(|task| task.runs.iter().map(|run| run.tenths).max());
-    let all: usize = phase.done * 10 + running.map(usize::from).sum::<usize>();
+    let total_tenths: usize = phase.done * 10 + running.map(usize::from).sum::<usize>();
     let tasks = phase.tasks.len();
+    // Two tenths are 20 percentage points. Multiplying by the number of tasks avoids a division.
     single_attempts(phase, datanode)
-        .filter(|(_, run)| (usize::from(run.tenths) + 2) * tasks < all)
+        .filter(|(_, run)| (usize::from(run.tenths) + 2) * tasks < total_tenths)
         .min_by_key(|(_, run)| run.order)
 }

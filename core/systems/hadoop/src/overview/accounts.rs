@@ -76,30 +76,31 @@ fn runs_again(world: &dyn World) -> Option<AccountStep> {
         EventKind::RuleApplied(_, label) => Some(label),
         _ => None,
     };
-    let [again] = Vec::from_iter(uses(rules::AGAIN.name))[..] else {
+    // Exactly one task must have been rescheduled, with two attempts of which one finished.
+    let [retry] = Vec::from_iter(uses(rules::AGAIN.name))[..] else {
         return None;
     };
-    let of_task = |rule| Vec::from_iter(uses(rule).filter(|event| task(event) == task(again)));
+    let of_task = |rule| Vec::from_iter(uses(rule).filter(|event| task(event) == task(retry)));
     let attempts = of_task(rules::MAP.name);
     let ends = of_task(rules::MAPPED.name);
-    let ([first, second], [done]) = (&attempts[..], &ends[..]) else {
+    let ([first_attempt, second_attempt], [done]) = (&attempts[..], &ends[..]) else {
         return None;
     };
     let declared = events.iter().find(|event| is_declared_dead(event, world))?;
     let fields = Fields::new(&world.scenario().membership)
         .node("node", node)
         .node("other", done.node)
-        .text("time", duration(second.at.since(crashed_at)));
+        .text("time", duration(second_attempt.at.since(crashed_at)));
     let template = text!(
         "The map task of {node} runs again on {other}, {time} after the crash. No other task is repeated."
     );
-    let is_cause = first.at <= crashed_at
-        && declared.at == again.at
-        && again.at <= second.at
-        && second.at < done.at;
+    let is_cause = first_attempt.at <= crashed_at
+        && declared.at == retry.at
+        && retry.at <= second_attempt.at
+        && second_attempt.at < done.at;
     is_cause.then(|| {
         AccountStep::naming(
-            Time(second.at.0.midpoint(done.at.0)),
+            Time(second_attempt.at.0.midpoint(done.at.0)),
             say(template, &fields),
         )
     })

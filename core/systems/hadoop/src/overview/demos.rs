@@ -123,27 +123,27 @@ fn four_datanodes(scenario: &Scenario) -> Option<Scenario> {
 fn conclusion(world: &dyn World) -> Option<String> {
     let scenario = world.scenario();
     let jobs = Requests::of(world);
-    let struck = FailedNodes::of(world);
+    let faulty = FailedNodes::of(world);
     if jobs.answered < jobs.asked {
-        return stall(world, &struck).map(String::from);
+        return stall(world, &faulty).map(String::from);
     }
     let time = duration(Span(((FINISHED.measure)(world)? * 1000.0) as u64));
-    if struck.has(DATANODES) || struck.has(NAMENODES) {
-        return despite_fault(world, &struck, &time);
+    if faulty.has(DATANODES) || faulty.has(NAMENODES) {
+        return despite_fault(world, &faulty, &time);
     } else if scenario.script.iter().any(FaultInjection::is_failure) {
         // The job's time would include the period before the repair, so it is not reported.
         return None;
     }
-    let n = scenario.membership.count(DATANODES);
+    let datanodes = scenario.membership.count(DATANODES);
     let blocks = blocks(scenario);
-    Some(if u64::from(n) > blocks {
+    Some(if u64::from(datanodes) > blocks {
         t!(
             "The job takes {time}: {n} DataNodes have only {blocks:one block|# blocks} to share",
             time,
-            n,
+            n = datanodes,
             blocks
         )
-    } else if n == 1 {
+    } else if datanodes == 1 {
         t!(
             "The job takes {time} on one DataNode, which has to count every block itself",
             time
@@ -152,23 +152,23 @@ fn conclusion(world: &dyn World) -> Option<String> {
         t!(
             "The job takes {time} on {n:one DataNode|# DataNodes}",
             time,
-            n
+            n = datanodes
         )
     })
 }
 
 /// Returns the reason why a job is left unfinished, if the cause is the loss of the NameNode or of
 /// every DataNode.
-fn stall(world: &dyn World, struck: &FailedNodes<'_>) -> Option<&'static str> {
+fn stall(world: &dyn World, faulty: &FailedNodes<'_>) -> Option<&'static str> {
     obstacle(world)?;
-    if struck.has(NAMENODES) {
+    if faulty.has(NAMENODES) {
         return Some(t!("Without the NameNode, the job cannot finish"));
     }
-    (struck.healthy(DATANODES) == 0).then(|| t!("Without a DataNode, the job cannot finish"))
+    (faulty.healthy(DATANODES) == 0).then(|| t!("Without a DataNode, the job cannot finish"))
 }
 
 /// Returns the caption that says how a job finished in spite of a fault.
-fn despite_fault(world: &dyn World, struck: &FailedNodes<'_>, time: &str) -> Option<String> {
+fn despite_fault(world: &dyn World, faulty: &FailedNodes<'_>, time: &str) -> Option<String> {
     let backups = (BACKUPS.measure)(world)?;
     // The time is that of the last job, so only that job's events may explain it.
     let start = issued_requests(world).map(|job| job.at).max()?;
@@ -178,13 +178,13 @@ fn despite_fault(world: &dyn World, struck: &FailedNodes<'_>, time: &str) -> Opt
     // A phase that ends on a slow DataNode takes that long with or without lost tasks.
     let ends_on_straggler = ["mapped", "reduced"].iter().any(|rule| {
         let last = events.clone().rfind(|event| applies_rule(event, rule));
-        last.is_some_and(|event| is_weakened(world.scenario(), struck, event.node))
+        last.is_some_and(|event| is_weakened(world.scenario(), faulty, event.node))
     });
     let is_straggler = events.any(|event| {
         (applies_rule(event, "mapped") || applies_rule(event, "reduced"))
-            && struck.since(event.node).is_some_and(|at| at < event.at)
+            && faulty.since(event.node).is_some_and(|at| at < event.at)
     });
-    let n = struck.healthy(DATANODES);
+    let healthy = faulty.healthy(DATANODES);
     if has_lost_task && !(is_straggler && ends_on_straggler) && (AGAIN.measure)(world)? > backups {
         Some(t!("Lost tasks run again, and the job takes {time}", time))
     } else if is_straggler {
@@ -196,10 +196,10 @@ fn despite_fault(world: &dyn World, struck: &FailedNodes<'_>, time: &str) -> Opt
             )
         })
     } else {
-        (n > 0 && !struck.has(NAMENODES)).then(|| {
+        (healthy > 0 && !faulty.has(NAMENODES)).then(|| {
             t!(
                 "{n:One DataNode carries|# DataNodes carry} on, and the job takes {time}",
-                n,
+                n = healthy,
                 time
             )
         })
@@ -207,10 +207,10 @@ fn despite_fault(world: &dyn World, struck: &FailedNodes<'_>, time: &str) -> Opt
 }
 
 /// Returns whether the fault that has struck a node is a slow CPU.
-fn is_weakened(scenario: &Scenario, struck: &FailedNodes<'_>, node: NodeId) -> bool {
+fn is_weakened(scenario: &Scenario, faulty: &FailedNodes<'_>, node: NodeId) -> bool {
     scenario.script.iter().any(|action| {
         action.fault.name == names::WEAKEN
-            && Some(action.at) == struck.since(node)
+            && Some(action.at) == faulty.since(node)
             && action.subjects().contains(&node)
     })
 }

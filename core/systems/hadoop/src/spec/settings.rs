@@ -1,4 +1,6 @@
 //! The settings of Hadoop: their definitions and their parsed values.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/hadoop.md`.
 
 use super::super::word_counts::{WordCounts, split};
 use super::super::{DATANODES, STANDBYS, content};
@@ -130,11 +132,11 @@ impl Settings {
 
     /// Returns the word counts of the user's text, which are empty if there is no text.
     pub(in super::super) fn text_counts(&self) -> WordCounts {
-        let mut all = WordCounts::default();
+        let mut counts = WordCounts::default();
         self.lines
             .iter()
-            .for_each(|line| all.add(&WordCounts::of(line)));
-        all
+            .for_each(|line| counts.add(&WordCounts::of(line)));
+        counts
     }
 }
 

@@ -31,9 +31,11 @@ pub(super) fn card(run: &Run<'_>, node: NodeId, client: &Client) -> Card {
             Step::Reading { sums, .. } => counts = Some((sums, Fill::Tentative)),
             _ => {}
         }
-    } else if let Some((done, sums)) = &client.last_result {
-        (op, counts) = (Some(*done), Some((sums, Fill::Solid)));
+    } else if let Some((finished_op, sums)) = &client.last_result {
+        (op, counts) = (Some(*finished_op), Some((sums, Fill::Solid)));
     }
+    // A short file shows all of its blocks. A longer file shows the block being written, or else
+    // the first.
     let shown = if blocks <= MAX_LINES {
         0..blocks
     } else {
@@ -86,6 +88,8 @@ fn excerpt(op: Op, block_index: u32, settings: &Settings) -> Text {
             (0..settings.words).take(MAX_WORDS).map(generated).collect()
         }
     };
+    // Add words while they fit in `width` characters. Every word but the last needs two more, for a
+    // space and an ellipsis.
     let truncate = |width: usize| {
         let mut text = String::new();
         for (index, word) in words.iter().enumerate() {

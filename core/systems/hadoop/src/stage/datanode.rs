@@ -11,13 +11,13 @@ use quorumscope_engine::t;
 
 /// Builds a DataNode's card: its blocks, the data that it works on, and up to two progress bars.
 pub(super) fn card(run: &Run<'_>, node: NodeId, datanode: &DataNode) -> Card {
-    let up = is_up(run, node);
+    let is_node_up = is_up(run, node);
     let mut card = run.card(node);
     let phase = datanode.summary().phase;
-    let dead = declared_dead(run, node);
+    let dead_tag = declared_dead(run, node);
     card.tag = match phase {
-        _ if !up => Text::default(),
-        _ if !dead.is_empty() => dead,
+        _ if !is_node_up => Text::default(),
+        _ if !dead_tag.is_empty() => dead_tag,
         "idle" if !datanode.outputs.is_empty() => {
             let count = datanode.outputs.len();
             Text::from(t!("{count:# map output|# map outputs}", count))
@@ -28,16 +28,17 @@ pub(super) fn card(run: &Run<'_>, node: NodeId, datanode: &DataNode) -> Card {
         "mapping" => Text::from(t("map")).toned(Tone::Active),
         _ => Text::from(t(phase)).toned(Tone::Active),
     };
-    card.rows.push(blocks(run, datanode, up));
-    card.rows.push(if up {
+    card.rows.push(blocks(run, datanode, is_node_up));
+    card.rows.push(if is_node_up {
         activity_row(run, datanode)
     } else {
         Row::line("")
     });
-    let mut tasks = tasks(datanode).filter(|_| up);
+    let mut tasks = tasks(datanode).filter(|_| is_node_up);
     let meters = datanode.context.settings.slots.min(2);
     for meter in 1..=meters {
         let task = tasks.next();
+        // The last meter also counts the tasks that have no meter of their own.
         let others = if meter == meters {
             tasks.by_ref().count()
         } else {
@@ -79,9 +80,9 @@ fn blocks(run: &Run<'_>, datanode: &DataNode, up: bool) -> Row {
             ..Cell::new(text, Hue::nth(block.into()), fill, description)
         }
     };
-    let more = datanode.disk.len().saturating_sub(MAX_ITEMS);
+    let hidden = datanode.disk.len().saturating_sub(MAX_ITEMS);
     let mut cells = Vec::new();
-    for (block, content) in datanode.disk.iter().skip(more) {
+    for (block, content) in datanode.disk.iter().skip(hidden) {
         cells.push(Cell {
             flag: (!content.is_intact()).then(|| t!("corrupted").into()),
             ..cell(*block, Fill::Solid, t!("block {block}", block))
@@ -103,7 +104,7 @@ fn blocks(run: &Run<'_>, datanode: &DataNode, up: bool) -> Row {
         }
         .into(),
         cells,
-        more,
+        more: hidden,
         extra_lines: u8::from(share > 3),
         keep_last: true,
         ..Cells::default()
@@ -137,9 +138,10 @@ fn reduce_phase(datanode: &DataNode) -> Text {
         .filter(|task| !task.missing.is_empty())
     {
         Some(reduce) => {
-            let all = reduce.sources.len();
-            let held = all - reduce.missing.len();
-            Text::from(t!("shuffle: {held} of {all}", held, all)).or(t!("shuffle"))
+            let total = reduce.sources.len();
+            let fetched = total - reduce.missing.len();
+            Text::from(t!("shuffle: {held} of {all}", held = fetched, all = total))
+                .or(t!("shuffle"))
         }
         None => t("reduce").into(),
     }
@@ -209,21 +211,23 @@ pub(super) fn main_value(datanode: &DataNode) -> MainValue {
             .toned(Tone::Active);
         return MainValue::new(text, Hue::BLUE, f32::from(tenths) / f32::from(TASK_STEPS));
     }
-    let more = datanode.disk.len().saturating_sub(LISTED);
+    let hidden = datanode.disk.len().saturating_sub(LISTED);
     let stored = datanode
         .disk
         .iter()
-        .skip(more)
+        .skip(hidden)
         .map(|(block, _)| (*block, 1.0));
     let blocks = Vec::from_iter(stored.chain(datanode.arriving().map(|block| (block, 0.0))));
     let Some(&(newest, level)) = blocks.last() else {
         return MainValue::default();
     };
-    let and = |names: String, more| match more {
+    // This closure appends the number of blocks that are not named.
+    let and = |names: String, hidden| match hidden {
         0 => names,
-        _ => format!("{names} +{more}"),
+        _ => format!("{names} +{hidden}"),
     };
     let names = Vec::from_iter(blocks.iter().map(|block| block_name(block.0))).join(" ");
-    let text = Text::from(and(names, more)).or(and(block_name(newest), more + blocks.len() - 1));
+    let text =
+        Text::from(and(names, hidden)).or(and(block_name(newest), hidden + blocks.len() - 1));
     MainValue::new(text, Hue::nth(newest.into()), level)
 }

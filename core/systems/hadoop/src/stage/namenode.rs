@@ -48,16 +48,16 @@ pub(super) fn progress(run: &Run<'_>, namenode: &NameNode, reduce: bool) -> (usi
         return (phase.done, phase.tasks.len());
     }
     let settings = &namenode.context.settings;
-    let all = if reduce {
+    let total = if reduce {
         settings.reduces
     } else {
         settings.blocks
     } as usize;
-    let last = namenode.journal.log().last();
-    let finished = last.is_some_and(
+    let last_edit = namenode.journal.log().last();
+    let finished = last_edit.is_some_and(
         |entry| matches!(entry.change, Change::Finish(job, _) if !is_superseded(run, job)),
     );
-    (if finished { all } else { 0 }, all)
+    (if finished { total } else { 0 }, total)
 }
 
 /// Returns whether a job's client has begun another job. A NameNode that is down would not hear of
@@ -74,7 +74,7 @@ fn is_superseded(run: &Run<'_>, job: OperationId) -> bool {
 /// Returns a row with one cell for each map or reduce task. A long list starts near the first
 /// unfinished task.
 fn tasks(run: &Run<'_>, namenode: &NameNode, reduce: bool, up: bool) -> Row {
-    let (done, all) = progress(run, namenode, reduce);
+    let (done, total) = progress(run, namenode, reduce);
     let phase = namenode.jobs.first();
     let phase = phase.map(|job| &job.phases[usize::from(reduce)]);
     let mut row = Cells {
@@ -85,19 +85,21 @@ fn tasks(run: &Run<'_>, namenode: &NameNode, reduce: bool, up: bool) -> Row {
         row.note = "–".into();
         return Row::Cells(row);
     }
-    let long = all > MAX_ITEMS && done < all;
-    let first = if long { done.saturating_sub(4) } else { 0 };
-    for index in (first..all).take(MAX_ITEMS) {
+    let is_long = total > MAX_ITEMS && done < total;
+    let first_shown = if is_long { done.saturating_sub(4) } else { 0 };
+    for index in (first_shown..total).take(MAX_ITEMS) {
         let task = task_name(reduce, index as u32);
         let state = phase.and_then(|phase| phase.tasks.get(index));
         let runs = state.map_or(&[][..], |state| &state.runs);
+        // Without a running job, the tasks have no state, and the finished job's tasks all show as
+        // done.
         let (hue, fill, description) = match runs {
             _ if state.is_none_or(|state| state.done.is_some()) => {
                 (Hue::GREEN, Fill::Solid, t!("{task} done", task))
             }
-            [.., last] if up => {
-                let node = run.membership().short(last.datanode);
-                match last.number {
+            [.., latest_run] if up => {
+                let node = run.membership().short(latest_run.datanode);
+                match latest_run.number {
                     1 => (
                         Hue::BLUE,
                         Fill::Tentative,
@@ -111,13 +113,13 @@ fn tasks(run: &Run<'_>, namenode: &NameNode, reduce: bool, up: bool) -> Row {
             }
             _ => (Hue::SLATE, Fill::Empty, t!("{task} pending", task)),
         };
-        let text = (all <= NUMBERED).then(|| (index + 1).to_string());
+        let text = (total <= NUMBERED).then(|| (index + 1).to_string());
         row.cells.push(Cell {
             key: Some(index as u64),
             ..Cell::new(text.unwrap_or_default(), hue, fill, description)
         });
     }
-    row.more = all - row.cells.len();
+    row.more = total - row.cells.len();
     Row::Cells(row)
 }
 
@@ -130,10 +132,10 @@ fn storage(run: &Run<'_>, namenode: &NameNode, up: bool) -> Row {
         return Row::line(text.or(t!("{count:# entry|# entries}", count)));
     }
     let live = namenode.datanodes.live_count();
-    let all = namenode.datanodes.all().count();
+    let total = namenode.datanodes.all().count();
     if namenode.safe_mode {
-        let text = Text::from(t!("{live} of {all} block reports", live, all));
-        return Row::line(text.or(format!("{live}/{all}")));
+        let text = Text::from(t!("{live} of {all} block reports", live, all = total));
+        return Row::line(text.or(format!("{live}/{total}")));
     }
     let count = namenode.namespace.in_use();
     let replicas = namenode.context.settings.replication;
@@ -185,7 +187,7 @@ pub(super) fn dead(run: &Run<'_>, namenode: &NameNode) -> Text {
 pub(super) fn main_value(run: &Run<'_>, namenode: &NameNode) -> MainValue {
     let [maps, reduces] = [false, true].map(|reduce| progress(run, namenode, reduce));
     let done = maps.0 + reduces.0;
-    let all = maps.1 + reduces.1;
+    let total = maps.1 + reduces.1;
     if !namenode.is_active() {
         MainValue::plain(t!("standby"))
     } else if namenode.safe_mode {
@@ -194,7 +196,8 @@ pub(super) fn main_value(run: &Run<'_>, namenode: &NameNode) -> MainValue {
         let count = namenode.namespace.in_use();
         MainValue::plain(Text::from(t!("{count:# block|# blocks}", count)).or(count.to_string()))
     } else {
-        let text = Text::from(t!("{done} of {all} tasks", done, all)).or(format!("{done}/{all}"));
-        MainValue::new(text, Hue::GREEN, done as f32 / all.max(1) as f32)
+        let text = Text::from(t!("{done} of {all} tasks", done, all = total))
+            .or(format!("{done}/{total}"));
+        MainValue::new(text, Hue::GREEN, done as f32 / total.max(1) as f32)
     }
 }

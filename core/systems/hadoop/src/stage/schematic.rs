@@ -111,20 +111,21 @@ fn vocabulary(settings: &Settings) -> Option<Vec<&'static str>> {
 
 /// Converts counts to pairs of an index into `words` and a non-zero count, in the order of `words`.
 fn indexed(counts: &WordCounts, words: &[&str]) -> Counts {
-    let mut all = Vec::from_iter((0..words.len()).map(|word| (word, 0)));
+    let mut pairs = Vec::from_iter((0..words.len()).map(|word| (word, 0)));
     for (word, count) in counts.non_zero() {
         if let Some(index) = words.iter().position(|known| *known == word) {
-            all[index].1 = count;
+            pairs[index].1 = count;
         }
     }
-    all.retain(|(_, count)| *count > 0);
-    all
+    pairs.retain(|(_, count)| *count > 0);
+    pairs
 }
 
 /// Returns the words of a block in order, as indexes into `words`, or nothing if the block is too
 /// long to spell out.
 fn text(settings: &Settings, op: Op, block: usize, words: &[&str]) -> Vec<usize> {
     let position = |word: &str| words.iter().position(|known| *known == word);
+    // Taking one word beyond the limit is enough to tell that a generated block is too long.
     let text: Vec<usize> = match settings.lines.get(block) {
         Some(line) => split(line).filter_map(position).collect(),
         None => (0..settings.words)
@@ -201,8 +202,8 @@ fn worker(run: &Run<'_>, node: NodeId, stored: &[Option<names::Block>]) -> Worke
             Some(replica)
         }));
     }
-    let all = run.membership().nodes_of(DATANODES);
-    let index = node.0 - all.start;
+    let datanodes = run.membership().nodes_of(DATANODES);
+    let index = node.0 - datanodes.start;
     worker.note = match declared_dead(run, node) {
         dead if !dead.is_empty() => dead,
         _ if run.world.cpu_per_mille(node) < 1000 || settings.speed(index.into()) < 1000 => {
@@ -211,10 +212,10 @@ fn worker(run: &Run<'_>, node: NodeId, stored: &[Option<names::Block>]) -> Worke
         // With an input text, the words are the subject, so racks are not mentioned.
         _ if settings.racks > 1 && settings.lines.is_empty() => t!(
             "rack {rack}",
-            rack = rack(index, all.len() as u32, settings.racks) + 1
+            rack = rack(index, datanodes.len() as u32, settings.racks) + 1
         )
         .into(),
-        none => none,
+        empty_note => empty_note,
     };
     worker
 }

@@ -37,8 +37,8 @@ fn stalled(cause: &str, short: &str) -> Text {
 fn reaches(run: &Run<'_>, from: NodeId, to: NodeId) -> bool {
     let world = run.world;
     let status = run.world.node_status(to);
-    let cut = world.is_link_down(from, to) || world.is_link_down(to, from);
-    status.up && !world.is_paused(to) && (from == to || !(status.silent || cut))
+    let is_cut = world.is_link_down(from, to) || world.is_link_down(to, from);
+    status.up && !world.is_paused(to) && (from == to || !(status.silent || is_cut))
 }
 
 /// Returns the alert for a client's job, or `None` if nothing is known to block the job.
@@ -65,6 +65,8 @@ fn cause(run: &Run<'_>, client: NodeId, job: &Workflow) -> Option<Text> {
             Some(stalled(t!("The NameNode is down"), t!("NameNode down")))
         };
     };
+    // The client reaches an active NameNode, so look for what keeps that NameNode from serving the
+    // job.
     if namenode.safe_mode {
         return Some(stalled(t!("The NameNode is in safe mode"), t!("safe mode")));
     }
@@ -115,7 +117,7 @@ fn unreadable_block(run: &Run<'_>, namenode: &NameNode, job: &Workflow) -> Optio
     let block = missing.or_else(|| corrupted_block(run, namenode, job))?;
     // Blocks are numbered across all jobs, so the number alone does not say which one it is.
     let input = namenode.namespace.input(operation_id(job.op));
-    let task = input.and_then(|blocks| blocks.iter().position(|own| *own == block));
+    let task = input.and_then(|blocks| blocks.iter().position(|input_block| *input_block == block));
     Some(match missing {
         Some(_) => stalled(
             &match task {
@@ -168,9 +170,9 @@ fn corrupted_block(run: &Run<'_>, namenode: &NameNode, job: &Workflow) -> Option
         })
     };
     let reported = namenode.replicas.corrupt.iter().map(|(block, _)| *block);
-    reported
-        .take(MAX_ITEMS)
-        .find(|block| input.iter().any(|own| own == block) && !has_intact_replica(*block))
+    reported.take(MAX_ITEMS).find(|block| {
+        input.iter().any(|input_block| input_block == block) && !has_intact_replica(*block)
+    })
 }
 
 /// Returns an unreachable DataNode that has tasks or map outputs, provided that no other task can
@@ -181,6 +183,7 @@ fn awaited_datanode(run: &Run<'_>, namenode: NodeId, state: &NameNode) -> Option
         let info = state.datanodes.info(node)?;
         if !reaches(run, namenode, node) {
             awaited = awaited.or(info.all_attempts().next().map(|_| node));
+        // A reachable DataNode has a task that can still advance, so the job is not stalled.
         } else if info.running() > blocked_reduces(run, node) {
             return None;
         }
@@ -195,11 +198,11 @@ fn blocked_reduces(run: &Run<'_>, node: NodeId) -> usize {
     };
     let blocked = datanode.reduces.iter().filter(|reduce| {
         let mut missing = reduce.missing.iter().take(MAX_ITEMS);
-        let lost = |map: &u64| {
+        let is_unfetchable = |map: &u64| {
             let source = reduce.sources[*map as usize];
             source == PENDING || !reaches(run, node, source)
         };
-        !reduce.missing.is_empty() && missing.all(lost)
+        !reduce.missing.is_empty() && missing.all(is_unfetchable)
     });
     blocked.count()
 }

@@ -30,11 +30,11 @@ fn namenode_state(namenode: &NameNode) -> Value {
         racks.dedup();
         object!({ "block": block, "replicas": nodes, "racks": racks })
     };
-    let known = |block: &Block| {
+    let is_listed = |block: &Block| {
         namenode.replicas.count(*block) > 0 || namenode.namespace.is_complete(*block)
     };
     let blocks: Vec<Value> = (1..namenode.namespace.next_block_id())
-        .filter(known)
+        .filter(is_listed)
         .map(replicas)
         .collect();
     let jobs = namenode.jobs.iter().map(|job| {

@@ -3,6 +3,8 @@
 //! For each free map slot, the scheduler prefers a task whose input block is on that DataNode, then
 //! a task whose block is in the same rack. A reduce task reads from every map, so it takes any free
 //! reduce slot.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/hadoop.md`.
 
 use super::{JobState, NameNode, Phase};
 use crate::names::Block;
@@ -19,9 +21,11 @@ impl NameNode {
             let mut from = NodeId(0);
             while let Some(datanode) = self.datanodes.next_free(from, reduce) {
                 let next = self.next_task(datanode, reduce);
+                // Remember when no map task was local to this DataNode, which shortens its next
+                // search.
                 if let Some(info) = self.datanodes.info_mut(datanode).filter(|_| !reduce) {
-                    let local = next.is_some_and(|(distance, ..)| distance == 0);
-                    info.no_local_task_at = (!local).then_some(self.locality_version);
+                    let is_local = next.is_some_and(|(distance, ..)| distance == 0);
+                    info.no_local_task_at = (!is_local).then_some(self.locality_version);
                 }
                 match next {
                     Some((_, job, task)) => self.assign(job, reduce, task, datanode, out),
@@ -37,9 +41,10 @@ impl NameNode {
     /// are done, or sooner with early shuffle [22].
     fn may_begin(&self, job_state: &JobState, reduce: bool) -> bool {
         let maps = &job_state.phases[0];
-        let early = self.context.flawed(flaw::REDUCES_EARLY) && maps.done + 1 >= maps.tasks.len();
-        let early = early || self.shuffles_early(maps);
-        !reduce || maps.finished() || early || self.context.flawed(flaw::ONE_KIND_OF_SLOT)
+        let may_start_early =
+            self.context.flawed(flaw::REDUCES_EARLY) && maps.done + 1 >= maps.tasks.len();
+        let may_start_early = may_start_early || self.shuffles_early(maps);
+        !reduce || maps.finished() || may_start_early || self.context.flawed(flaw::ONE_KIND_OF_SLOT)
     }
 
     fn any_pending(&self, reduce: bool) -> bool {
@@ -71,11 +76,11 @@ impl NameNode {
                     (_, Some((1, ..))) => self.replicas.has(block, datanode).then_some(0),
                     _ => self.distance(datanode, block),
                 };
-                let nearer = |distance: &u8| {
+                let is_nearer = |distance: &u8| {
                     best.is_none_or(|(best_distance, ..)| *distance < best_distance)
                 };
                 let Some(distance) = distance
-                    .filter(nearer)
+                    .filter(is_nearer)
                     .filter(|_| !self.avoids(phase, task, datanode))
                 else {
                     continue;
@@ -99,13 +104,14 @@ impl NameNode {
             return self.datanodes.live_count() > 1;
         }
         let failures = |node| task.read_failures.get(&node).copied().unwrap_or(0);
-        let Some(fewer) = failures(datanode).checked_sub(MAX_EXTRA_FAILURES) else {
+        let Some(max_failures_elsewhere) = failures(datanode).checked_sub(MAX_EXTRA_FAILURES)
+        else {
             return false;
         };
         self.datanodes.all().any(|other| {
             self.datanodes.is_live(other)
                 && task.avoid_node != Some(other)
-                && failures(other) <= fewer
+                && failures(other) <= max_failures_elsewhere
         })
     }
 

@@ -96,9 +96,10 @@ impl Checker for CommitOnceChecker {
             return;
         };
         let (job, task) = task_in(label);
-        let before = self.committed.len();
+        let commits_before = self.committed.len();
         self.committed.get_or_insert_with((job, task), || ());
-        if self.committed.len() == before {
+        // The map has not grown, so this task was already committed.
+        if self.committed.len() == commits_before {
             let fields = Fields::new(&context.membership)
                 .node("who", context.node)
                 .number("round", task);

@@ -50,24 +50,30 @@ fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
 /// slowest DataNode does all the work, and that every timeout expires for each block and task.
 fn completion_bound(scenario: &Scenario) -> Option<Span> {
     let settings = settings::read(&scenario.settings, &scenario.membership);
-    let hop = scenario.p999_delay();
+    let message_delay = scenario.p999_delay();
     let datanodes = usize::from(scenario.membership.count(DATANODES));
     let slowest = (0..datanodes).map(|index| settings.speed(index)).min()?;
+    // Speeds are in thousandths of normal speed.
     let on_slowest = |span: Span| Span(span.0.saturating_mul(1000) / u64::from(slowest.max(1)));
     let replicas = u64::from(settings.replication);
     let blocks = u64::from(settings.blocks);
     let reduces = u64::from(settings.reduces);
-    let write_time = hop.0 * (2 * replicas + 4)
+    // Estimate the worst case of one block write, one map, one reduce and the detection of one
+    // failure, in microseconds.
+    let write_time = message_delay.0 * (2 * replicas + 4)
         + settings.store.0 * replicas
         + settings.ack.0 * (replicas * replicas + 2);
-    let map_time = on_slowest(settings.map).0 + settings.fetch.0 * (replicas + 1) + hop.0 * 4;
-    let reduce_time = on_slowest(settings.reduce).0 + settings.fetch.0 * 4 + write_time + hop.0 * 4;
+    let map_time =
+        on_slowest(settings.map).0 + settings.fetch.0 * (replicas + 1) + message_delay.0 * 4;
+    let reduce_time =
+        on_slowest(settings.reduce).0 + settings.fetch.0 * 4 + write_time + message_delay.0 * 4;
     let detection_time = settings.dead_after.0
         + settings.heartbeat.0 * 4
         + settings.failover.0 * 4
         + settings.safe_extension.0
         + settings.job_timeout.0;
     let total = blocks * (write_time + map_time) + reduces * reduce_time + 4 * detection_time;
+    // Allow for one job per client, and double the result.
     Some(Span(total).times(2 * u64::from(scenario.clients().max(1))))
 }
 
@@ -113,11 +119,11 @@ impl LivenessChecker {
         let namenodes =
             up(self.membership.nodes_of(NAMENODES)) + up(self.membership.nodes_of(STANDBYS));
         let datanodes = self.membership.nodes_of(DATANODES);
-        let journals = match self.standby {
+        let has_journal_quorum = match self.standby {
             Standby::Quorum => up(datanodes.start..datanodes.start + JOURNALS) >= QUORUM,
             _ => true,
         };
-        namenodes > 0 && journals && up(datanodes) > 0
+        namenodes > 0 && has_journal_quorum && up(datanodes) > 0
     }
 }
 
@@ -145,6 +151,8 @@ impl Checker for LivenessChecker {
 
     fn evaluate(&mut self, present: &EvaluationContext<'_>) -> Option<Evaluation> {
         let healthy_since = self.healthy_since.filter(|_| self.replicas.none_missing());
+        // Look for overdue jobs only while the cluster is healthy. Violations that were found
+        // earlier are kept.
         if let Some(healthy_since) = healthy_since.filter(|_| self.overdue.is_empty()) {
             let nodes = (0..).map(NodeId).zip(present.request_counts);
             let nodes = nodes.filter(|(node, _)| !self.down.contains(node));

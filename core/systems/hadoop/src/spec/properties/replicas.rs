@@ -3,6 +3,8 @@
 //! Both properties use `ReplicaChecker`, which follows the replicas that are really on the disks,
 //! not those that the NameNode knows of. Durability counts a replica on a crashed DataNode, and a
 //! loss is permanent. Availability needs a live DataNode, and holds again when one returns.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/hadoop.md`.
 
 use super::super::super::{DATANODES, stages};
 use super::super::settings;
@@ -69,11 +71,11 @@ fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
         ));
     }
     let writers = u64::from(assumptions.membership.clients()) + u64::from(settings.reduces);
-    let timely = assumptions.max_latency.is_some_and(|hop| {
-        suffices(settings.ack, settings.store.times(writers), 2, hop)
-            && suffices(settings.dead_after, settings.heartbeat, 1, hop)
+    let timeouts_suffice = assumptions.max_latency.is_some_and(|max_delay| {
+        suffices(settings.ack, settings.store.times(writers), 2, max_delay)
+            && suffices(settings.dead_after, settings.heartbeat, 1, max_delay)
     });
-    if failed == 0 || failed == 1 && timely && !assumptions.disturbed {
+    if failed == 0 || failed == 1 && timeouts_suffice && !assumptions.disturbed {
         return base_guarantee(assumptions);
     }
     Guarantee::NotNow(t!(
@@ -126,10 +128,10 @@ impl ReplicaChecker {
     }
 
     /// Returns whether a block that must be kept has no usable replica.
-    fn is_missing(&self, holders: &BlockRecord) -> bool {
+    fn is_missing(&self, record: &BlockRecord) -> bool {
         let is_usable = |node: &NodeId| !self.requires_live || !self.down.contains(node);
-        let needed = holders.acknowledged || holders.committed && !holders.abandoned;
-        needed && !holders.nodes.iter().any(is_usable)
+        let needed = record.acknowledged || record.committed && !record.abandoned;
+        needed && !record.nodes.iter().any(is_usable)
     }
 
     /// Returns whether every acknowledged or committed block has a usable replica.
@@ -173,8 +175,8 @@ impl ReplicaChecker {
     fn witness(&self, block: u64, now: Time) -> Witness {
         let holders = self.blocks.get(block as usize);
         let fields = Fields::new(&self.membership).number("slot", block);
-        let output = holders.is_some_and(|holders| holders.committed);
-        let template = match (self.requires_live, output) {
+        let is_output = holders.is_some_and(|holders| holders.committed);
+        let template = match (self.requires_live, is_output) {
             (true, false) => "no live DataNode has a replica of block {slot}",
             (false, false) => "all replicas of block {slot} are lost",
             (true, true) => {
@@ -202,9 +204,9 @@ impl Checker for ReplicaChecker {
         let blocks = (0..).zip(self.blocks.iter());
         let missing = blocks.filter(|(_, holders)| self.is_missing(holders));
         // `collect` would add a sort routine to the wasm binary.
-        let mut all = BTreeSet::new();
-        all.extend(missing.map(|(block, _)| block));
-        self.missing = all;
+        let mut missing_blocks = BTreeSet::new();
+        missing_blocks.extend(missing.map(|(block, _)| block));
+        self.missing = missing_blocks;
     }
 
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {

@@ -51,17 +51,17 @@ impl Checker for SplitBrainChecker {
         let block = block_in(label) as usize;
         self.allocated_by.pad_to(block + 1, &None);
         let allocated_by = self.allocated_by.get_mut(block);
-        let first = allocated_by.map_or(allocator, |allocated_by| {
+        let first_allocator = allocated_by.map_or(allocator, |allocated_by| {
             *allocated_by.get_or_insert(allocator)
         });
-        if first.0 != allocator.0 {
+        if first_allocator.0 != allocator.0 {
             let fields = Fields::new(&context.membership)
-                .node("who", first.0)
+                .node("who", first_allocator.0)
                 .node("node", allocator.0)
                 .number("slot", block_in(label));
             context.breaks.push(Witness {
                 at: context.now,
-                nodes: vec![first.0, allocator.0],
+                nodes: vec![first_allocator.0, allocator.0],
                 sequence: block_in(label),
                 values: Vec::new(),
                 says: say("{who} and {node} both allocated block {slot}", &fields).text,

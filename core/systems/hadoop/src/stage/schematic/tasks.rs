@@ -29,11 +29,12 @@ impl Record {
     }
 
     fn reads<'a>(&self, run: &'a Run<'_>) -> impl Iterator<Item = &'a Read> {
-        let all = match run.node(self.node) {
+        let reads = match run.node(self.node) {
             Hadoop::DataNode(node) => &node.reads[..],
             _ => &[],
         };
-        all.iter()
+        reads
+            .iter()
             .map(|read| &**read)
             .filter(|read| read.attempt.to_task() == self.id)
     }
@@ -53,8 +54,8 @@ pub(super) fn attempts(
 ) -> Vec<TaskAttempt> {
     let records = records(run, op);
     let reduces = settings(run).reduces;
-    let mut whole = WordCounts::default();
-    input.iter().for_each(|block| whole.add(block));
+    let mut file_counts = WordCounts::default();
+    input.iter().for_each(|block| file_counts.add(block));
     let describe = |record: &Record| {
         let mut task = TaskAttempt::default();
         let number = record.id.number;
@@ -62,12 +63,12 @@ pub(super) fn attempts(
             (record.node, record.is_reduce(), number as usize);
         task.name = task_name(task.is_reduce, number);
         task.state = state(run, record, &records);
-        let last = record.reads(run).last();
-        let held = last.map_or(Vec::new(), |read| indexed(&read.sums, words));
+        let last_read = record.reads(run).last();
+        let held_counts = last_read.map_or(Vec::new(), |read| indexed(&read.sums, words));
         if !task.is_reduce {
-            task.source = last.map(|read| read.from);
-            task.counts = if last.is_some() {
-                held
+            task.source = last_read.map(|read| read.from);
+            task.counts = if last_read.is_some() {
+                held_counts
             } else {
                 indexed(&input[task.number], words)
             };
@@ -82,9 +83,9 @@ pub(super) fn attempts(
                 indexed(&read.words, words),
             ))
         }));
-        task.counts = held;
+        task.counts = held_counts;
         // List the partition's words that have not arrived yet, with a count of 0.
-        for (word, _) in indexed(&whole.partition(number, reduces), words) {
+        for (word, _) in indexed(&file_counts.partition(number, reduces), words) {
             if let Err(place) = task.counts.binary_search_by_key(&word, |(word, _)| *word) {
                 task.counts.insert(place, (word, 0));
             }
@@ -97,17 +98,19 @@ pub(super) fn attempts(
 /// Collects the attempts of an operation's latest submission from the run's history.
 fn records(run: &Run<'_>, op: Op) -> Vec<Record> {
     let history = run.world.history();
-    let mut all = Vec::<Record>::new();
+    let mut records = Vec::<Record>::new();
     let issued = run.world.event_log().requests[op.client.index()][op.number as usize - 1].at;
     for entry in &history[history.partition_point(|entry| entry.at < issued)..] {
         let find = |id| {
-            all.iter()
+            records
+                .iter()
                 .rposition(|record| (record.id, record.node) == (id, entry.node))
         };
         match entry.annotation {
             Annotation::Began(id) if is_of(id, op) => {
-                if all.first().is_some_and(|first| first.id.job != id.job) {
-                    all.clear();
+                // A new submission of the job replaces the attempts of the earlier one.
+                if records.first().is_some_and(|first| first.id.job != id.job) {
+                    records.clear();
                 }
                 // Keep only a task's latest attempt at each node, because repeated failures would
                 // fill the picture.
@@ -116,23 +119,23 @@ fn records(run: &Run<'_>, op: Op) -> Vec<Record> {
                     node: entry.node,
                     has_succeeded: false,
                 };
-                match all
+                match records
                     .iter_mut()
                     .find(|old| old.node == record.node && old.is_same_task(&record))
                 {
                     Some(old) => *old = record,
-                    None => all.push(record),
+                    None => records.push(record),
                 }
             }
             Annotation::Ended(id, true) => {
                 if let Some(index) = find(id) {
-                    all[index].has_succeeded = true;
+                    records[index].has_succeeded = true;
                 }
             }
             _ => {}
         }
     }
-    all
+    records
 }
 
 /// Returns whether an attempt is running, done or lost. `all` holds every attempt of the job.
@@ -150,6 +153,8 @@ fn state(run: &Run<'_>, record: &Record, all: &[Record]) -> TaskState {
                     && other.reads(run).any(|read| read.map == record.id.number)
             })
         };
+        // A map output that is gone counts as lost only if the task was repeated, or if some reduce
+        // has not fetched it.
         let is_kept = record.is_reduce() || has_output && is_up(run, record.node);
         let is_lost = !is_kept && (is_repeated || !(0..settings(run).reduces).all(has_fetched));
         return if is_lost {
