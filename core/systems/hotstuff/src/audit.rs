@@ -7,6 +7,8 @@
 //! A statement's value is the hash of a block, which covers the block's parent, and its body is
 //! that block. A statement has no sequence number, because a replica may vote only once in a view,
 //! at whatever height.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/hotstuff.md`.
 
 mod reading;
 mod wording;
@@ -100,6 +102,8 @@ pub(crate) fn block_of(statement: &Statement) -> Option<&Block> {
 /// Returns the lowest view that a correct replica's lock can have after casting this vote [6, 9].
 fn implied_lock(vote: &Statement) -> Option<u32> {
     let block = block_of(vote)?;
+    // A COMMIT vote locks its own block. A chained vote locks the parent with two phases, and the
+    // grandparent with three.
     match vote.kind {
         COMMIT_VOTE => Some(block.view),
         _ if block.phases == 2 => Some(block.parent_view()),

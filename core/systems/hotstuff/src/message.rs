@@ -155,7 +155,7 @@ impl Message for Msg {
     }
 
     fn contents(&self) -> Value {
-        let mut all = match self {
+        let mut json = match self {
             Self::Request(op) => object!({ "operation": op.to_string(), "read": op.read }),
             Self::Propose(_, block) => described(block),
             Self::Vote(_, block, digest) => {
@@ -173,11 +173,11 @@ impl Message for Msg {
             }
         };
         if let Some(qc) = self.qc() {
-            all["qc"] = described(&qc.block);
-            all["qc"]["voters"] = qc.voters.iter().map(|voter| voter.0).collect();
+            json["qc"] = described(&qc.block);
+            json["qc"]["voters"] = qc.voters.iter().map(|voter| voter.0).collect();
         }
-        all["kind"] = KINDS[self.kind()].name.into();
-        all
+        json["kind"] = KINDS[self.kind()].name.into();
+        json
     }
 
     fn garbled(&self, bits: u64) -> Option<Self> {

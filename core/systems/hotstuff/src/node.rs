@@ -118,8 +118,9 @@ impl Server for Replica {
     }
 
     fn false_messages(node: &Node, lie: &str, msg: &Msg, bits: u64) -> Vec<Msg> {
-        let old = (lie == OLD_VALUE).then(|| Self::alternative(node, lie, msg));
-        old.flatten()
+        let stale_reply = (lie == OLD_VALUE).then(|| Self::alternative(node, lie, msg));
+        stale_reply
+            .flatten()
             .map_or_else(|| attacks::lie(lie, msg, bits), |reply| vec![reply])
     }
 

@@ -44,12 +44,13 @@ pub(crate) fn summary(replica: &Replica) -> NodeSummary {
 fn collected(replica: &Replica) -> Option<Votes> {
     let needed = replica.context.quorums.quorum;
     let view = replica.view;
+    // A complete quorum is no longer being collected.
     let votes = |kind: usize, held| {
         let kind = KINDS[kind].name;
         (held < needed).then_some(Votes { kind, held, needed })
     };
-    let asked = replica.pacemaker.asked;
-    if asked > replica.pacemaker.view() && replica.is_busy() {
+    let asked_view = replica.pacemaker.asked;
+    if asked_view > replica.pacemaker.view() && replica.is_busy() {
         return votes(kinds::index::TIMEOUT, replica.pacemaker.askers.1.count());
     }
     let senders = replica.new_views.iter().find(|entry| entry.0 == view);
@@ -57,6 +58,8 @@ fn collected(replica: &Replica) -> Option<Votes> {
     if let Some((_, senders)) = senders {
         return votes(kinds::index::NEW_VIEW, senders.count());
     }
+    // In chained HotStuff, a leader collects the votes for the previous view's block, until that
+    // block has a QC.
     let is_current = |block: &Block| {
         if replica.is_chained() {
             block.view + 1 >= view && block.view > replica.high_qc.view()
@@ -80,9 +83,10 @@ pub(crate) fn details(replica: &Replica) -> NodeDetails {
     let mut cells = Vec::from_iter(
         (log.since(log.len().saturating_sub(SHOWN))).map(|block| cell(replica, block, COMMITTED)),
     );
-    let open = Vec::from_iter(newest(replica).branch_above(replica.executed()).take(SHOWN));
+    let unexecuted = Vec::from_iter(newest(replica).branch_above(replica.executed()).take(SHOWN));
     cells.extend(
-        open.into_iter()
+        unexecuted
+            .into_iter()
             .rev()
             .map(|block| cell(replica, block, stage(replica, block))),
     );
@@ -112,11 +116,11 @@ pub(crate) fn details(replica: &Replica) -> NodeDetails {
 /// Returns the tip of the branch that a replica works on: the block of its last vote, or else the
 /// block of its high QC.
 pub(crate) fn newest(replica: &Replica) -> &Rc<Block> {
-    let voted = replica.voted.0;
+    let voted_view = replica.voted.0;
     let certified = &replica.high_qc.block;
     let mut recent = replica.history.recent.iter().map(|entry| &entry.block);
-    let own = recent.find(|block| block.view == voted && voted > certified.view);
-    own.unwrap_or(certified)
+    let voted_block = recent.find(|block| block.view == voted_view && voted_view > certified.view);
+    voted_block.unwrap_or(certified)
 }
 
 /// Returns the stage of an uncommitted block on the branch of [`newest`].

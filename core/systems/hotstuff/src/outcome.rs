@@ -80,18 +80,19 @@ fn named(recorded: &dyn World, digest: u64) -> (u64, String) {
 fn awaited(world: &dyn World) -> Option<String> {
     let busy = replicas(world)
         .filter(|replica| NodeCondition::of(world, replica.id()).is_correct() && replica.is_busy());
-    let foremost = busy.max_by_key(|replica| replica.view)?;
-    let leader = foremost.leader();
-    let has_doubled = foremost.pacemaker.doublings() > 0;
-    let is_interrupted = foremost.pacemaker.failures > 0
-        && foremost.high_qc.block.height > foremost.executed()
-        && foremost.lacks_consecutive_views(&|node| NodeCondition::of(world, node).is_correct());
+    let most_advanced = busy.max_by_key(|replica| replica.view)?;
+    let leader = most_advanced.leader();
+    let has_doubled = most_advanced.pacemaker.doublings() > 0;
+    let is_chain_interrupted = most_advanced.pacemaker.failures > 0
+        && most_advanced.high_qc.block.height > most_advanced.executed()
+        && most_advanced
+            .lacks_consecutive_views(&|node| NodeCondition::of(world, node).is_correct());
     let template = match world.node_status(leader) {
-        _ if is_interrupted && foremost.context.settings.phases == 3 => {
+        _ if is_chain_interrupted && most_advanced.context.settings.phases == 3 => {
             "Blocks are certified, but none is committed: that takes four views in a row with \
                 working leaders, and the rotation never has four."
         }
-        _ if is_interrupted => {
+        _ if is_chain_interrupted => {
             "Blocks are certified, but none is committed: that takes three views in a row with \
                 working leaders, and the rotation never has three."
         }
@@ -109,7 +110,7 @@ fn awaited(world: &dyn World) -> Option<String> {
         }
         _ => return None,
     };
-    let timeout = has_doubled.then(|| duration(foremost.view_timeout()));
+    let timeout = has_doubled.then(|| duration(most_advanced.view_timeout()));
     let fields = fields(world).node("who", leader).maybe("timeout", timeout);
     Some(say(template, &fields).text)
 }

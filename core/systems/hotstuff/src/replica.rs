@@ -7,6 +7,9 @@
 //!
 //! The submodules add the rest: `basic` and `chained` lock and commit blocks, `leader` proposes,
 //! `tally` collects votes, `pacemaker` replaces a failed leader, and `execution` answers clients.
+//!
+//! A reference such as `[3]` is a rule in `docs/systems/hotstuff.md`, and `[2: 7-10]` means lines 7
+//! to 10 of Algorithm 2 in the paper.
 
 pub(crate) mod attacks;
 mod basic;
@@ -116,6 +119,8 @@ impl Replica {
             }
             _ => {}
         }
+        // Voting can begin a new view, which may release another proposal, so repeat until nothing
+        // is due.
         while self.resume_proposal(out) || self.try_propose(out) {}
         if self.attack.usurped.is_some() {
             self.usurp(out);
@@ -200,6 +205,8 @@ impl Replica {
     /// vote.
     fn consider(&mut self, block: &Rc<Block>, out: &mut Out<Node>) {
         let phase = self.first_phase();
+        // The replica cannot vote on this block. If it has voted for a rival in the same view, the
+        // trace notes the second proposal.
         if block.view != self.view || self.has_voted(block.view, phase) {
             if block.view == self.voted.0 && self.history.has_rival(block) {
                 out.record_rule(rules::SECOND_PROPOSAL, block.label());
@@ -257,13 +264,14 @@ impl Replica {
             "a replica votes once in each phase, and only in its view"
         );
         self.voted = (block.view, phase);
+        // A chained view has only one round of votes, so the voter moves on at once.
         if phase == Phase::Generic {
             self.enter(block.view + 1);
         }
         // The collector leads the view that the voter is in now.
         match self.leader() {
             own if own == self.id() => self.on_vote(self.context.sender(), phase, block, out),
-            other => out.send(other, Msg::Vote(phase, block.clone(), block.digest)),
+            collector_id => out.send(collector_id, Msg::Vote(phase, block.clone(), block.digest)),
         }
     }
 
@@ -336,6 +344,7 @@ impl Replica {
     /// Returns roughly how many bytes a copy of the replica takes. Copies share the blocks and most
     /// of the log.
     pub(crate) fn bytes(&self) -> usize {
+        /// A flat allowance in bytes for the lists that are not measured.
         const LISTS: usize = 1024;
         size_of::<Self>()
             + LISTS

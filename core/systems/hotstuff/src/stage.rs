@@ -116,7 +116,7 @@ fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
             batch_hue(world, batch),
         )
     };
-    let (about, hue) = match msg {
+    let (subject, hue) = match msg {
         Msg::Request(op) | Msg::Reply(op, _) => named(&[*op]),
         Msg::Vote(_, block, digest) if *digest != block.digest => {
             (quorumscope_bft::stage::forged().into(), Hue::SLATE)
@@ -134,17 +134,17 @@ fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
         (_, Some(certified)) => t!(
             "{kind} {about} + certificate for {certified}",
             kind,
-            about,
+            about = subject,
             certified
         ),
         (Msg::Vote(_, block, digest), None) if *digest == block.digest => {
             format!("{kind} {}", distinct_name(world, block))
         }
-        (_, None) => format!("{kind} {about}"),
+        (_, None) => format!("{kind} {subject}"),
     };
     MessageLabel {
         hue: Some(hue),
-        ..MessageLabel::new(Text::from(full).or(about))
+        ..MessageLabel::new(Text::from(full).or(subject))
     }
 }
 

@@ -39,13 +39,13 @@ const MAX_EVENTS: usize = 40;
 
 /// Returns the events that the matrix shows, grouped by node.
 fn latest(world: &dyn World) -> Vec<(NodeId, LogSlot)> {
-    let mut all = Vec::new();
+    let mut events = Vec::new();
     for node in (0..world.scenario().membership.total()).map(NodeId) {
         let log = world.details(node).log.into_iter();
-        all.extend(log.rev().take(MAX_EVENTS).map(|cell| (node, cell)));
+        events.extend(log.rev().take(MAX_EVENTS).map(|cell| (node, cell)));
     }
-    all.sort_by_key(|(node, cell)| (cell.round, *node));
-    let mut latest = all.split_off(all.len().saturating_sub(MAX_EVENTS));
+    events.sort_by_key(|(node, cell)| (cell.round, *node));
+    let mut latest = events.split_off(events.len().saturating_sub(MAX_EVENTS));
     latest.sort_by_key(|(node, cell)| (*node, cell.slot));
     latest
 }
@@ -54,10 +54,10 @@ fn latest(world: &dyn World) -> Vec<(NodeId, LogSlot)> {
 /// unnamed.
 fn names(world: &dyn World, events: &[(NodeId, LogSlot)]) -> Vec<String> {
     let mut names = Vec::new();
-    for own in events.chunk_by(|one, other| one.0 == other.0) {
-        let state = world.visuals().state(own[0].0);
+    for node_events in events.chunk_by(|one, other| one.0 == other.0) {
+        let state = world.visuals().state(node_events[0].0);
         let listed = state["events"].as_array().map_or(&[][..], Vec::as_slice);
-        names.extend(own.iter().map(|(_, cell)| {
+        names.extend(node_events.iter().map(|(_, cell)| {
             let event = listed.iter().rfind(|event| event["number"] == cell.slot);
             let name = event.and_then(|event| event["name"].as_str());
             name.map_or_else(String::new, |name| format!(" {name}"))
@@ -69,8 +69,8 @@ fn names(world: &dyn World, events: &[(NodeId, LogSlot)]) -> Vec<String> {
 /// Builds the matrix that shows whether each row's event happened before each column's event.
 fn plot(world: &dyn World) -> Plot {
     let membership = &world.scenario().membership;
-    let all = latest(world);
-    let names = names(world, &all);
+    let shown = latest(world);
+    let names = names(world, &shown);
     let head = |(index, (node, cell)): (usize, &(NodeId, LogSlot))| Head {
         name: format!("{}:{}{}", membership.short(*node), cell.round, names[index]),
         node: Some(*node),
@@ -82,13 +82,13 @@ fn plot(world: &dyn World) -> Plot {
     // past.
     let in_causal_past =
         |of: &LogSlot, (node, cell): &(NodeId, LogSlot)| of.votes[0].1[node.index()].1 >= cell.slot;
-    let rows = all.iter().enumerate().map(|(row, one)| {
+    let rows = shown.iter().enumerate().map(|(row, event)| {
         let state = |(column, other): (usize, &(NodeId, LogSlot))| {
             Some(
                 match (
                     row == column,
-                    in_causal_past(&other.1, one),
-                    in_causal_past(&one.1, other),
+                    in_causal_past(&other.1, event),
+                    in_causal_past(&event.1, other),
                 ) {
                     (true, ..) => SELF,
                     (_, true, _) => BEFORE,
@@ -98,11 +98,11 @@ fn plot(world: &dyn World) -> Plot {
             )
         };
         (
-            head((row, one)),
-            all.iter().enumerate().map(state).collect(),
+            head((row, event)),
+            shown.iter().enumerate().map(state).collect(),
         )
     });
-    let [events, ordered, apart, misled] = pairs(world);
+    let [events, ordered, concurrent, falsely_ordered] = pairs(world);
     Plot {
         caption: match events {
             0 | 1 => t!("Nothing to compare yet.").into(),
@@ -111,20 +111,20 @@ fn plot(world: &dyn World) -> Plot {
                     {misled} of the concurrent pairs have different Lamport timestamps.",
                 events,
                 ordered,
-                apart,
-                misled
+                apart = concurrent,
+                misled = falsely_ordered
             ),
         },
         shape: ChartShape::Matrix(Matrix {
             of: (text!("event"), text!("compared with")),
             states: STATES,
             rows: rows.collect(),
-            columns: all
+            columns: shown
                 .iter()
                 .enumerate()
-                .map(|one| Head {
+                .map(|event| Head {
                     note: String::new(),
-                    ..head(one)
+                    ..head(event)
                 })
                 .collect(),
         }),

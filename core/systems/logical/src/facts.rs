@@ -22,8 +22,8 @@ pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
 fn earlier<'a>(
     violation: &Violation<'a>,
 ) -> impl Iterator<Item = (NodeId, StampedEvent)> + use<'a> {
-    let all = violation.claims();
-    all.filter_map(|(event, claim)| Some((event.node, StampedEvent::in_claim(claim)?)))
+    let claims = violation.claims();
+    claims.filter_map(|(event, claim)| Some((event.node, StampedEvent::in_claim(claim)?)))
 }
 
 /// Explains a violation of the clock condition, by showing `event` beside its direct predecessor
@@ -33,14 +33,14 @@ fn not_rising(violation: &Violation<'_>, node: NodeId, event: &StampedEvent) -> 
         event.send == Some((*from, candidate.number as u32))
     };
     let previous = earlier(violation).find(|candidate| candidate.0 == node);
-    let direct = previous.into_iter().chain(earlier(violation).find(is_send));
-    let (other, before) = direct.max_by_key(|predecessor| predecessor.1.lamport)?;
-    let [first, second] =
+    let predecessors = previous.into_iter().chain(earlier(violation).find(is_send));
+    let (other, before) = predecessors.max_by_key(|predecessor| predecessor.1.lamport)?;
+    let [earlier_text, later_text] =
         [before.lamport, event.lamport].map(|timestamp| format!("L = {timestamp}"));
-    let later = fact(node, t!("later event: {value}", value = second)).or(second);
+    let later = fact(node, t!("later event: {value}", value = later_text)).or(later_text);
     Some(
-        fact(other, t!("earlier event: {value}", value = first))
-            .or(first)
+        fact(other, t!("earlier event: {value}", value = earlier_text))
+            .or(earlier_text)
             .and(later),
     )
 }
@@ -56,6 +56,8 @@ fn wrong_vector(violation: &Violation<'_>, node: NodeId, event: &StampedEvent) -
     }
     let mut history = vec![0; violation.world.nodes()];
     history[node.index()] = event.number as u32;
+    // Going from the latest event to the earliest, each receipt in the causal past adds its send
+    // event to that past.
     let mut follow = |node: NodeId, event: &StampedEvent| {
         let is_past = event.number <= history[node.index()].into();
         if let Some((from, number)) = event.send.filter(|_| is_past) {

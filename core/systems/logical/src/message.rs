@@ -1,4 +1,6 @@
 //! The messages that nodes exchange.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/logical.md`.
 
 use crate::kinds::index;
 use quorumscope_engine::base::json::object::object;

@@ -4,6 +4,8 @@
 //! local, send or receive event increments the Lamport clock and the node's own entry of the
 //! vector. A message carries both timestamps, and the receiver merges them into its clocks before
 //! it counts the receipt.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/logical.md`.
 
 use crate::labels::{StampedEvent, hash_vector};
 use crate::message::{Msg, Vector, format_vector};
@@ -174,6 +176,7 @@ impl Process {
     fn schedule_event(&self, moment: &Moment, out: &mut Out<Self>) {
         let gap = self.context.settings.gap;
         if self.events_left > 0 {
+            // The delay is random, between half the gap and one and a half times the gap.
             out.set_timer(
                 (),
                 moment.between(Span(gap.0 / 2), gap + Span(gap.0 / 2), 0),
@@ -231,8 +234,8 @@ impl Process {
             ]
         );
         if !ignores_vector {
-            let known = self.vector.iter().zip(msg.vector.iter());
-            self.vector = known.map(|(one, other)| *one.max(other)).collect();
+            let entries = self.vector.iter().zip(msg.vector.iter());
+            self.vector = entries.map(|(one, other)| *one.max(other)).collect();
         }
         self.record_event(EventType::Received, Origin::Message(from, msg.count), out);
         debug_assert!(
@@ -253,9 +256,9 @@ impl Process {
             _ => None,
         };
         self.lamport += 1;
-        let own = self.context.id().index();
-        let counted = |(node, count): (usize, &u32)| count + u32::from(node == own);
-        self.vector = self.vector.iter().enumerate().map(counted).collect();
+        let own_index = self.context.id().index();
+        let incremented = |(node, count): (usize, &u32)| count + u32::from(node == own_index);
+        self.vector = self.vector.iter().enumerate().map(incremented).collect();
         debug_assert!(
             self.events
                 .last()
@@ -263,7 +266,7 @@ impl Process {
             "Lamport timestamps increase at each node"
         );
         debug_assert!(
-            self.vector[own] as usize == self.events.len() + 1,
+            self.vector[own_index] as usize == self.events.len() + 1,
             "a node's own vector entry counts its events"
         );
         // The vector's entries count this event and every event that happened before it.

@@ -54,9 +54,9 @@ fn has_silent_node(scenario: &Scenario) -> bool {
 /// random.
 fn has_message_left(world: &dyn World) -> bool {
     let script = &world.scenario().script;
-    let is_left = |action: &FaultInjection| {
-        let ends = [action.args.node("node"), action.args.node("to")];
-        action.at > world.now() && ends[1].is_some() && ends.contains(&Some(NodeId(0)))
+    let is_still_to_come = |action: &FaultInjection| {
+        let endpoints = [action.args.node("node"), action.args.node("to")];
+        action.at > world.now() && endpoints[1].is_some() && endpoints.contains(&Some(NodeId(0)))
     };
-    script.is_empty() || script.iter().any(is_left)
+    script.is_empty() || script.iter().any(is_still_to_come)
 }

@@ -46,6 +46,7 @@ pub(crate) const SHORT_VECTOR: u16 = 6;
 
 fn arrangement(run: &Run<'_>) -> Arrangement {
     let nodes = run.membership().total();
+    // The card widens with the number of vector entries on a line.
     let width = 72 + 23 * nodes.clamp(3, SHORT_VECTOR);
     Arrangement::new(Flow::Down, vec![vec![Group::each(0..nodes, width)]])
 }
@@ -75,9 +76,10 @@ fn headline(run: &Run<'_>) -> Headline {
 fn card(run: &Run<'_>, node: NodeId) -> Card {
     let process = run.node(node);
     let mut card = run.card(node);
-    let last = (process.events.last()).map_or_else(Text::default, |last| event(run, node, last));
+    let last_event = (process.events.last())
+        .map_or_else(Text::default, |last_event| event(run, node, last_event));
     let entry = |(other, count): (NodeId, &u32)| {
-        let what = t!(
+        let description = t!(
             "{count:# event|# events} of {node}",
             count,
             node = run.membership().name(other)
@@ -85,7 +87,7 @@ fn card(run: &Run<'_>, node: NodeId) -> Card {
         let hue = if other == node { Hue::BLUE } else { Hue::SKY };
         Cell {
             key: Some(other.0.into()),
-            ..Cell::new(count.to_string(), hue, Fill::Solid, what)
+            ..Cell::new(count.to_string(), hue, Fill::Solid, description)
         }
     };
     let entries = (0..).map(NodeId).zip(process.vector.iter());
@@ -99,9 +101,9 @@ fn card(run: &Run<'_>, node: NodeId) -> Card {
     let lamport = lamport(process);
     // A short card shows only its tag and first row, so put both clocks there if the vector fits.
     (card.tag, card.rows) = if run.membership().total() <= SHORT_VECTOR {
-        (lamport, vec![Row::Cells(vector), Row::line(last)])
+        (lamport, vec![Row::Cells(vector), Row::line(last_event)])
     } else {
-        (last, vec![Row::value(lamport), Row::Cells(vector)])
+        (last_event, vec![Row::value(lamport), Row::Cells(vector)])
     };
     card
 }
@@ -149,13 +151,13 @@ fn lamport(process: &Process) -> Text {
 /// at least one event.
 pub(crate) fn main_value(run: &Run<'_>, node: NodeId) -> MainValue {
     let process = run.node(node);
-    let all = run.membership().total();
+    let node_count = run.membership().total();
     let mut text = lamport(process);
-    text.full = if all <= SHORT_VECTOR {
+    text.full = if node_count <= SHORT_VECTOR {
         format!("{} {}", text.short, format_vector(&process.vector))
     } else {
         text.short.clone()
     };
-    let known = process.vector.iter().filter(|count| **count > 0).count();
-    MainValue::new(text, Hue::SKY, known as f32 / f32::from(all))
+    let known_nodes = process.vector.iter().filter(|count| **count > 0).count();
+    MainValue::new(text, Hue::SKY, known_nodes as f32 / f32::from(node_count))
 }

@@ -26,6 +26,8 @@ pub(super) fn read(message: &dyn Any, out: &mut Statements<'_>) {
         Msg::Vote(phase, block, digest) if *digest == block.digest => {
             vote(sender, *phase, block, out);
         }
+        // A vote whose digest does not match its block is for a made-up block, so the statement has
+        // no body.
         Msg::Vote(phase, block, digest) => out.add(Statement {
             value: *digest,
             body: None,

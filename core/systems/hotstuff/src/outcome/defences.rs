@@ -81,18 +81,21 @@ struct Reader {
 /// Returns the defence that kept the properties, or `None` if the script has no fault or no defence
 /// applies.
 pub(super) async fn explain(world: &dyn World) -> Option<Reason> {
+    // A run without a fault has nothing to defend against.
     let mut script = world.scenario().script.iter();
     script.find(|action| action.fault.family != Family::Control)?;
     let mut reader = Reader::default();
-    let past = replay(world, &mut |past, events| {
-        events.iter().for_each(|event| reader.read(past, event));
+    let replayed = replay(world, &mut |replayed, events| {
+        events.iter().for_each(|event| reader.read(replayed, event));
         until(false)
     })
     .await;
-    if let Some(((view, _), both)) = reader.contests.first(&|digest| named(&*past, digest)) {
+    // First choice: two blocks competed for the votes of one view.
+    if let Some(((view, _), sides)) = reader.contests.first(&|digest| named(&*replayed, digest)) {
         let heading = t!("Votes in view {view}, from", view);
-        return Some(contest::reason(&*past, heading, &both, &WORDING));
+        return Some(contest::reason(&*replayed, heading, &sides, &WORDING));
     }
+    // Second choice: a lock stopped a block, or limited the harm of a fork.
     let has_two_phases = world.scenario().settings.number(settings::PHASES.name) == Some(2);
     let refusal = reader.refused.into_iter().find_map(|(view, leader)| {
         if world.node_status(leader).honest {
@@ -102,6 +105,7 @@ pub(super) async fn explain(world: &dyn World) -> Option<Reason> {
         }
     });
     let attack = refusal.or(reader.orphaning.map(|block| (ORPHANS, block)));
+    // Third choice: a check rejected a message.
     if let Some(guard) = guards::explain(world, &[]).filter(|_| attack.is_none()) {
         return Some(guard);
     }
@@ -110,8 +114,9 @@ pub(super) async fn explain(world: &dyn World) -> Option<Reason> {
         let fields = fields.node("who", leader).number("round", view);
         return Some(argue(world, defence, &fields));
     }
-    let (old, new) = reader.failover?;
-    let fields = fields.node("who", old).node("new", new);
+    // Last choice: the pacemaker replaced a faulty leader.
+    let (old_leader, new_leader) = reader.failover?;
+    let fields = fields.node("who", old_leader).node("new", new_leader);
     Some(argue(world, FAILOVER, &fields))
 }
 
@@ -130,6 +135,8 @@ impl Reader {
                 label,
                 ..
             }) => {
+                // A view that got its QC no longer counts as refused, and the progress ends any
+                // suspicion.
                 self.refused.remove(&label.view);
                 (self.certified, self.suspected) = (label.view, None);
                 let forked = self.forked.filter(|block| block.0 == label.view);
@@ -157,8 +164,8 @@ impl Reader {
             self.forked = Some((label.view, node));
         } else if rule == rules::REFUSE.name && is_correct() {
             let refused = replica.history.refused.iter().map(|refusal| &refusal.0);
-            let open = refused.filter(|block| block.view != self.certified);
-            (self.refused).extend(open.map(|block| (block.view, NodeId(block.proposer))));
+            let uncertified = refused.filter(|block| block.view != self.certified);
+            (self.refused).extend(uncertified.map(|block| (block.view, NodeId(block.proposer))));
         } else if rule == rules::TIME_OUT.name && is_correct() {
             let leader = replica.leader_of(label.view);
             self.suspected = self

@@ -41,7 +41,7 @@ pub(super) async fn explain(
         return None;
     }
     let mut commits = Vec::new();
-    let past = replay(world, &mut |past, events| {
+    let replayed = replay(world, &mut |replayed, events| {
         for event in events
             .iter()
             .filter(|event| witness.nodes.contains(&event.node))
@@ -49,13 +49,15 @@ pub(super) async fn explain(
             if let EventKind::Claimed(Claim::Applied { label, .. }) = event.kind
                 && label.sequence == witness.sequence
             {
-                commits.extend(commit(past, event.node, label.digest));
+                commits.extend(commit(replayed, event.node, label.digest));
             }
         }
-        let mut properties = past.properties().iter();
+        let mut properties = replayed.properties().iter();
         until(properties.any(|status| status.promise.name == property.name && !status.holds()))
     })
     .await;
+    // Take the commit that broke agreement and the latest one that conflicts with it, and order
+    // them by view.
     let second = commits.last()?;
     let first = commits
         .iter()
@@ -65,22 +67,23 @@ pub(super) async fn explain(
     } else {
         (second, first)
     };
-    let [one, other] = conflicting(early, late)?;
-    let mut both = [(early, one), (late, other)].map(|(commit, qc)| {
-        let (rank, name) = named(&*past, commit.digest);
+    let [early_qc, late_qc] = conflicting(early, late)?;
+    // Build one side of the table from each QC, in the order of the values' ranks.
+    let mut sides = [(early, early_qc), (late, late_qc)].map(|(commit, qc)| {
+        let (rank, name) = named(&*replayed, commit.digest);
         let voters = qc.voters.iter().collect();
         (commit.holder, Side { rank, name, voters })
     });
-    if both[1].1.rank < both[0].1.rank {
-        both.swap(0, 1);
+    if sides[1].1.rank < sides[0].1.rank {
+        sides.swap(0, 1);
     }
-    let [(who, first), (peer, second)] = &both;
+    let [(who, first), (peer, second)] = &sides;
     let fields = (fields(world).node("who", *who).node("peer", *peer))
         .number("slot", witness.sequence)
         .text("first", &first.name)
         .text("second", &second.name);
     let template = "{Who} executed {first} at height {slot}, and {peer} executed {second}.";
-    let heading = match [one.view(), other.view()] {
+    let heading = match [early_qc.view(), late_qc.view()] {
         [view, next] if view == next => t!("Votes in the two QCs of view {view}, from", view),
         [view, next] => t!(
             "Votes in the QCs of views {view} and {next}, from",
@@ -88,7 +91,7 @@ pub(super) async fn explain(
             next
         ),
     };
-    let table = fork::table(&*past, heading, &both, &|count, name| {
+    let table = fork::table(&*replayed, heading, &sides, &|count, name| {
         t!("{count:# vote|# votes}: executes {name}", count, name)
     });
     let fact = say(template, &fields).text;
@@ -111,10 +114,11 @@ fn commit(past: &dyn World, holder: NodeId, digest: u64) -> Option<Commit> {
 /// These are either two QCs of one view, or the QC that locked the earlier block and the first QC
 /// that abandoned it.
 fn conflicting<'a>(early: &'a Commit, late: &'a Commit) -> Option<[&'a Qc; 2]> {
-    let since = |qc: &&Qc| qc.view() >= early.view;
-    let other = late.qc.chain().take_while(since).last()?;
-    let mut own = early.qc.chain().take_while(since);
-    let same_view = own.find(|qc| qc.view() == other.view());
+    let is_since_early = |qc: &&Qc| qc.view() >= early.view;
+    // Find the oldest QC of the late branch that is no older than the early commit.
+    let late_qc = late.qc.chain().take_while(is_since_early).last()?;
+    let mut early_qc = early.qc.chain().take_while(is_since_early);
+    let same_view = early_qc.find(|qc| qc.view() == late_qc.view());
     // Only a block's first votes depend on the lock, so basic HotStuff needs its first QC.
     let first_qc = |commit: &'a Commit, qc: &'a Qc| {
         if commit.high_qc.block.id == qc.block.id {
@@ -124,8 +128,8 @@ fn conflicting<'a>(early: &'a Commit, late: &'a Commit) -> Option<[&'a Qc; 2]> {
         }
     };
     Some(match same_view {
-        Some(own) if own.phase == other.phase => [own, other],
-        Some(own) => [first_qc(early, own), first_qc(late, other)],
-        None => [&early.qc, first_qc(late, other)],
+        Some(early_qc) if early_qc.phase == late_qc.phase => [early_qc, late_qc],
+        Some(early_qc) => [first_qc(early, early_qc), first_qc(late, late_qc)],
+        None => [&early.qc, first_qc(late, late_qc)],
     })
 }

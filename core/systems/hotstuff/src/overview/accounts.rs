@@ -108,14 +108,15 @@ fn linear_cost(world: &dyn World) -> Option<AccountStep> {
         }
     }
     let followers = u64::from(world.scenario().servers()) - 1;
+    // Each follower receives four messages from the leader, and sends three votes.
     let is_linear = count == 7 * followers && world.stats().sent[TIMEOUT] == 0;
     let fields = fields(world)?.number("count", count);
     let template = text!(
         "Agreeing on {request} took {count} messages, each to or from the leader. Certificates replace all-to-all voting, so that number grows only linearly with the replicas."
     );
-    let point = AccountStep::new(at, say(template, &fields).text);
+    let conclusion = AccountStep::new(at, say(template, &fields).text);
     is_linear.then(|| {
-        point.with_messages(world, &|transit| {
+        conclusion.with_messages(world, &|transit| {
             is_counted(transit.kind, transit.label.view)
         })
     })

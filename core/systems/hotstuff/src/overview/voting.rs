@@ -52,8 +52,11 @@ fn with_own_vote(world: &dyn World, event: &Event, vote: Option<Vote>) -> Option
                 .replica()?;
             // In chained HotStuff the leader of the next view collects the votes, and in basic
             // HotStuff the leader of the block's own view.
-            let voter = replica.leader_of(label.view + u32::from(replica.is_chained()));
-            (voter == event.node).then_some(Vote { voter, label })
+            let collector = replica.leader_of(label.view + u32::from(replica.is_chained()));
+            (collector == event.node).then_some(Vote {
+                voter: collector,
+                label,
+            })
         }
         _ => vote,
     }

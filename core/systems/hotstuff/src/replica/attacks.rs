@@ -49,15 +49,16 @@ impl Attack {
         if let Some(depth) = self.depth {
             // A forking leader abandons no block of its own, or of a colluder.
             let reach = || justify.chain().take(depth + 1);
-            let older = reach()
+            let parent_qc = reach()
                 .find(|qc| qc.block.is_by_forker)
                 .or_else(|| reach().last());
-            let older = older.unwrap_or(justify).clone();
-            self.has_deviated |= older.view() < justify.view() || !batch.is_empty();
-            *justify = older;
+            let parent_qc = parent_qc.unwrap_or(justify).clone();
+            self.has_deviated |= parent_qc.view() < justify.view() || !batch.is_empty();
+            *justify = parent_qc;
         } else if !self.is_second_twin || self.splits_clients {
             return;
         }
+        // A forking leader and a second twin both propose an empty block.
         *batch = Batch::from([]);
         self.empty_blocks += 1;
     }
@@ -65,8 +66,8 @@ impl Attack {
     /// Marks a new block if this replica is a forking leader, so that such leaders recognise each
     /// other's blocks.
     pub(super) fn marked(&self, mut block: Rc<Block>) -> Rc<Block> {
-        if let Some(new) = Rc::get_mut(&mut block) {
-            new.is_by_forker = self.depth.is_some();
+        if let Some(unshared) = Rc::get_mut(&mut block) {
+            unshared.is_by_forker = self.depth.is_some();
         }
         block
     }
@@ -103,8 +104,8 @@ impl Replica {
     /// Proposes an empty block, once in each view that another replica leads.
     #[cold]
     pub(super) fn usurp(&mut self, out: &mut Out<Node>) {
-        let is_new = self.attack.usurped < Some(self.view) && self.high_qc.view() < self.view;
-        if is_new && self.is_busy() && self.leader() != self.id() {
+        let is_new_view = self.attack.usurped < Some(self.view) && self.high_qc.view() < self.view;
+        if is_new_view && self.is_busy() && self.leader() != self.id() {
             (self.attack.usurped, self.attack.has_deviated) = (Some(self.view), true);
             let block = Block::leaf(self.high_qc.clone(), self.view, self.id().0, [].into());
             out.multicast(Msg::Propose(self.first_phase(), block));
@@ -118,16 +119,17 @@ pub(crate) fn lie(name: &str, msg: &Msg, bits: u64) -> Vec<Msg> {
     if let ("corrupt-reply", Msg::Reply(op, _)) = (name, msg) {
         return vec![Msg::Reply(*op, false_result(*op))];
     }
-    let other = match name {
+    let conflicting = match name {
         "equivocate" => with_batch(msg, Batch::from([])),
         "double-vote" => with_other_digest(msg, bits),
         _ => None,
     };
-    let mut both = Vec::from_iter([msg.clone()].into_iter().chain(other));
+    let mut messages = Vec::from_iter([msg.clone()].into_iter().chain(conflicting));
+    // A random bit decides which of the two proposals goes first.
     if name == "equivocate" && bits & 1 == 1 {
-        both.reverse();
+        messages.reverse();
     }
-    both
+    messages
 }
 
 /// Returns the message that this replica could sign in place of `msg` for the named `choice`, or
@@ -177,6 +179,7 @@ fn with_batch(msg: &Msg, batch: Batch) -> Option<Msg> {
 fn with_other_digest(msg: &Msg, bits: u64) -> Option<Msg> {
     match msg {
         Msg::Vote(phase, block, digest) => {
+            // Setting the lowest bit ensures that the digest changes.
             Some(Msg::Vote(*phase, block.clone(), digest ^ (bits | 1)))
         }
         _ => None,

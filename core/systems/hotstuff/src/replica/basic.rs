@@ -3,6 +3,9 @@
 //! The leader turns each round of votes into a QC and broadcasts it. The first QC becomes the
 //! replicas' high QC, the second locks them on the block, and the third commits it. With two
 //! phases, the first QC also locks.
+//!
+//! A reference such as `[3]` is a rule in `docs/systems/hotstuff.md`, and `[2: 7-10]` means lines 7
+//! to 10 of Algorithm 2 in the paper.
 
 use super::Replica;
 use crate::block::{Phase, Qc};
@@ -54,9 +57,9 @@ impl Replica {
     pub(super) fn on_decide(&mut self, qc: &Qc, out: &mut Out<Node>) {
         self.history.certify(qc, &self.log);
         self.commit(&qc.block, qc, rules::DECIDE, out);
-        let is_news = qc.view() >= self.view;
+        let ends_current_view = qc.view() >= self.view;
         self.advance(qc);
-        if is_news {
+        if ends_current_view {
             self.send_new_view(self.view, out);
         }
     }

@@ -3,6 +3,9 @@
 //!
 //! A QC certifies its own block, locks that block's parent, and commits the grandparent. The commit
 //! happens only if the three blocks come from consecutive views.
+//!
+//! A reference such as `[3]` is a rule in `docs/systems/hotstuff.md`, and `[2: 7-10]` means lines 7
+//! to 10 of Algorithm 2 in the paper.
 
 use super::Replica;
 use crate::block::Qc;
@@ -21,6 +24,8 @@ impl Replica {
     pub(super) fn update(&mut self, qc: &Qc, out: &mut Out<Node>) {
         self.raise_high_qc(qc);
         self.commit_early(qc, out);
+        // With three phases, the parent of the certified block is locked, and its grandparent may
+        // be committed.
         let depth = self.context.settings.phases - 1;
         let mut chain = qc.chain().skip(usize::from(depth) - 1);
         let (Some(locked), Some(oldest)) = (chain.next(), chain.next()) else {

@@ -10,17 +10,18 @@ impl Replica {
     /// Returns the replica as it is after a restart. Pending requests and collected messages are
     /// always lost.
     pub(crate) fn rebooted(&self, kept: DiskState) -> Self {
-        let mut new = Self::new(self.context.clone());
-        (new.history, new.attack) = (self.history.clone(), self.attack);
-        new.history.restart();
+        let mut restarted = Self::new(self.context.clone());
+        (restarted.history, restarted.attack) = (self.history.clone(), self.attack);
+        restarted.history.restart();
         match kept {
-            DiskState::Everything | DiskState::Image(_) => new.restore_all(self),
-            DiskState::AllBut(lost) => new.restore_stale(self, lost as usize),
+            DiskState::Everything | DiskState::Image(_) => restarted.restore_all(self),
+            DiskState::AllBut(lost) => restarted.restore_stale(self, lost as usize),
             DiskState::Nothing => {}
         }
-        let has_lost = new.executed() < self.executed() || self.rolled_back_to.is_some();
-        new.rolled_back_to = has_lost.then(|| new.executed());
-        new
+        let has_lost_blocks =
+            restarted.executed() < self.executed() || self.rolled_back_to.is_some();
+        restarted.rolled_back_to = has_lost_blocks.then(|| restarted.executed());
+        restarted
     }
 
     fn restore_all(&mut self, old: &Self) {
@@ -46,6 +47,8 @@ impl Replica {
         if let Some(block) = old.lock.branch_above(0).nth(lost) {
             self.lock = block.clone();
         }
+        // Resume in the next view, as if the replica had voted and proposed in the last view that
+        // it remembers.
         let view = self.high_qc.view().max(self.lock.view);
         (self.view, self.voted, self.proposed) = (view + 1, (view, Phase::Generic), view);
         self.log = old.log.clone();

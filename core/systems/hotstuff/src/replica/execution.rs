@@ -2,6 +2,9 @@
 //!
 //! Clients send their requests to all replicas, since any of them may lead next. A replica keeps a
 //! request pending until it executes a block that contains it.
+//!
+//! A reference such as `[3]` is a rule in `docs/systems/hotstuff.md`, and `[2: 7-10]` means lines 7
+//! to 10 of Algorithm 2 in the paper.
 
 use super::Replica;
 use crate::block::{Block, Qc};
@@ -47,6 +50,7 @@ impl Replica {
         }
         out.record_rule(rule, block.label());
         if block.height > executed + 1 && !self.context.flawed(flaw::SKIPS_ANCESTORS) {
+            // The branch lists the newest block first, so execute it in reverse.
             let ancestors = Vec::from_iter(block.branch_above(executed).skip(1));
             for ancestor in ancestors.into_iter().rev() {
                 self.execute(ancestor, out);
@@ -76,6 +80,7 @@ impl Replica {
         );
         self.log.push(block.clone());
         let label = block.label();
+        // An empty block still takes a position in the log, but has nothing to execute or answer.
         if block.batch.is_empty() {
             let ops = block.batch.clone();
             let results = Results::new();

@@ -3,6 +3,8 @@
 //!
 //! A malformed message is dropped silently. A well-formed proposal may still be rejected, and then
 //! the trace records the rule that rejected it.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/hotstuff.md`.
 
 #[cfg(test)]
 mod tests;
@@ -32,6 +34,8 @@ impl Replica {
                     && self.phase_after(qc.phase) == Some(*phase)
                     && self.has_quorum(qc)
             }
+            // The committing QC is a `Commit` QC in basic HotStuff. In chained HotStuff it is
+            // `Generic`, which sorts after `Commit`.
             Msg::Decide(qc) => qc.phase == first.max(Phase::Commit) && self.has_quorum(qc),
             Msg::NewView(_, qc) => self.is_high_qc(qc),
             Msg::TimedOut(timeout) => {

@@ -66,11 +66,11 @@ impl History {
     /// Returns the entry for a block. A new block is added, and may push the oldest out of
     /// `recent`.
     fn entry(&mut self, block: &Rc<Block>, log: &PersistentList<Rc<Block>>) -> &mut Seen {
-        let known = self
+        let existing_index = self
             .recent
             .iter()
             .rposition(|seen| seen.block.id == block.id);
-        let index = known.unwrap_or_else(|| {
+        let index = existing_index.unwrap_or_else(|| {
             if self.recent.len() == RECENT
                 && let Some(oldest) = self.recent.pop_front()
                 && !is_in(log, &oldest.block)

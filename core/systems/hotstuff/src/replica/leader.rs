@@ -3,6 +3,9 @@
 //!
 //! A leader normally learns that QC from a quorum of `new-view` messages. It need not wait for them
 //! in the first view, or in chained HotStuff when it holds the QC of the view just before.
+//!
+//! A reference such as `[3]` is a rule in `docs/systems/hotstuff.md`, and `[2: 7-10]` means lines 7
+//! to 10 of Algorithm 2 in the paper.
 
 use super::Replica;
 use super::tally::MAX_COLLECTIONS;
@@ -18,7 +21,7 @@ impl Replica {
         let qc = self.high_qc.clone();
         match self.leader_of(view) {
             own if own == self.id() => self.on_new_view(self.context.sender(), view, &qc),
-            other => out.send(other, Msg::NewView(view, qc)),
+            leader => out.send(leader, Msg::NewView(view, qc)),
         }
     }
 
@@ -32,18 +35,20 @@ impl Replica {
         if view < self.view {
             return;
         }
-        let all = &mut self.new_views;
-        let current = self.view;
-        let index = all
+        let collections = &mut self.new_views;
+        let current_view = self.view;
+        // Find the senders for this view. To start a new collection, first drop those of past
+        // views, and the oldest beyond the limit.
+        let index = collections
             .iter()
             .position(|entry| entry.0 == view)
             .unwrap_or_else(|| {
-                all.retain(|entry| entry.0 >= current);
-                all.drain(..all.len().saturating_sub(MAX_COLLECTIONS - 1));
-                all.push((view, Voters::default()));
-                all.len() - 1
+                collections.retain(|entry| entry.0 >= current_view);
+                collections.drain(..collections.len().saturating_sub(MAX_COLLECTIONS - 1));
+                collections.push((view, Voters::default()));
+                collections.len() - 1
             });
-        let senders = &mut all[index].1;
+        let senders = &mut collections[index].1;
         senders.insert(from);
         if senders.count() >= self.context.quorums.quorum {
             self.enter(view);
@@ -53,9 +58,9 @@ impl Replica {
 
     /// Returns whether the replica knows a QC that is high enough to propose in its view [2].
     pub(crate) fn knows_highest_qc(&self) -> bool {
-        let known = self.high_qc.view();
-        let follows = known + 1 == self.view && (known == 0 || self.is_chained());
-        follows || self.opened == self.view && known < self.view
+        let qc_view = self.high_qc.view();
+        let has_previous_views_qc = qc_view + 1 == self.view && (qc_view == 0 || self.is_chained());
+        has_previous_views_qc || self.opened == self.view && qc_view < self.view
     }
 
     /// Proposes a block if the replica leads its view, holds a request and has not proposed yet.
@@ -97,6 +102,7 @@ impl Replica {
         };
         let fresh = self.pending.iter().filter(is_new);
         let mut fresh = fresh.take(self.context.settings.batch as usize).copied();
+        // Build the batches of zero and one request directly, without collecting an iterator.
         match (fresh.next(), fresh.next()) {
             (None, _) => Batch::from([]),
             (Some(only), None) => Batch::from([only]),

@@ -7,6 +7,8 @@
 //! HotStuff's paper leaves the pacemaker open (section 6), so this one follows DiemBFT: it advances
 //! only on a certificate, and every `timeout` carries that certificate. Safety does not depend on
 //! anything in this file.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/hotstuff.md`.
 
 use super::Replica;
 use crate::block::{Phase, Qc};
@@ -96,10 +98,10 @@ impl Replica {
     /// pacemaker [10].
     #[inline]
     pub(super) fn update_timer(&mut self, out: &mut Out<Node>) {
-        let wanted = self.is_busy().then(|| self.pacemaker.view());
-        if wanted != self.pacemaker.timed {
-            self.pacemaker.timed = wanted;
-            match wanted {
+        let view_to_time = self.is_busy().then(|| self.pacemaker.view());
+        if view_to_time != self.pacemaker.timed {
+            self.pacemaker.timed = view_to_time;
+            match view_to_time {
                 Some(_) => out.set_timer(Timer::View, self.view_timeout()),
                 None => out.cancel_timer(Timer::View),
             }
@@ -119,6 +121,7 @@ impl Replica {
     /// This is DiemBFT's `local_timeout_round` [10].
     #[cold]
     pub(super) fn on_expiry(&mut self, out: &mut Out<Node>) {
+        // Mark the timer as stopped, so that `update_timer` starts it again.
         if !self.context.flawed(flaw::NEVER_REPEATS) {
             self.pacemaker.timed = None;
         }
@@ -149,7 +152,7 @@ impl Replica {
     /// timer expired, and false if it joins others.
     fn ask(&mut self, alone: bool, out: &mut Out<Node>) {
         let round = self.next_turn();
-        let own = self.context.sender();
+        let own_signature = self.context.sender();
         if round > self.pacemaker.asked {
             self.pacemaker.asked = round;
             out.claim(Claim::RoundChangeRequested {
@@ -164,7 +167,7 @@ impl Replica {
             certificate: self.pacemaker.certificate.clone(),
             requests: self.pending.iter().take(1).copied().collect(),
         })));
-        self.askers().insert(own);
+        self.askers().insert(own_signature);
     }
 
     /// Handles another replica's `timeout`. This is DiemBFT's `process_remote_timeout`.
@@ -178,8 +181,8 @@ impl Replica {
         timeout: &Timeout,
         out: &mut Out<Node>,
     ) {
-        let lags = timeout.executed < self.executed();
-        if let Some(qc) = self.commit_qc.as_ref().filter(|_| lags) {
+        let is_sender_behind = timeout.executed < self.executed();
+        if let Some(qc) = self.commit_qc.as_ref().filter(|_| is_sender_behind) {
             out.record_rule(rules::CATCH_UP, view_label(qc.view()));
             out.send(from.sender(), Msg::Decide(qc.clone()));
         }
@@ -187,11 +190,11 @@ impl Replica {
         if timeout.view != self.next_turn() {
             return;
         }
-        let own = self.id();
-        let weak = self.context.quorums.weak();
+        let own_id = self.id();
+        let weak_quorum = self.context.quorums.weak();
         let askers = self.askers();
         askers.insert(from);
-        if askers.count() >= weak && !askers.contains(own) {
+        if askers.count() >= weak_quorum && !askers.contains(own_id) {
             out.record_rule(rules::JOIN, view_label(timeout.view));
             self.ask(false, out);
         }
@@ -203,9 +206,9 @@ impl Replica {
         timeout.requests.iter().for_each(|op| self.hold(*op));
         if timeout.high_qc.view() > self.high_qc.view() {
             if self.is_chained() {
-                self.update(&timeout.high_qc, out)
+                self.update(&timeout.high_qc, out);
             } else {
-                self.raise_high_qc(&timeout.high_qc)
+                self.raise_high_qc(&timeout.high_qc);
             }
         }
         match &timeout.certificate {

@@ -2,6 +2,9 @@
 //!
 //! The collector is the leader of the block's view in basic HotStuff, and the leader of the next
 //! view in chained HotStuff. It keeps a separate count, a `Tally`, for each block and phase.
+//!
+//! A reference such as `[3]` is a rule in `docs/systems/hotstuff.md`, and `[2: 7-10]` means lines 7
+//! to 10 of Algorithm 2 in the paper.
 
 use super::Replica;
 use crate::Node;
@@ -32,9 +35,10 @@ impl Replica {
         block: &Rc<Block>,
         out: &mut Out<Node>,
     ) {
-        let mut all = self.tallies.iter();
-        let known = all.rposition(|tally| tally.block.id == block.id && tally.phase == phase);
-        let Some(index) = known.or_else(|| self.open_tally(phase, block)) else {
+        let mut tallies = self.tallies.iter();
+        let existing_index =
+            tallies.rposition(|tally| tally.block.id == block.id && tally.phase == phase);
+        let Some(index) = existing_index.or_else(|| self.open_tally(phase, block)) else {
             return;
         };
         let voters = &mut self.tallies[index].voters;
@@ -54,23 +58,24 @@ impl Replica {
     /// Begins to collect votes for a block, and returns the index of the new tally. Returns `None`
     /// if another leader collects these votes, or they come too late.
     fn open_tally(&mut self, phase: Phase, block: &Rc<Block>) -> Option<usize> {
-        let (collects_in, oldest) = if self.is_chained() {
+        let (collecting_view, oldest_useful_view) = if self.is_chained() {
             (block.view + 1, self.high_qc.view() + 1)
         } else {
             (block.view, self.view)
         };
-        if block.view < oldest || self.leader_of(collects_in) != self.id() {
+        if block.view < oldest_useful_view || self.leader_of(collecting_view) != self.id() {
             return None;
         }
-        let all = &mut self.tallies;
-        all.retain(|tally| tally.block.view >= oldest);
-        all.drain(..all.len().saturating_sub(MAX_COLLECTIONS - 1));
-        all.push(Tally {
+        let tallies = &mut self.tallies;
+        // Drop outdated tallies, and make room for the new one.
+        tallies.retain(|tally| tally.block.view >= oldest_useful_view);
+        tallies.drain(..tallies.len().saturating_sub(MAX_COLLECTIONS - 1));
+        tallies.push(Tally {
             phase,
             block: block.clone(),
             voters: Voters::default(),
         });
-        Some(all.len() - 1)
+        Some(tallies.len() - 1)
     }
 
     /// Acts on a newly formed QC. A chained leader keeps it for its next proposal, and a basic

@@ -44,33 +44,35 @@ impl Load {
         };
         let settings = load.settings;
         let requests = workload.number("requests")?.unsigned_abs();
-        let crashes = |node: u64| {
-            let mut all = scenario
+        let crashes_at_start = |node: u64| {
+            let mut initial_actions = scenario
                 .script
                 .iter()
                 .filter(|action| action.at == Time::ZERO);
-            all.any(|action| {
+            initial_actions.any(|action| {
                 action.fault.name == names::CRASH
                     && action.args.node("node") == Some(NodeId(node as u16))
             })
         };
-        let survives = load.dead <= u64::from(scenario.votes().f.min(20))
+        // The limit of 20 matches the most doublings of the timeout.
+        let survives_dead_leaders = load.dead <= u64::from(scenario.votes().f.min(20))
             && requests * load.clients == 1
             && settings.views_per_leader >= settings.views_to_commit()
-            && (0..load.dead).all(crashes);
+            && (0..load.dead).all(crashes_at_start);
         let is_covered = scenario.servers() >= 4
             && scenario.settings.number(settings::QUORUM.name).is_none()
             && removable::removed(&scenario.settings).is_none()
             && workload.name("arrivals") == Some("closed")
             && requests.min(load.clients) == 1
             && (settings.batch == 1 || load.clients == 1)
-            && (load.dead == 0 || survives);
-        let longest = load.latency(load.clients.saturating_sub(1));
+            && (load.dead == 0 || survives_dead_leaders);
+        let longest_latency = load.latency(load.clients.saturating_sub(1));
         // No timer may expire unless a leader is dead, and all requests must finish before the run
         // ends.
         let is_calm = delay.times(load.delays()) <= settings.view_timeout
-            && (load.dead > 0 || longest <= settings.client_timeout)
-            && Time::ZERO + (longest + workload.span("gap_ms")?).times(requests) < scenario.until;
+            && (load.dead > 0 || longest_latency <= settings.client_timeout)
+            && Time::ZERO + (longest_latency + workload.span("gap_ms")?).times(requests)
+                < scenario.until;
         (is_covered && is_calm).then_some(load)
     }
 
@@ -91,7 +93,8 @@ impl Load {
 
     /// Returns the latency of a request that has `ahead` others before it.
     fn latency(&self, ahead: u64) -> Span {
-        let changes = if self.dead > 0 { self.dead + 1 } else { 0 };
+        let view_change_delays = if self.dead > 0 { self.dead + 1 } else { 0 };
+        // The timeout doubles with each dead leader: T + 2T + … = (2ʲ − 1)T.
         let timeouts = self
             .settings
             .view_timeout
@@ -99,7 +102,7 @@ impl Load {
         timeouts
             + self
                 .delay
-                .times(self.delays() + changes + ahead * self.pace())
+                .times(self.delays() + view_change_delays + ahead * self.pace())
     }
 }
 
@@ -115,6 +118,7 @@ fn messages(scenario: &Scenario) -> Option<f64> {
     } else {
         phases + 1.0
     };
+    // The request and the replies add 2n messages.
     Some(2.0 * n + 2.0 * (n - 1.0) * rounds)
 }
 

@@ -46,20 +46,22 @@ fn orphaned(world: &dyn World) -> Option<f64> {
     let replicas = || nodes.iter().filter_map(Node::replica);
     // Find the logs that no other log extends. There is only one, unless there is a fork.
     let mut logs: Vec<&Replica> = Vec::new();
-    let extends =
-        |one: &Replica, other: &Replica| other.log.last().is_none_or(|tip| is_in(&one.log, tip));
+    let extends = |longer: &Replica, shorter: &Replica| {
+        shorter.log.last().is_none_or(|tip| is_in(&longer.log, tip))
+    };
     for replica in replicas().filter(|replica| world.node_status(replica.id()).honest) {
         if replica.executed() > 0 && !logs.iter().any(|log| extends(log, replica)) {
             logs.retain(|log| !extends(replica, log));
             logs.push(replica);
         }
     }
-    let mut known = BTreeSet::new();
+    // Count each conflicting block once, however many replicas have seen it.
+    let mut counted_ids = BTreeSet::new();
     let mut count = 0;
     for history in replicas().map(|replica| &replica.history) {
         let recent = history.recent.iter().map(|seen| &seen.block);
         for block in recent.chain(history.strays.iter()) {
-            let is_new = known.insert(block.id);
+            let is_new = counted_ids.insert(block.id);
             count += u32::from(is_new && logs.iter().any(|log| conflicts(log, block)));
         }
     }
@@ -68,6 +70,7 @@ fn orphaned(world: &dyn World) -> Option<f64> {
 
 /// Returns whether a block neither is in a replica's log nor extends it. The log must not be empty.
 fn conflicts(replica: &Replica, block: &Rc<Block>) -> bool {
+    // A block above the log is judged by its ancestor at the height of the log's tip.
     let lowest = block.branch_above(replica.executed() - 1).last();
     !is_in(&replica.log, lowest.unwrap_or(block))
 }

@@ -51,21 +51,21 @@ declare!(
 /// Returns whether progress is guaranteed under these assumptions, and if not, why.
 fn progress(assumptions: &FaultAssumptions) -> Guarantee {
     let settings = settings::read(&assumptions.settings);
-    let usual = assumptions.liveness_guarantee();
+    let general_guarantee = assumptions.liveness_guarantee();
     if settings.phases < 3 {
         let why = t!(
             "With two phases, a new leader may miss a lock, so that its proposal is refused. That can \
                 happen again in every view."
         );
         Guarantee::Never(why.into())
-    } else if usual.is_guaranteed() && !has_enough_views(&settings, assumptions) {
+    } else if general_guarantee.is_guaranteed() && !has_enough_views(&settings, assumptions) {
         let why = t!(
             "A commit needs consecutive views with live, correct leaders: four in chained HotStuff. \
                 With so few views per leader, the faulty replicas may interrupt every such series."
         );
         Guarantee::NotNow(why.into())
     } else {
-        usual
+        general_guarantee
     }
 }
 
@@ -84,10 +84,10 @@ pub(crate) fn note_leaders(world: &dyn World, assumptions: &mut FaultAssumptions
             && !status.silent
             && network.reach(node, &replicas) >= assumptions.quorums.quorum as usize
     };
-    let first = world
+    let any_replica = world
         .node_states::<Node>()
-        .and_then(|all| all.first()?.replica());
-    if first.is_some_and(|replica| !replica.lacks_consecutive_views(&works)) {
+        .and_then(|nodes| nodes.first()?.replica());
+    if any_replica.is_some_and(|replica| !replica.lacks_consecutive_views(&works)) {
         assumptions.add_effect(FaultEffect::SparesProgress);
     }
 }
@@ -102,6 +102,8 @@ fn has_enough_views(settings: &Settings, assumptions: &FaultAssumptions) -> bool
         |node: &u32| assumptions.may_have_crashed(|crashed| u32::from(crashed.0) == *node);
     let restarted = ((0..n).filter(has_crashed).count() as u32).saturating_sub(assumptions.down);
     let faulty = (n - assumptions.largest_connected + restarted).min(n.saturating_sub(quorum));
+    // The faulty replicas split the rotation into at most `faulty` runs of correct leaders, so the
+    // longest run has at least the average length.
     assumptions.has_spared_progress()
         || faulty == 0
         || (n - faulty).div_ceil(faulty) * settings.views_per_leader >= settings.views_to_commit()
@@ -122,11 +124,13 @@ pub(super) fn answers_within(scenario: &Scenario) -> Option<Span> {
         0
     };
     let failures = 0..scenario.votes().f + blamed;
-    let waits: u64 = failures
+    // `doubled_timeouts` and `timeouts` are multiples of the initial view timeout.
+    let doubled_timeouts: u64 = failures
         .map(|failure| 1 << failure.min(MAX_DOUBLINGS))
         .sum();
-    let timeouts = 4 + (4 + u64::from(settings.views_per_leader)) * waits;
-    let each = match scenario.workload.name("arrivals") {
+    let timeouts = 4 + (4 + u64::from(settings.views_per_leader)) * doubled_timeouts;
+    // Count the requests that can queue up. In a closed loop, a client has only one at a time.
+    let requests_per_client = match scenario.workload.name("arrivals") {
         Some("closed") => 1,
         _ => scenario.workload.number("requests")?.unsigned_abs(),
     };
@@ -134,8 +138,11 @@ pub(super) fn answers_within(scenario: &Scenario) -> Option<Span> {
     let scripted = script.filter(|action| {
         action.fault.family == Family::Control && action.fault.name != names::HEAL
     });
-    let queued = (each * u64::from(scenario.clients()) + scripted.count() as u64).max(1);
-    let views = settings.view_timeout.times(timeouts).times(queued);
+    let queued_requests =
+        (requests_per_client * u64::from(scenario.clients()) + scripted.count() as u64).max(1);
+    let total_wait = settings.view_timeout.times(timeouts).times(queued_requests);
+    // The bound applies only if a view timeout covers twelve message delays at the 99.9th
+    // percentile.
     let is_synchronous = settings.view_timeout >= scenario.latency.p999().times(12);
-    is_synchronous.then(|| settings.client_timeout.times(4) + views.min(Span::MAX))
+    is_synchronous.then(|| settings.client_timeout.times(4) + total_wait.min(Span::MAX))
 }

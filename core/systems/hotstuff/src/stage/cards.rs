@@ -20,7 +20,7 @@ pub(super) fn card(run: &Run<'_>, node: NodeId) -> Card {
     let Some(replica) = run.node(node).replica() else {
         return client_card(run.world, node);
     };
-    let up = run.world.node_status(node).up;
+    let is_up = run.world.node_status(node).up;
     let view = replica.view;
     let leads = replica.leader() == node;
     let tag = if leads {
@@ -30,17 +30,17 @@ pub(super) fn card(run: &Run<'_>, node: NodeId) -> Card {
     } else {
         Text::from(t!("view {view}", view)).or(view.to_string())
     };
-    let level = run.timeout_left(node).filter(|_| up);
+    let time_left = run.timeout_left(node).filter(|_| is_up);
     let leader = run.membership().short(replica.leader());
     let timer = Row::Meter {
         label: t!("leader {name}", name = leader).into(),
-        level,
+        level: time_left,
         tone: Tone::Plain,
-        note: level.map_or("", |_| t!("timeout")).into(),
+        note: time_left.map_or("", |_| t!("timeout")).into(),
     };
     Card {
         tag,
-        central: up && leads,
+        central: is_up && leads,
         rows: vec![
             vote_gauge(run.world, node, status(run, replica)),
             certificates(run, replica),
@@ -60,11 +60,13 @@ pub(super) fn status(run: &Run<'_>, replica: &Replica) -> Text {
         let full = t!("refuses: locked on {lock}", lock);
         return (Text::from(full).or(t!("lock {lock}", lock))).toned(Tone::Warn);
     }
-    let voted = replica.voted.0;
+    let voted_view = replica.voted.0;
     if replica.is_busy() {
         let block = newest(replica);
-        let is_fresh = voted + u32::from(replica.is_chained()) >= replica.view;
-        if is_fresh && block.view == voted && voted > 0 {
+        // A chained vote moves the voter to the next view, so a vote of the previous view is still
+        // current.
+        let is_vote_current = voted_view + u32::from(replica.is_chained()) >= replica.view;
+        if is_vote_current && block.view == voted_view && voted_view > 0 {
             let request = contents(run.world, block);
             return Text::from(t!("voted for {request}", request)).or(request);
         }
@@ -98,18 +100,18 @@ fn certificates(run: &Run<'_>, replica: &Replica) -> Row {
             ..Cell::new(inscription(run.world, block), hue, fill, description)
         }
     };
-    let high = &replica.high_qc.block;
+    let high_block = &replica.high_qc.block;
     let lock = &replica.lock;
-    let view = high.view;
-    let request = contents(run.world, high);
+    let view = high_block.view;
+    let request = contents(run.world, high_block);
     let description = t!("high QC: view {view}, {request}", view, request);
-    let first = cell(1, t!("certified"), description, high);
+    let high_qc_cell = cell(1, t!("certified"), description, high_block);
     let view = lock.view;
     let request = contents(run.world, lock);
     let description = t!("lock: view {view}, {request}", view, request);
-    let second = cell(2, t!("locked"), description, lock);
+    let lock_cell = cell(2, t!("locked"), description, lock);
     Row::Cells(Cells {
-        cells: vec![first, second],
+        cells: vec![high_qc_cell, lock_cell],
         headings: true,
         ..Cells::default()
     })
@@ -121,9 +123,14 @@ pub(super) fn branch(run: &Run<'_>, replica: &Replica) -> Row {
     let log = &replica.log;
     let executed = replica.executed();
     let hidden = log.len().saturating_sub(SHOWN);
-    let open = Vec::from_iter(newest(replica).branch_above(executed).take(SHOWN));
+    let uncommitted = Vec::from_iter(newest(replica).branch_above(executed).take(SHOWN));
     let committed = log.since(hidden).map(|block| (block, Fill::Solid));
-    let blocks = committed.chain(open.into_iter().rev().map(|block| (block, Fill::Tentative)));
+    let blocks = committed.chain(
+        uncommitted
+            .into_iter()
+            .rev()
+            .map(|block| (block, Fill::Tentative)),
+    );
     let cells = Vec::from_iter(blocks.map(|(block, fill)| {
         let view = block.view;
         let request = contents(run.world, block);
@@ -172,9 +179,9 @@ pub(crate) fn main_value(run: &Run<'_>, node: NodeId) -> MainValue {
     let Some(replica) = run.node(node).replica() else {
         return client_main_value(run.world, node);
     };
-    let open = newest(replica).branch_above(replica.executed()).take(SHOWN);
+    let uncommitted = newest(replica).branch_above(replica.executed()).take(SHOWN);
     let (block, level) = match (
-        open.filter(|block| !block.batch.is_empty()).last(),
+        uncommitted.filter(|block| !block.batch.is_empty()).last(),
         last_executed(replica),
     ) {
         (Some(block), _) => {

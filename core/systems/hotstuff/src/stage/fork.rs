@@ -29,16 +29,16 @@ pub(super) fn among(world: &dyn World, candidates: &[NodeId]) -> Option<Box<Chai
             .filter(|node| candidates.contains(node))?;
         nodes[node.index()].replica()
     };
-    let both = [replica(1)?, replica(0)?];
+    let pair = [replica(1)?, replica(0)?];
     let membership = &world.scenario().membership;
     // The branches may have parted earlier, with empty blocks.
     let differs = |index: &usize| {
-        both[1]
+        pair[1]
             .log
             .get(*index)
-            .is_some_and(|block| !is_in(&both[0].log, block))
+            .is_some_and(|block| !is_in(&pair[0].log, block))
     };
-    let first = (0..witness.sequence as usize)
+    let fork_index = (0..witness.sequence as usize)
         .rev()
         .take_while(differs)
         .last()?;
@@ -53,9 +53,10 @@ pub(super) fn among(world: &dyn World, candidates: &[NodeId]) -> Option<Box<Chai
         (shown.state, shown.caption) = (BlockState::Committed, caption.into());
         shown
     };
-    let mut blocks = vec![shown(both[0].log.get(first)?.parent()?, String::new())];
-    for (replica, is_aside) in both.into_iter().zip([false, true]) {
-        for block in replica.log.since(first).take(LENGTH) {
+    // Start with the common parent, and merge the two branches in order of their views.
+    let mut blocks = vec![shown(pair[0].log.get(fork_index)?.parent()?, String::new())];
+    for (replica, is_aside) in pair.into_iter().zip([false, true]) {
+        for block in replica.log.since(fork_index).take(LENGTH) {
             let mut block = shown(
                 block,
                 t!("at {node}", node = membership.short(replica.id())),
@@ -76,7 +77,7 @@ pub(super) fn among(world: &dyn World, candidates: &[NodeId]) -> Option<Box<Chai
         blocks[index].parent = earlier.or(Some(0));
     }
     let mut chain = ChainDiagram::default();
-    let [node, other] = both.map(|replica| membership.short(replica.id()));
+    let [node, other] = pair.map(|replica| membership.short(replica.id()));
     chain.title = Text::from(t!(
         "Fork: {node} committed the upper branch, and {other} the lower one",
         node,
@@ -84,7 +85,7 @@ pub(super) fn among(world: &dyn World, candidates: &[NodeId]) -> Option<Box<Chai
     ))
     .or(t!("Fork"))
     .toned(Tone::Bad);
-    (chain.node, chain.view) = (both[0].id(), blocks.last()?.view);
+    (chain.node, chain.view) = (pair[0].id(), blocks.last()?.view);
     (chain.blocks, chain.gap) = (blocks, t!("no block").into());
     Some(Box::new(chain))
 }

@@ -16,11 +16,11 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
     let all = run.nodes.iter().filter_map(Node::replica);
     let replicas = || all.clone().filter(|replica| is_followed(replica.id()));
     let rank = |replica: &&Replica| (run.world.node_status(replica.id()).up, replica.view);
-    let Some(foremost) = replicas().max_by_key(rank) else {
+    let Some(most_advanced) = replicas().max_by_key(rank) else {
         return run.world.default_headline();
     };
-    let quorums = foremost.context.quorums;
-    let settings = foremost.context.settings;
+    let quorums = most_advanced.context.quorums;
+    let settings = most_advanced.context.settings;
     let title = match (settings.is_chained, settings.phases) {
         (true, 3) => t!("Chained HotStuff"),
         (true, _) => t!("Chained HotStuff, two phases"),
@@ -33,12 +33,12 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
     Headline {
         title: Text::from(title).or("HotStuff"),
         figures: vec![
-            HeadlineMetric::new(t!("view"), foremost.view.to_string()),
+            HeadlineMetric::new(t!("view"), most_advanced.view.to_string()),
             HeadlineMetric::new(t!("committed"), committed.to_string()),
             HeadlineMetric::new(t!("quorum"), t!("{needed} of {all}", needed, all)),
         ],
         alert: no_quorum(run.world, needed as usize)
-            .or_else(|| stall(run, foremost).map(|full| Text::from(full).or(t!("Stalled")))),
+            .or_else(|| stall(run, most_advanced).map(|full| Text::from(full).or(t!("Stalled")))),
     }
 }
 
@@ -78,11 +78,11 @@ impl Replica {
     pub(crate) fn lacks_consecutive_views(&self, works: &dyn Fn(NodeId) -> bool) -> bool {
         let settings = self.context.settings;
         let n = self.context.quorums.n;
-        let needed = settings
+        let leaders_needed = settings
             .views_to_commit()
             .div_ceil(settings.views_per_leader);
         let works_from =
-            |first| (first..first + needed).all(|turn| works(NodeId((turn % n) as u16)));
+            |first| (first..first + leaders_needed).all(|turn| works(NodeId((turn % n) as u16)));
         !(0..n).any(works_from)
     }
 }

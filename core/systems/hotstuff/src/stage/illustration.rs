@@ -22,7 +22,7 @@ use quorumscope_engine::world::World;
 /// candidate.
 pub(crate) fn chain(world: &dyn World, candidates: &[NodeId]) -> Option<ChainDiagram> {
     let nodes = world.node_states::<Node>()?;
-    let mut all = candidates
+    let mut replicas = candidates
         .iter()
         .filter_map(|candidate| nodes.get(candidate.index())?.replica());
     let has_refused = |replica: &&Replica| {
@@ -31,7 +31,10 @@ pub(crate) fn chain(world: &dyn World, candidates: &[NodeId]) -> Option<ChainDia
             replica.view.saturating_sub(block.view) < ChainDiagram::BLOCKS as u32
         })
     };
-    let replica = all.clone().find(has_refused).or_else(|| all.next())?;
+    let replica = replicas
+        .clone()
+        .find(has_refused)
+        .or_else(|| replicas.next())?;
     let tree = Tree {
         world,
         nodes,
@@ -67,18 +70,19 @@ fn known_blocks(replica: &Replica) -> Vec<Known<'_>> {
         .take(ChainDiagram::BLOCKS)
         .chain(justifications);
     let certified = certificates.map(|qc| (&*qc.block, Some(qc.phase)));
-    let mut all: Vec<Known<'_>> = Vec::new();
+    // Merge the duplicates, keeping the highest QC of each block.
+    let mut blocks: Vec<Known<'_>> = Vec::new();
     for (block, phase) in seen.chain(certified).chain([(&*replica.lock, None)]) {
-        match all.iter_mut().find(|known| known.0.id == block.id) {
-            Some(known) => known.1 = known.1.max(phase),
-            None => all.insert(
-                all.partition_point(|known| known.0.view <= block.view),
+        match blocks.iter_mut().find(|entry| entry.0.id == block.id) {
+            Some(entry) => entry.1 = entry.1.max(phase),
+            None => blocks.insert(
+                blocks.partition_point(|entry| entry.0.view <= block.view),
                 (block, phase),
             ),
         }
     }
-    all.drain(..all.len().saturating_sub(ChainDiagram::BLOCKS));
-    all
+    blocks.drain(..blocks.len().saturating_sub(ChainDiagram::BLOCKS));
+    blocks
 }
 
 /// What a replica knows of the tree.
@@ -112,10 +116,10 @@ impl Tree<'_> {
         }
         // The main branch ends in the newest open block. Of two blocks in one view, it prefers a
         // certified one.
-        let open = (0..blocks.len())
+        let open_indices = (0..blocks.len())
             .rev()
             .filter(|index| blocks[*index].state == BlockState::Open);
-        let mut next = open.max_by_key(|index| (blocks[*index].view, self.known[*index].1));
+        let mut next = open_indices.max_by_key(|index| (blocks[*index].view, self.known[*index].1));
         while let Some(index) = next {
             (blocks[index].is_aside, next) = (false, blocks[index].parent);
         }
@@ -126,6 +130,8 @@ impl Tree<'_> {
     /// states are known.
     fn state(&self, block: &Block, certified: Option<Phase>, older: &[ChainBlock]) -> BlockState {
         let replica = self.replica;
+        // A block is abandoned if it is already marked as orphaned, or if the log has another block
+        // at its height.
         let is_lost = |candidate: &Block| {
             let listed = self.index(candidate).and_then(|index| older.get(index));
             listed.is_some_and(|shown| shown.state == BlockState::Orphaned)
@@ -158,16 +164,20 @@ impl Tree<'_> {
             (false, 2) => &[Phase::Prepare, Phase::Commit],
             (false, _) => &[Phase::Prepare, Phase::PreCommit, Phase::Commit],
         };
-        let collects_in = block.view + u32::from(replica.is_chained());
-        let collector = replica.leader_of(collects_in);
-        let is_collecting = collects_in >= replica.view && self.world.node_status(collector).up;
-        let collecting = self.nodes[collector.index()]
+        // The progress comes from the collector's tallies, while the collector is up and its view
+        // has not passed.
+        let collecting_view = block.view + u32::from(replica.is_chained());
+        let collector = replica.leader_of(collecting_view);
+        let is_collecting = collecting_view >= replica.view && self.world.node_status(collector).up;
+        let active_collector = self.nodes[collector.index()]
             .replica()
             .filter(|_| is_collecting);
         let certificate = |phase: &Phase| {
             let mut shown = Certificate::default();
             let needed = replica.context.quorums.quorum;
-            let mut tallies = collecting.iter().flat_map(|collector| &collector.tallies);
+            let mut tallies = active_collector
+                .iter()
+                .flat_map(|collector| &collector.tallies);
             let tally = tallies.find(|tally| tally.block.id == block.id && tally.phase == *phase);
             shown.title = match phase {
                 Phase::Prepare => "prepare".into(),
@@ -185,8 +195,9 @@ impl Tree<'_> {
             shown
         };
         let is_settled = state != BlockState::Open;
-        let all = phases.iter().map(certificate);
-        all.filter(|certificate| certificate.is_known || !is_settled)
+        let per_phase = phases.iter().map(certificate);
+        per_phase
+            .filter(|certificate| certificate.is_known || !is_settled)
             .collect()
     }
 
@@ -214,6 +225,7 @@ impl Tree<'_> {
         let count = chain.clone().count();
         let Qc { block: oldest, .. } = chain.last()?;
         let is_committed = is_in(&replica.log, oldest);
+        // The views are consecutive if they span exactly as many numbers as there are blocks.
         let text = match (
             (newest.view - oldest.view) as usize + 1 == count,
             is_committed,
@@ -240,15 +252,21 @@ impl Tree<'_> {
     fn note(&self, blocks: &[ChainBlock]) -> Text {
         let replica = self.replica;
         let membership = &self.world.scenario().membership;
-        let mut all = blocks.iter().rev().flat_map(|block| {
+        let mut in_progress = blocks.iter().rev().flat_map(|block| {
             let certificates = block.certificates.iter().rev();
             certificates.filter_map(|certificate| Some((block.view, certificate.progress?)))
         });
-        let Some((view, (collector, held, needed))) = all.next() else {
+        let Some((view, (collector, held, needed))) = in_progress.next() else {
             let node = membership.short(replica.leader());
             let view = replica.view;
-            let own = membership.short(replica.id());
-            return t!("{own} is in view {view}; {node} leads", own, view, node).into();
+            let own_name = membership.short(replica.id());
+            return t!(
+                "{own} is in view {view}; {node} leads",
+                own = own_name,
+                view,
+                node
+            )
+            .into();
         };
         let node = membership.short(collector);
         let mut note = if held < needed {
@@ -293,6 +311,7 @@ fn caption(block: &ChainBlock, is_certified: bool) -> &'static str {
 
 /// Describes the newest blocks and the annotation in sentences.
 fn describe(chain: &ChainDiagram, node: &str) -> Vec<String> {
+    /// Only this many of the newest blocks get a sentence.
     const SPOKEN: usize = 5;
     let view = chain.view;
     let mut sentences = vec![t!(

@@ -64,8 +64,8 @@ fn requests_in_log(run: &Run<'_>, replica: &Replica) -> Row {
 /// Returns the block at a height of the replica's log, or of the branch that it works on.
 fn block_at(replica: &Replica, height: u64) -> Option<&Rc<Block>> {
     let executed = replica.log.get((height as usize).checked_sub(1)?);
-    let mut open = newest(replica).branch_above(replica.executed());
-    executed.or_else(|| open.find(|block| block.height == height))
+    let mut uncommitted = newest(replica).branch_above(replica.executed());
+    executed.or_else(|| uncommitted.find(|block| block.height == height))
 }
 
 /// Builds the rings for what a replica is doing now: changing the leader, working on a block, or
@@ -77,12 +77,12 @@ fn of_replica(run: &Run<'_>, replica: &Replica) -> Rings {
             ..Rings::default()
         };
     }
-    let mut open = newest(replica).branch_above(replica.executed()).take(DEPTH);
+    let mut uncommitted = newest(replica).branch_above(replica.executed()).take(DEPTH);
     // Basic HotStuff votes on one block at a time, and has abandoned the older ones.
     let unfinished = if replica.is_chained() {
-        open.filter(|block| !block.batch.is_empty()).last()
+        uncommitted.filter(|block| !block.batch.is_empty()).last()
     } else {
-        open.next()
+        uncommitted.next()
     };
     let recent = (0..replica.log.len()).rev().take(DEPTH);
     let mut executed = recent.filter_map(|index| replica.log.get(index));
@@ -161,16 +161,16 @@ fn chained_rounds(replica: &Replica, block: &Rc<Block>) -> Vec<Ring> {
         branch.any(|ancestor| ancestor.id == block.id)
     };
     let certified = replica.history.certified_since_restart();
-    let highest = certified.filter(|tip| descends(tip)).map(|tip| tip.height);
-    let highest = highest.max().unwrap_or(0);
+    let certified_height = certified.filter(|tip| descends(tip)).map(|tip| tip.height);
+    let certified_height = certified_height.max().unwrap_or(0);
     let heights = (block.height..).take(replica.context.settings.phases.into());
     let rounds = heights.map(|height| {
         let mut collected = replica.tallies.iter().rev().map(|tally| &tally.block);
         let voted_on = collected.find(|other| other.height == height && descends(other));
         let mut ring = match voted_on {
-            Some(other) => votes_for(replica, other, Phase::Generic, height <= highest),
+            Some(other) => votes_for(replica, other, Phase::Generic, height <= certified_height),
             None => Ring::new(&kinds::VOTE, block.label(), replica.context.quorums.quorum)
-                .with_votes(0, height <= highest),
+                .with_votes(0, height <= certified_height),
         };
         ring.label.sequence = height;
         ring

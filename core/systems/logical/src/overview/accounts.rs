@@ -143,13 +143,15 @@ fn chain(StepContext { world, event, .. }: StepContext<'_>) -> Option<AccountSte
 fn last_events(world: &dyn World) -> Option<AccountStep> {
     let nodes = (0..world.scenario().membership.total()).map(NodeId);
     let last_of = |node| world.details(node).log.last().map(entries);
-    let last = Vec::from_iter(nodes.clone().filter_map(last_of));
+    let last_vectors = Vec::from_iter(nodes.clone().filter_map(last_of));
     let precedes = |one: &[u32], other: &[u32]| {
         let mut pairs = one.iter().zip(other);
         pairs.all(|(own, theirs)| own <= theirs)
     };
-    last.iter().find_map(|one| {
-        let mut others = last.iter().filter(|other| !precedes(other, one));
+    last_vectors.iter().find_map(|one| {
+        // Among the vectors that do not precede this one, find one that follows it and one that is
+        // concurrent with it.
+        let mut others = last_vectors.iter().filter(|other| !precedes(other, one));
         let later = others.clone().find(|other| precedes(one, other))?;
         let concurrent = others.find(|other| !precedes(one, other))?;
         let sentence = t!(
@@ -161,11 +163,11 @@ fn last_events(world: &dyn World) -> Option<AccountStep> {
         // A node's last event can precede another node's event only by sending a message, so
         // highlight that message.
         let sender = nodes.clone().find(|node| last_of(*node).as_ref() == Some(one))?;
-        let mut point = AccountStep::new(world.now(), sentence).with_messages(world, &|transit| {
+        let mut step = AccountStep::new(world.now(), sentence).with_messages(world, &|transit| {
             transit.from == sender && transit.label.sequence == u64::from(one[sender.index()])
         });
         // The concurrent event is at a third node, which must not fade.
-        point.nodes.clear();
-        Some(point)
+        step.nodes.clear();
+        Some(step)
     })
 }

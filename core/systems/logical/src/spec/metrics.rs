@@ -23,9 +23,10 @@ pub(crate) fn pairs(world: &dyn World) -> [u64; 4] {
         let (_, vector) = &cell.votes[0];
         events += 1;
         ordered += vector.iter().map(|(_, count)| count).sum::<u64>() - 1;
-        let earlier = by_timestamp.entry(cell.round).or_default();
-        tied += *earlier;
-        *earlier += 1;
+        let same_timestamp = by_timestamp.entry(cell.round).or_default();
+        // Each earlier event with the same timestamp forms a tied pair with this one.
+        tied += *same_timestamp;
+        *same_timestamp += 1;
     }
     let concurrent = (events * events.saturating_sub(1) / 2).saturating_sub(ordered);
     [events, ordered, concurrent, concurrent.saturating_sub(tied)]

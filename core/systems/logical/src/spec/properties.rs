@@ -93,15 +93,19 @@ impl CausalityChecker {
     /// and that event's causal history.
     fn next(&self, node: usize, event: &StampedEvent) -> (u32, Option<Vec<u32>>) {
         let sent = self.sent(event);
-        let observed = event.send.is_none() || sent.is_some();
+        let is_fully_observed = event.send.is_none() || sent.is_some();
         let mut max_before = 0;
-        let mut history = observed.then(|| vec![0; self.events.len()]);
-        for before in self.events[node].last().into_iter().chain(sent) {
-            max_before = max_before.max(before.lamport);
-            history = history.zip(before.history.as_ref()).map(|(own, other)| {
-                let both = own.iter().zip(other);
-                both.map(|(one, other)| *one.max(other)).collect()
-            });
+        let mut history = is_fully_observed.then(|| vec![0; self.events.len()]);
+        // The direct predecessors are the node's previous event and, for a receipt, the send event.
+        // The history is the entry-wise maximum of theirs.
+        for predecessor in self.events[node].last().into_iter().chain(sent) {
+            max_before = max_before.max(predecessor.lamport);
+            history = history
+                .zip(predecessor.history.as_ref())
+                .map(|(own, other)| {
+                    let entries = own.iter().zip(other);
+                    entries.map(|(one, other)| *one.max(other)).collect()
+                });
         }
         if let Some(history) = &mut history {
             history[node] += 1;
@@ -119,8 +123,8 @@ impl Checker for CausalityChecker {
         let Some(event) = StampedEvent::in_claim(claim) else {
             return;
         };
-        let own = context.node.index();
-        let (max_before, history) = self.next(own, &event);
+        let node_index = context.node.index();
+        let (max_before, history) = self.next(node_index, &event);
         let template = match &history {
             Some(history) if self.vectors && hash_vector(history) != event.vector_hash => Some(
                 "event {event} of {who} has the causal history {history}, but a different vector clock",
@@ -147,7 +151,7 @@ impl Checker for CausalityChecker {
         }
         self.incomplete |= history.is_none();
         let lamport = event.lamport;
-        self.events[own].push(ObservedEvent { lamport, history });
+        self.events[node_index].push(ObservedEvent { lamport, history });
     }
 
     fn evaluate(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
