@@ -1,4 +1,6 @@
 //! Requests and their order, and the messages of all six algorithms.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/mutex.md`.
 
 use crate::kinds::index;
 use quorumscope_engine::base::json::object::object;

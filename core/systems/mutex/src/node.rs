@@ -7,6 +7,8 @@
 //! The algorithms differ only in how permission is obtained and returned. `request`, `receive` and
 //! `exit` therefore dispatch to a submodule for the configured algorithm. All algorithms use the
 //! same `Node` struct, and each leaves some of its fields unused.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/mutex.md`.
 
 mod lamport;
 mod maekawa;
@@ -281,6 +283,7 @@ impl Node {
             && self.status == Status::Released
             && self.role() == Role::Requester
         {
+            // The random pause is uniform between zero and twice the gap, so its mean is the gap.
             let longest = self.context.settings.gap.times(2);
             out.set_timer(Timer::Request, moment.between(Span::ZERO, longest, 0));
         }
@@ -300,6 +303,7 @@ impl Node {
             Algorithm::Central | Algorithm::Lease => {
                 self.tell_central(self.server(), Body::Request, moment, out);
             }
+            // A node in the ring sends no request, but waits for the token.
             Algorithm::TokenRing => {}
             Algorithm::Lamport => self.request_lamport(out),
             Algorithm::RicartAgrawala => out.multicast(self.stamp(Body::Request)),

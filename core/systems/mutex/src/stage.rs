@@ -65,7 +65,7 @@ fn state(run: &Run<'_>, id: NodeId) -> Value {
         .into_iter()
         .flat_map(|record| record.entries.iter());
     let entered: Vec<Value> = entries
-        .filter(|(by, _)| *by == id)
+        .filter(|(entrant, _)| *entrant == id)
         .map(|(_, at)| ms(at.since(Time::ZERO)))
         .collect();
     let queue: Vec<NodeId> = node.queue.iter().map(|request| request.node).collect();
@@ -83,12 +83,12 @@ fn state(run: &Run<'_>, id: NodeId) -> Value {
 }
 
 fn arrangement(run: &Run<'_>) -> Arrangement {
-    let width = match algorithm(run) {
+    let card_width = match algorithm(run) {
         Algorithm::TokenRing => 120,
         Algorithm::Maekawa => 176,
         _ => 160,
     };
-    let nodes = Group::each(0..run.membership().total(), width);
+    let nodes = Group::each(0..run.membership().total(), card_width);
     Arrangement {
         links: Some(Vec::new()),
         ..Arrangement::new(Flow::Ring, vec![vec![nodes]])
@@ -98,7 +98,7 @@ fn arrangement(run: &Run<'_>) -> Arrangement {
 /// Builds the headline: the most nodes inside at once, the messages per entry and the number of
 /// entries.
 fn headline(run: &Run<'_>) -> Headline {
-    let (entries, most) =
+    let (entries, most_inside) =
         record(run.world).map_or((0, 0), |record| (record.entries.len(), record.most_inside));
     let cost =
         messages_per_entry(run.world).map_or("–".into(), |messages| Unit::Count.shown(messages));
@@ -114,7 +114,9 @@ fn headline(run: &Run<'_>) -> Headline {
         figures: vec![
             HeadlineMetric::new(
                 t!("most inside"),
-                Text::from(most.to_string()).bad_if(most > 1).observed(),
+                Text::from(most_inside.to_string())
+                    .bad_if(most_inside > 1)
+                    .observed(),
             ),
             HeadlineMetric::new(cost_label, cost),
             HeadlineMetric::new(t!("entered"), entries.to_string()),

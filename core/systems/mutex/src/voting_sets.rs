@@ -19,10 +19,12 @@ pub(crate) const fn columns(nodes: u16) -> u16 {
 /// Returns the nodes in the row and in the column of `node` in the default grid.
 pub(crate) fn lines(node: NodeId, nodes: u16) -> [Vec<NodeId>; 2] {
     let width = columns(nodes);
-    let first = node.0 - node.0 % width;
+    let row_start = node.0 - node.0 % width;
     let column = node.0 % width;
     [
-        (first..nodes.min(first + width)).map(NodeId).collect(),
+        (row_start..nodes.min(row_start + width))
+            .map(NodeId)
+            .collect(),
         (column..nodes).step_by(width.into()).map(NodeId).collect(),
     ]
 }
@@ -55,11 +57,11 @@ pub(crate) fn check(args: &Args, membership: &Membership) -> Result<(), Validati
         if let Some((other, _)) =
             owned().find(|(_, other)| !other.iter().any(|voter| set.contains(voter)))
         {
-            let [some, last] = [owner, other].map(|node| membership.name(node));
+            let [first_name, second_name] = [owner, other].map(|node| membership.name(node));
             return refuse(t!(
                 "must all intersect, but the sets of {some} and {last} share no node",
-                some,
-                last
+                some = first_name,
+                last = second_name
             ));
         }
     }

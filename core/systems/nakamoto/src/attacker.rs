@@ -8,6 +8,8 @@
 //!
 //! `Node` calls `on_found` for the attacker's own blocks, and `on_connected` for those of other
 //! miners.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/nakamoto.md`.
 
 use crate::block::{Block, BlockId};
 use crate::miner::Miner;
@@ -78,24 +80,26 @@ impl Attacker {
     /// Handles a block that the attacker has just found. The block stays secret unless it decides a
     /// double spend or a race [6, 8].
     pub(crate) fn on_found(&mut self, miner: &mut Miner, block: Block, out: &mut Out<Node>) {
-        let own = block.id();
+        let block_id = block.id();
         self.withheld.push_back(block);
         self.has_withheld = true;
         if let Strategy::DoubleSpend { give_up } = self.strategy {
+            // The first secret block begins a new attempt.
             if self.withheld.len() == 1 {
                 self.conflict = Some(Conflict {
-                    own,
+                    own: block_id,
                     rival: self.public.clone(),
                 });
-                out.record_rule(rules::BEGIN, own.label());
+                out.record_rule(rules::BEGIN, block_id.label());
             } else if !self.try_end_attack(miner, give_up, out) {
-                out.record_rule(rules::WITHHOLD, own.label());
+                out.record_rule(rules::WITHHOLD, block_id.label());
             }
         } else if std::mem::take(&mut self.is_racing) {
-            out.record_rule(rules::OVERRIDE, own.label());
-            self.publish_up_to(miner, own.height, out);
+            // The selfish miner has found the next block during a race, and publishes it to win.
+            out.record_rule(rules::OVERRIDE, block_id.label());
+            self.publish_up_to(miner, block_id.height, out);
         } else {
-            out.record_rule(rules::WITHHOLD, own.label());
+            out.record_rule(rules::WITHHOLD, block_id.label());
         }
     }
 
@@ -127,14 +131,15 @@ impl Attacker {
             return false;
         };
         conflict.rival = self.public.clone();
-        let own = miner.tip.height();
-        let public = self.public.height();
-        let confirmations = public + 1 - conflict.own.height;
-        if confirmations >= miner.context.settings.confirmations && own > public {
+        let own_height = miner.tip.height();
+        let public_height = self.public.height();
+        // The block that pays the merchant counts as its own first confirmation.
+        let confirmations = public_height + 1 - conflict.own.height;
+        if confirmations >= miner.context.settings.confirmations && own_height > public_height {
             out.record_rule(rules::DOUBLE_SPEND, miner.tip.label());
-            self.publish_up_to(miner, own, out);
+            self.publish_up_to(miner, own_height, out);
             self.double_spends += 1;
-        } else if public >= own + give_up {
+        } else if public_height >= own_height + give_up {
             out.record_rule(rules::GIVE_UP, miner.tip.label());
             self.abandon(miner);
         } else {
@@ -147,22 +152,22 @@ impl Attacker {
     /// Reacts as a selfish miner when the public chain grows by one block while the secret branch
     /// was ahead [8].
     fn answer_selfishly(&mut self, miner: &mut Miner, out: &mut Out<Node>) {
-        let own = miner.tip.height();
-        let public = self.public.height();
+        let own_height = miner.tip.height();
+        let public_height = self.public.height();
         debug_assert!(
-            own >= public,
+            own_height >= public_height,
             "a selfish miner withholds only while it is ahead"
         );
         // With no lead left, publish and race. With a lead of one, publish everything and win. With
         // a larger lead, only match the public height.
-        let (rule, height) = match own - public {
-            0 => (rules::RACE, own),
-            1 => (rules::OVERRIDE, own),
-            _ => (rules::MATCH, public),
+        let (rule, height) = match own_height - public_height {
+            0 => (rules::RACE, own_height),
+            1 => (rules::OVERRIDE, own_height),
+            _ => (rules::MATCH, public_height),
         };
-        self.is_racing = own == public;
-        let last = self.withheld.iter().find(|block| block.height() == height);
-        out.record_rule(rule, last.unwrap_or(&miner.tip).label());
+        self.is_racing = own_height == public_height;
+        let last_published = self.withheld.iter().find(|block| block.height() == height);
+        out.record_rule(rule, last_published.unwrap_or(&miner.tip).label());
         self.publish_up_to(miner, height, out);
     }
 

@@ -162,6 +162,7 @@ impl Block {
     /// Returns the height of the last block that the two chains share. Only the blocks above it are
     /// visited.
     pub(crate) fn fork_height(&self, other: &Self) -> u32 {
+        // Start both chains at the same height, and walk down them in step.
         let mut pairs = self
             .at(other.height())
             .chain()

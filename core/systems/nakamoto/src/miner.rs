@@ -6,6 +6,8 @@
 //! moves there. Dropping blocks in such a move is a *reorganization*.
 //!
 //! Attackers use the same `Miner`, but decide for themselves when to publish and where to mine.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/nakamoto.md`.
 
 use crate::block::{Block, Reorganization};
 use crate::message::Msg;
@@ -114,28 +116,28 @@ impl Miner {
 
     /// Moves the tip to `block`, and reports the move as an extension or a reorganization [5].
     pub(crate) fn adopt(&mut self, block: &Block, out: &mut Out<Node>) {
-        let old = self.tip.clone();
+        let old_tip = self.tip.clone();
         let depth = self.set_tip(block);
         out.inform(block);
         if depth == 0 {
             return out.claim(reached(EXTENDED, block.label()));
         }
-        let dropped = old.at(old.height() - depth + 1).id();
+        let dropped = old_tip.at(old_tip.height() - depth + 1).id();
         out.claim(Reorganization { dropped, depth }.claim());
-        self.dropped_tip = Some(old);
+        self.dropped_tip = Some(old_tip);
     }
 
     /// Moves the tip to `block` without reporting it, and returns the number of blocks dropped.
     pub(crate) fn set_tip(&mut self, block: &Block) -> u32 {
-        let old = std::mem::replace(&mut self.tip, block.clone());
-        let fork = old.fork_height(block);
-        for dropped in old.above(fork) {
+        let old_tip = std::mem::replace(&mut self.tip, block.clone());
+        let fork_height = old_tip.fork_height(block);
+        for dropped in old_tip.above(fork_height) {
             self.blocks_by[dropped.id().miner.index()] -= 1;
         }
-        for added in block.above(fork) {
+        for added in block.above(fork_height) {
             self.blocks_by[added.id().miner.index()] += 1;
         }
         debug_assert_eq!(self.blocks_by.iter().sum::<u32>(), block.height());
-        old.height() - fork
+        old_tip.height() - fork_height
     }
 }

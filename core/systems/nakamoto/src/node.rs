@@ -4,6 +4,8 @@
 //! No hashes are computed. Proof of work is modelled by a timer with an exponentially distributed
 //! delay, whose mean depends on the miner's share of the power. Found and received blocks go to the
 //! attacker's strategy if there is one, and otherwise to the honest rules.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/nakamoto.md`.
 
 use crate::attacker::Attacker;
 use crate::message::Msg;
@@ -94,6 +96,8 @@ impl Protocol for Node {
 
     fn rebooted(&self, kept: DiskState) -> Self {
         let mut node = self.clone();
+        // An intact disk changes nothing. Otherwise the miner loses its latest blocks, and resumes
+        // on the highest that remains.
         node.miner.store.lose(match kept {
             DiskState::Everything | DiskState::AllBut(0) => return node,
             DiskState::AllBut(lost) => lost,
@@ -154,10 +158,11 @@ impl Node {
     }
 
     /// Sets the timer for this miner's next block. Mining is memoryless, so a new tip needs no new
-    /// draw [1].
+    /// random delay [1].
     fn schedule_block(&mut self, out: &mut Out<Self>) {
         if let Some(mean) = self.miner.context.settings.mean_interval(self.id()) {
             self.random_state = mix(self.random_state.wrapping_add(1));
+            // For a uniform u, −ln u is exponentially distributed with mean 1.
             let micros = libm::round(mean.0 as f64 * -libm::log(unit(self.random_state)));
             out.set_timer((), Span(micros as u64).min(Span::MAX));
         }
@@ -175,9 +180,9 @@ impl Node {
     fn on_message(&mut self, from: NodeId, msg: &Msg, moment: &Moment, out: &mut Out<Self>) {
         match msg {
             Msg::Block(block) => {
-                for (block, draw) in self.miner.receive(from, block, out).iter().zip(0..) {
+                for (block, sample_index) in self.miner.receive(from, block, out).iter().zip(0..) {
                     match &mut self.attacker {
-                        None => self.miner.choose(block, moment.bits(draw), out),
+                        None => self.miner.choose(block, moment.bits(sample_index), out),
                         Some(attacker) => attacker.on_connected(&mut self.miner, block, out),
                     }
                 }

@@ -39,8 +39,8 @@ const REPORTED_BLOCKS: usize = 100;
 
 fn state(run: &Run<'_>, node: NodeId) -> Value {
     let node = run.node(node);
-    let last = node.miner.tip.above(0).take(REPORTED_BLOCKS);
-    let mut chain: Vec<String> = last.map(|block| block.id().to_string()).collect();
+    let latest_blocks = node.miner.tip.above(0).take(REPORTED_BLOCKS);
+    let mut chain: Vec<String> = latest_blocks.map(|block| block.id().to_string()).collect();
     chain.reverse();
     object!({ "height": node.miner.tip.height(), "chain": chain, "mined": node.miner.mined, "withheld": node.withheld() })
 }
@@ -78,6 +78,7 @@ fn percentage(fraction: f64) -> String {
 /// to 102 %.
 fn power(node: &Node) -> String {
     let share = node.miner.context.settings.share([node.id()]);
+    // Check whether the share, in tenths of a per cent, ends in zero.
     let is_whole = percent(share * 10.0).is_multiple_of(10);
     format!("{} %", decimal(share * 100.0, usize::from(!is_whole)))
 }
@@ -86,9 +87,10 @@ fn power(node: &Node) -> String {
 /// or the attacker's success.
 fn headline(run: &Run<'_>) -> Headline {
     let world = run.world;
-    let fraction = |some: u32, all: u32| Text::from(t!("{some} of {all}", some, all));
+    let fraction =
+        |part: u32, whole: u32| Text::from(t!("{some} of {all}", some = part, all = whole));
     let height = metrics::height(world);
-    let depth = metrics::deepest_reorg(world);
+    let deepest_reorg = metrics::deepest_reorg(world);
     let outcome = match metrics::attackers(world)
         .next()
         .map(|(_, attacker)| attacker.strategy)
@@ -106,14 +108,14 @@ fn headline(run: &Run<'_>) -> Headline {
             HeadlineMetric::new(t!("branches published"), published)
         }
         Some(Strategy::DoubleSpend { .. }) => {
-            let won = metrics::double_spends(world);
+            let successes = metrics::double_spends(world);
             HeadlineMetric::new(
                 t!("double spends"),
-                fraction(won, metrics::attacks(world)).bad_if(won > 0),
+                fraction(successes, metrics::attacks(world)).bad_if(successes > 0),
             )
         }
     };
-    let was_confirmed = depth >= run.node(NodeId(0)).miner.context.settings.confirmations;
+    let was_confirmed = deepest_reorg >= run.node(NodeId(0)).miner.context.settings.confirmations;
     Headline {
         title: Text::from(t!("Nakamoto consensus")).or("Nakamoto"),
         figures: vec![
@@ -121,7 +123,7 @@ fn headline(run: &Run<'_>) -> Headline {
             outcome,
             HeadlineMetric::new(
                 t!("deepest reorganization"),
-                Text::from(depth.to_string()).bad_if(was_confirmed),
+                Text::from(deepest_reorg.to_string()).bad_if(was_confirmed),
             ),
         ],
         alert: None,
@@ -134,7 +136,7 @@ fn card(run: &Run<'_>, id: NodeId) -> Card {
     let mut card = run.card(id);
     let tip = node.miner.tip.id();
     let height = node.miner.tip.height();
-    let own = node.miner.blocks_by[id.index()];
+    let own_blocks = node.miner.blocks_by[id.index()];
     card.rows = vec![
         Row::Cells(Cells {
             label: t!("power").into(),
@@ -151,7 +153,8 @@ fn card(run: &Run<'_>, id: NodeId) -> Card {
             Text::from(t!("height {height}", height)).or(format!("#{height}")),
         ),
         Row::line(
-            Text::from(t!("mined {own} of {height}", own, height)).or(format!("{own}/{height}")),
+            Text::from(t!("mined {own} of {height}", own = own_blocks, height))
+                .or(format!("{own_blocks}/{height}")),
         ),
     ];
     card

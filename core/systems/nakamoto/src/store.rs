@@ -4,6 +4,8 @@
 //! *connected* once the gap below it is filled. Only connected blocks can become the tip. The store
 //! also remembers the order of connection, which breaks ties and decides which blocks a faulty disk
 //! loses.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/nakamoto.md`.
 
 use crate::block::{Block, BlockId};
 use quorumscope_engine::base::persistent_map::PersistentMap;
@@ -56,7 +58,9 @@ impl Store {
         loop {
             match self.blocks.get(id) {
                 Some((_, Status::Connected(_))) => return None,
+                // A waiting block names the ancestor that it lacked, so jump straight there.
                 Some((_, Status::Waiting(ancestor, _))) => id = *ancestor,
+                // The genesis block is never stored, but is not missing.
                 None => return (id.height > 0).then_some(id),
             }
         }
@@ -73,9 +77,10 @@ impl Store {
     /// it. Returns all these blocks, by height and then by arrival [4].
     pub(crate) fn connect(&mut self, block: &Block) -> Vec<Block> {
         let mut blocks = vec![block.clone()];
-        let mut done = 0;
-        while done < blocks.len() {
-            for block in &blocks[done..] {
+        let mut connected_count = 0;
+        // Connect one height in each pass, and then collect the waiting blocks at the next height.
+        while connected_count < blocks.len() {
+            for block in &blocks[connected_count..] {
                 debug_assert_eq!(self.missing_ancestor(block), None, "a chain has no gap");
                 self.blocks.insert(
                     block.id(),
@@ -83,9 +88,9 @@ impl Store {
                 );
                 self.connected += 1;
             }
-            let mut ready = Vec::from_iter(self.connectable(blocks[done].height() + 1));
+            let mut ready = Vec::from_iter(self.connectable(blocks[connected_count].height() + 1));
             ready.sort_unstable_by_key(|(arrival, _)| *arrival);
-            done = blocks.len();
+            connected_count = blocks.len();
             blocks.extend(ready.into_iter().map(|(_, block)| block.clone()));
         }
         blocks

@@ -3,6 +3,8 @@
 //! A node multicasts each request and release, and the others acknowledge the request. The node
 //! enters when its request is first in its own queue and it has a later message from every other
 //! node. Over FIFO channels, those messages prove that no earlier request is still on its way.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/mutex.md`.
 
 use super::{Node, Status, bit};
 use crate::flaw;

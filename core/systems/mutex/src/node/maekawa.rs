@@ -7,6 +7,8 @@
 //! `inquire` to its grantee when an earlier request arrives, and `failed` to a request that must
 //! wait behind an earlier one. A requester that has received `failed` returns the inquired votes
 //! with `relinquish`.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/mutex.md`.
 
 use super::{Node, Status, bit};
 use crate::message::{Body, Request, label};
@@ -63,15 +65,17 @@ impl Node {
     /// network messages [6].
     fn tell(&mut self, to: NodeId, body: Body, out: &mut Out<Self>) {
         if to == self.context.id() {
-            self.voting.local.push_back(body)
+            self.voting.local.push_back(body);
         } else {
-            out.send(to, self.stamp(body))
+            out.send(to, self.stamp(body));
         }
     }
 
     /// Handles one message. Requests, releases and returned votes go to the voter. The rest go to
     /// the requester, and matter only while it waits.
     fn handle(&mut self, from: Request, body: Body, out: &mut Out<Self>) {
+        // The second value is the request that holds this node's vote, if that request is the
+        // sender's.
         match (
             body,
             self.granted.filter(|granted| granted.node == from.node),
@@ -93,6 +97,7 @@ impl Node {
                 self.voting.has_failed = true;
                 self.relinquish(out);
             }
+            // An inquiry about a vote that this node does not hold is ignored.
             (Body::Inquire, _) if self.permissions & bit(from.node) != 0 => {
                 self.voting.inquirers.push(from.node);
                 self.relinquish(out);
@@ -118,6 +123,7 @@ impl Node {
         ) {
             return;
         }
+        // An earlier request is waiting or holds the vote, so the new request has failed for now.
         if position > 0 || granted <= request {
             return self.tell(request.node, Body::Failed, out);
         }

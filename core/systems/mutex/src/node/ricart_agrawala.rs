@@ -3,6 +3,8 @@
 //! A requester multicasts a timestamped request, and enters when all other nodes have replied. A
 //! node defers its reply while it is inside, or while its own request comes first. It sends the
 //! deferred replies when it exits, so no release message is needed.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/mutex.md`.
 
 use super::{Node, Status, bit};
 use crate::message::{Body, Request, label};

@@ -6,6 +6,8 @@
 //! With leases, the server also frees the lock after a timeout, so a crashed holder cannot block
 //! the others. A slow holder may then still be inside. Each lease therefore has a higher fencing
 //! token than the last, and the holder sends this token with its write to the storage.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/mutex.md`.
 
 use super::{Node, Status, Timer};
 use crate::message::{Body, Request, label};
@@ -44,9 +46,9 @@ impl Node {
         out: &mut Out<Self>,
     ) {
         if to == self.context.id() {
-            self.receive_central(self.own(), body, moment, out)
+            self.receive_central(self.own(), body, moment, out);
         } else {
-            out.send(to, self.stamp(body))
+            out.send(to, self.stamp(body));
         }
     }
 
@@ -54,6 +56,7 @@ impl Node {
     pub(super) fn release_lock(&mut self, moment: &Moment, out: &mut Out<Self>) {
         let token = self.held_token_mut().take();
         if let Some(token) = token {
+            // The storage is the node just before the server.
             let storage = NodeId(self.server().0 - 1);
             out.send(storage, self.stamp(Body::Write(token)));
         }
@@ -79,6 +82,8 @@ impl Node {
                     None => self.grant_lock(moment, out),
                 }
             }
+            // A release counts only if it is for the current grant. An expired lease has an older
+            // token.
             Body::Release(token) if is_from_holder && token == self.fencing_token => {
                 out.cancel_timer(Timer::Lease);
                 self.grant_lock(moment, out);
@@ -122,8 +127,8 @@ impl Node {
     /// granted lease.
     pub(super) fn resume_lease(&self, moment: &Moment, out: &mut Out<Self>) {
         if self.algorithm() == Algorithm::Lease && self.granted.is_some() {
-            let rest = (self.expiry - moment.monotonic()).max(0);
-            out.set_timer(Timer::Lease, Span(rest.unsigned_abs()));
+            let remaining = (self.expiry - moment.monotonic()).max(0);
+            out.set_timer(Timer::Lease, Span(remaining.unsigned_abs()));
         }
     }
 }

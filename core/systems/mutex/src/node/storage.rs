@@ -2,6 +2,8 @@
 //!
 //! A lease can expire without its holder noticing. The storage protects itself by rejecting any
 //! write whose token is lower than one that it has already accepted.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/mutex.md`.
 
 use super::Node;
 use crate::flaw;

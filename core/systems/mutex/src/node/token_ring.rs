@@ -3,6 +3,8 @@
 //! The token circulates for ever. A node that wants the critical section keeps the token until it
 //! exits, and any other node passes it on at once. The token counts its hops, so that a node can
 //! recognise copies that the network has duplicated.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/mutex.md`.
 
 use super::{Node, Status};
 use crate::message::Body;
@@ -47,7 +49,7 @@ impl Node {
             _ => return,
         }
         if ring.has_token {
-            self.pass_token(out)
+            self.pass_token(out);
         } else {
             ring.has_token = true;
             self.use_token(out);

@@ -47,11 +47,11 @@ fn first_entry(world: &dyn World) -> Option<AccountStep> {
     let scenario = world.scenario();
     let entries = &record(world)?.entries;
     let at = entries.iter().map(|(_, at)| *at).min()?;
-    let mut then = open(scenario);
-    if !then.run_until(at, MAX_STEPS) {
+    let mut replayed = open(scenario);
+    if !replayed.run_until(at, MAX_STEPS) {
         return None;
     }
-    let occupancy = &record(&*then)?.occupancy;
+    let occupancy = &record(&*replayed)?.occupancy;
     let [(holder, _)] = occupancy.inside() else {
         return None;
     };
@@ -67,7 +67,7 @@ fn first_entry(world: &dyn World) -> Option<AccountStep> {
          {messages} messages for {count:one entry|# entries}."
     );
     let algorithm = world.visuals().headline().title.full;
-    let mut point = AccountStep::naming(at, say(template, &fields));
-    point.sentence = format!("{algorithm}. {}", point.sentence);
-    (!waiting.is_empty()).then_some(point)
+    let mut step = AccountStep::naming(at, say(template, &fields));
+    step.sentence = format!("{algorithm}. {}", step.sentence);
+    (!waiting.is_empty()).then_some(step)
 }

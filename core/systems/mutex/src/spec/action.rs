@@ -87,14 +87,16 @@ pub(super) fn check(
         return Err(ValidationError::new("node", message));
     }
     // If the node is only chosen during the run, count the recipients of node 0.
-    let count = recipients(settings, nodes, node.unwrap_or_default()).len();
+    let recipient_count = recipients(settings, nodes, node.unwrap_or_default()).len();
     let message = match args.numbers("arrives_ms").len() {
         0 => return Ok(()),
-        _ if count == 0 => t!("does not apply, because this request takes no message").into(),
-        times if times == 1 || times == count => return Ok(()),
+        _ if recipient_count == 0 => {
+            t!("does not apply, because this request takes no message").into()
+        }
+        times if times == 1 || times == recipient_count => return Ok(()),
         _ => t!(
             "must be one time, or one for each recipient: {count}",
-            count
+            count = recipient_count
         ),
     };
     Err(ValidationError::new("arrives_ms", message))

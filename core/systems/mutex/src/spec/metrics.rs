@@ -111,6 +111,7 @@ fn predicted_wait(scenario: &Scenario) -> Option<f64> {
         .script
         .iter()
         .any(|action| action.args.0.contains_key("arrives_ms"));
+    // Each of the next two lines returns `None` if the formula does not apply.
     sole_requester(scenario).filter(|_| !is_timed)?;
     predicted_messages(scenario).filter(|messages| *messages > 0.0)?;
     Some(scenario.latency.constant()?.times(2).ms())

@@ -51,7 +51,7 @@ impl Occupancy {
     pub(super) fn record(&mut self, claim: &Claim, context: &CheckContext<'_>) -> Option<Since> {
         let (stage, label) = claimed(claim)?;
         let node = context.node;
-        let since = (
+        let entry = (
             Request {
                 timestamp: number_in(label),
                 node,
@@ -59,9 +59,9 @@ impl Occupancy {
             context.now,
         );
         match stage {
-            REQUESTED => self.waiting.push(since),
+            REQUESTED => self.waiting.push(entry),
             ENTERED => {
-                self.inside.push(since);
+                self.inside.push(entry);
                 return take(&mut self.waiting, node);
             }
             EXITED => drop(take(&mut self.inside, node)),

@@ -104,23 +104,26 @@ impl Checker for MutualExclusion {
     }
 
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
-        let Some((_, requested)) = self.occupancy.record(claim, context) else {
+        let Some((_, requested_at)) = self.occupancy.record(claim, context) else {
             return;
         };
         self.entries.push((context.node, context.now));
-        self.total_wait.0 += context.now.since(requested).0;
+        self.total_wait.0 += context.now.since(requested_at).0;
         self.most_inside = self.most_inside.max(self.occupancy.inside().len());
-        if let [(first, entered), _, ..] = self.occupancy.inside() {
-            let nodes = [first.node, context.node];
+        // The pattern matches only if at least two nodes are inside.
+        if let [(earlier, entered_at), _, ..] = self.occupancy.inside() {
+            let nodes = [earlier.node, context.node];
             let [holder, node] = nodes.map(|node| context.membership.name(node));
-            let time = duration(entered.since(Time::ZERO));
-            let says = t!(
+            let time = duration(entered_at.since(Time::ZERO));
+            let sentence = t!(
                 "{node} entered the critical section while {holder}, which had entered at {time}, was still inside",
                 node,
                 holder,
                 time
             );
-            context.breaks.push(witness(context.now, &nodes, &[], says));
+            context
+                .breaks
+                .push(witness(context.now, &nodes, &[], sentence));
         }
     }
 
@@ -169,8 +172,8 @@ impl Checker for Progress {
             let mut in_order = waiting.clone();
             in_order.sort_unstable();
             let fields = Fields::new(&present.membership).nodes("who", &in_order);
-            let says = say("{who} {who:waits|wait} for the critical section forever: no message or timer is left", &fields);
-            witness(present.now, &waiting, &[], says.text)
+            let sentence = say("{who} {who:waits|wait} for the critical section forever: no message or timer is left", &fields);
+            witness(present.now, &waiting, &[], sentence.text)
         });
         Some(Evaluation {
             checked: is_stuck || waiting.is_empty() && self.has_entries,
@@ -214,18 +217,22 @@ impl Checker for Fairness {
             .replace(request)
             .filter(|previous| *previous > request)
         {
-            let [some, last] = [previous, request].map(|request| request.name(&context.membership));
-            let says = t!(
+            let [entered_first, asked_first] =
+                [previous, request].map(|request| request.name(&context.membership));
+            let sentence = t!(
                 "{node} entered with request {some} before {by}, whose request {last} precedes it",
                 node = context.membership.name(previous.node),
                 by = context.membership.name(request.node),
-                some,
-                last
+                some = entered_first,
+                last = asked_first
             );
             let nodes = [previous.node, request.node];
-            context
-                .breaks
-                .push(witness(context.now, &nodes, &[&some, &last], says));
+            context.breaks.push(witness(
+                context.now,
+                &nodes,
+                &[&entered_first, &asked_first],
+                sentence,
+            ));
         }
     }
 
@@ -263,7 +270,7 @@ impl Checker for FencedWrites {
         };
         if number_in(label) < self.highest {
             let [token, highest] = [number_in(label), self.highest].map(|token| token.to_string());
-            let says = t!(
+            let sentence = t!(
                 "the storage accepted a write with token {token} after one with token {highest}",
                 token,
                 highest
@@ -272,7 +279,7 @@ impl Checker for FencedWrites {
                 context.now,
                 &[context.node],
                 &[&highest, &token],
-                says,
+                sentence,
             ));
         }
         self.highest = self.highest.max(number_in(label));

@@ -1,4 +1,6 @@
 //! The settings of mutual exclusion: their definitions and their parsed values.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/mutex.md`.
 
 use crate::{flaw, voting_sets};
 use quorumscope_engine::base::problem::Problem;
@@ -56,6 +58,7 @@ impl Algorithm {
     /// Returns the role of `node` in a cluster of `nodes`. The server is the last node, and the
     /// storage is the one before it.
     pub(crate) const fn role(self, node: NodeId, nodes: u16) -> Role {
+        // The second value is the node's position from the end, starting at 1.
         match (self, nodes.saturating_sub(node.0)) {
             (Self::Central | Self::Lease, 1) => Role::Server,
             (Self::Lease, 2) => Role::Storage,
@@ -186,20 +189,21 @@ pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
 
 /// Returns the longest stay in the critical section that the settings or the script ask for.
 pub(crate) fn longest_stay(scenario: &Scenario) -> Span {
-    let default = scenario.settings.span(HOLD_MS.name).unwrap_or_default();
+    let default_stay = scenario.settings.span(HOLD_MS.name).unwrap_or_default();
     let requests = scenario
         .script
         .iter()
         .filter(|action| scenario.spec.owns(action.fault));
-    let scripted = requests.map(|request| request.args.span(HOLD_MS.name).unwrap_or(default));
-    let automatic = (scenario.settings.number(ENTRIES.name) != Some(0)).then_some(default);
-    scripted.chain(automatic).max().unwrap_or(default)
+    let scripted = requests.map(|request| request.args.span(HOLD_MS.name).unwrap_or(default_stay));
+    let automatic = (scenario.settings.number(ENTRIES.name) != Some(0)).then_some(default_stay);
+    scripted.chain(automatic).max().unwrap_or(default_stay)
 }
 
 /// Rejects a token ring in which every hop has a median latency of zero, because the token would
 /// circle without time passing [3].
 pub(crate) fn check_latency(scenario: &Scenario) -> Result<(), Problem> {
     let nodes = scenario.membership.total();
+    // The middle of the range of 64 random bits samples the median latency.
     let median = |from| {
         scenario
             .latency

@@ -20,8 +20,8 @@ pub(super) fn card(run: &Run<'_>, id: NodeId) -> Card {
     let mut card = run.card(id);
     card.tag = status(run, node);
     card.central = node.role() == Role::Server;
-    let some = node.permissions.count_ones();
-    let all = node.permissions_needed();
+    let held = node.permissions.count_ones();
+    let needed = node.permissions_needed();
     let queue = |label| queue(run, node, label);
     card.rows = match (node.role(), node.algorithm()) {
         (Role::Storage, _) => vec![Row::line(highest_token(node)), writes(node)],
@@ -36,15 +36,18 @@ pub(super) fn card(run: &Run<'_>, id: NodeId) -> Card {
         )],
         (_, Algorithm::Central | Algorithm::TokenRing) => vec![Row::line(possession(node))],
         (_, Algorithm::Lamport) => vec![
-            request(node, t!("heard {some} of {all}", some, all)),
+            request(node, t!("heard {some} of {all}", some = held, all = needed)),
             queue(t!("queue")),
         ],
         (_, Algorithm::RicartAgrawala) => vec![
-            request(node, t!("replies {some} of {all}", some, all)),
+            request(
+                node,
+                t!("replies {some} of {all}", some = held, all = needed),
+            ),
             queue(t!("deferred")),
         ],
         (_, Algorithm::Maekawa) => vec![
-            request(node, t!("votes {some} of {all}", some, all)),
+            request(node, t!("votes {some} of {all}", some = held, all = needed)),
             queue(t!("queue")),
         ],
     };
@@ -161,8 +164,8 @@ fn queue(run: &Run<'_>, node: &Node, label: &str) -> Row {
 
 /// Builds the row of the storage's latest writes, with rejected ones in red.
 fn writes(storage: &Node) -> Row {
-    let more = storage.writes.len().saturating_sub(MAX_WRITES);
-    let cells = storage.writes.since(more).map(|write| {
+    let hidden = storage.writes.len().saturating_sub(MAX_WRITES);
+    let cells = storage.writes.since(hidden).map(|write| {
         let token = write.token;
         if write.is_accepted {
             Cell::new(
@@ -183,7 +186,7 @@ fn writes(storage: &Node) -> Row {
     Row::Cells(Cells {
         label: t!("writes").into(),
         cells: cells.collect(),
-        more,
+        more: hidden,
         keep_last: true,
         ..Cells::default()
     })

@@ -50,6 +50,7 @@ pub(crate) fn illustrate(world: &dyn World, selected: Option<NodeId>) -> Illustr
         Algorithm::Central | Algorithm::Lease => add_grants(run, &mut picture),
         Algorithm::Lamport | Algorithm::RicartAgrawala => {}
     }
+    // Mark the storage if it has rejected its latest write.
     for node in nodes {
         if let Some(write) = node.writes.last().filter(|write| !write.is_accepted) {
             let text = format!("{}({})", t!("write"), write.token);
@@ -111,18 +112,23 @@ fn disc(run: &Run<'_>, node: &Node) -> Disc {
 /// Sorts the waiting nodes into the order in which the algorithm prefers them: by distance from the
 /// token, by place in the server's queue, or by timestamp.
 fn in_line(run: &Run<'_>, waiting: impl Iterator<Item = Request>) -> Vec<NodeId> {
-    let count = run.nodes.len();
-    let server = &run.nodes[count - 1];
-    let mut token = run.nodes.iter().position(|node| node.ring.has_token);
+    let node_count = run.nodes.len();
+    let server = &run.nodes[node_count - 1];
+    let mut token_position = run.nodes.iter().position(|node| node.ring.has_token);
+    // A token in flight counts as being at its recipient.
     if algorithm(run) == Algorithm::TokenRing {
-        run.world
-            .in_flight(&mut |message| token = token.max(Some(message.transit.to.index())));
+        run.world.in_flight(&mut |message| {
+            token_position = token_position.max(Some(message.transit.to.index()));
+        });
     }
     let rank = |request: Request| match algorithm(run) {
-        Algorithm::TokenRing => (request.node.index() + count - token.unwrap_or(0)) % count,
+        Algorithm::TokenRing => {
+            (request.node.index() + node_count - token_position.unwrap_or(0)) % node_count
+        }
         Algorithm::Central | Algorithm::Lease => {
-            let mut known = server.granted.iter().chain(&server.queue);
-            known
+            // A request that has not reached the server yet goes last.
+            let mut server_order = server.granted.iter().chain(&server.queue);
+            server_order
                 .position(|queued| *queued == request)
                 .unwrap_or(usize::MAX)
         }

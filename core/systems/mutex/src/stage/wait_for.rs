@@ -36,6 +36,8 @@ pub(super) fn deadlock(run: &Run<'_>) -> Vec<Wait> {
     let is_waiting = |node| {
         run.node(node).status == Status::Wanted && NodeCondition::of(run.world, node).takes_part()
     };
+    // Each request in a voter's queue waits for the holder of that vote, if the holder is waiting
+    // too.
     let mut edges = Vec::new();
     for Node { granted, queue, .. } in run.nodes {
         if let Some(holder) = granted
@@ -52,13 +54,14 @@ pub(super) fn deadlock(run: &Run<'_>) -> Vec<Wait> {
     // Remove edges that lead to a dead end. Once every edge leads to another, any path ends in a
     // cycle.
     loop {
-        let count = edges.len();
-        let tails = edges.iter().fold(0u64, |set, edge| set | 1 << edge.node.0);
-        edges.retain(|edge| tails >> edge.holder.0 & 1 == 1);
-        if edges.len() == count {
+        let edges_before = edges.len();
+        let waiting_set = edges.iter().fold(0u64, |set, edge| set | 1 << edge.node.0);
+        edges.retain(|edge| waiting_set >> edge.holder.0 & 1 == 1);
+        if edges.len() == edges_before {
             break;
         }
     }
+    // Follow the edges until a node repeats. The path from that node onwards is the cycle.
     let mut path = Vec::<Wait>::new();
     let mut next = edges.first();
     while let Some(edge) = next {

@@ -99,19 +99,23 @@ fn nakamoto(scenario: &Scenario) -> Option<f64> {
 fn catch_up(q: f64, z: u32, log_none: f64, ratio: impl Fn(f64) -> f64) -> f64 {
     // Work with logarithms, because for a large z, P(0) is too small for a floating-point number.
     let mut log_probability = log_none;
-    let mut success = 1.0;
+    let mut success_probability = 1.0;
+    // Subtract each way to fail. An attacker that is z − m blocks behind catches up with
+    // probability (q / (1 − q))^(z − m).
     for m in 0..z {
         let stays_behind = 1.0 - libm::pow(q / (1.0 - q), (z - m).into());
-        success -= libm::exp(log_probability) * stays_behind;
+        success_probability -= libm::exp(log_probability) * stays_behind;
         log_probability += libm::log(ratio(m.into()));
     }
-    f64::max(success, 0.0)
+    f64::max(success_probability, 0.0)
 }
 
 /// Predicts a selfish miner's share of the chain by Eyal and Sirer's equation (8).
 fn eyal_sirer(scenario: &Scenario) -> Option<f64> {
-    let (a, settings) = attack(scenario, "selfish")?;
+    let (alpha, settings) = attack(scenario, "selfish")?;
     let gamma = f64::from(settings.switch_per_mille) / 1000.0;
-    let revenue = a * (1.0 - a) * (1.0 - a) * (4.0 * a + gamma * (1.0 - 2.0 * a)) - a * a * a;
-    Some(revenue / (1.0 - a * (1.0 + (2.0 - a) * a)))
+    let revenue =
+        alpha * (1.0 - alpha) * (1.0 - alpha) * (4.0 * alpha + gamma * (1.0 - 2.0 * alpha))
+            - alpha * alpha * alpha;
+    Some(revenue / (1.0 - alpha * (1.0 + (2.0 - alpha) * alpha)))
 }

@@ -74,6 +74,7 @@ pub(crate) fn attackers(world: &dyn World) -> impl Iterator<Item = (&Miner, &Att
 /// Returns the miner that holds the main chain: the first honest miner with the greatest height.
 pub(crate) fn main_miner(world: &dyn World) -> Option<&Miner> {
     let honest = nodes(world).iter().filter(|node| node.attacker.is_none());
+    // `max_by_key` returns the last maximum, so reverse the miners to get the first.
     honest
         .map(|node| &node.miner)
         .rev()
@@ -116,7 +117,7 @@ pub(crate) fn double_spends(world: &dyn World) -> u32 {
 
 /// Returns the fraction of the winning chain's blocks that attackers have found.
 pub(crate) fn attacker_share(world: &dyn World) -> Option<f64> {
-    let main = winning_miner(world)?;
-    let counts = attackers(world).map(|(miner, _)| main.blocks_by[miner.context.id().index()]);
-    ratio(counts.sum(), main.tip.height())
+    let winner = winning_miner(world)?;
+    let counts = attackers(world).map(|(miner, _)| winner.blocks_by[miner.context.id().index()]);
+    ratio(counts.sum(), winner.tip.height())
 }

@@ -135,6 +135,7 @@ impl Agreement {
     /// Returns the evidence of a disagreement, if there is one. The miners agree if the confirmed
     /// blocks of each are a prefix of the longest confirmed chain.
     fn violation(&self, context: &EvaluationContext<'_>) -> Option<Witness> {
+        // Find each live miner's highest confirmed block.
         let mut confirmed = self.tips.iter().zip(0..).filter_map(|(tip, node)| {
             let tip = tip
                 .as_ref()

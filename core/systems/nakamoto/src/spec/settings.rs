@@ -3,6 +3,8 @@
 //! Each miner has a weight, which is its mining power. The setting `attacker_percent` overrides the
 //! share of one miner, called the attacker's miner. The setting `attacker` names that miner, or
 //! else the script implies it by making a miner Byzantine at 0 ms.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/nakamoto.md`.
 
 use crate::flaw;
 use quorumscope_engine::base::time::{Span, Time};
@@ -156,11 +158,13 @@ impl Settings {
         let mut weights: Vec<u64> = (0..membership.total()).map(weight).collect();
         if let Some(percent) = args.number(ATTACKER_PERCENT.name).map(i64::unsigned_abs) {
             let attacker = attacker.index();
-            let others = weights.iter().sum::<u64>() - weights[attacker];
+            // Scaling the others by 100 − percent, and giving the attacker percent times their sum,
+            // yields the exact share in whole numbers.
+            let others_weight = weights.iter().sum::<u64>() - weights[attacker];
             for weight in &mut weights {
                 *weight *= 100 - percent;
             }
-            weights[attacker] = others * percent;
+            weights[attacker] = others_weight * percent;
         }
         Self {
             total_weight: weights.iter().sum(),
@@ -203,6 +207,8 @@ pub(crate) fn attackers_miner(scenario: &Scenario) -> NodeId {
         .script
         .iter()
         .filter(|action| action.at == Time::ZERO);
+    // The script decides only if the setting `attacker` is absent. A choice that would leave no
+    // miner with power is skipped.
     let corrupted = first_actions
         .filter(|action| action.fault.name == names::CORRUPT && !args.0.contains_key("attacker"))
         .filter_map(|action| action.unbound().args.fixed_node("node"))

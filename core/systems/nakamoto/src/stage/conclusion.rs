@@ -23,10 +23,10 @@ pub(super) fn may_have_missed(world: &dyn World) -> bool {
 /// Returns the height of the longest chain that a running miner holds apart from the main chain. A
 /// fork of a single block is an ordinary tie, and is ignored.
 fn rival_height(world: &dyn World) -> Option<u32> {
-    let main = &metrics::main_miner(world)?.tip;
+    let main_tip = &metrics::main_miner(world)?.tip;
     let running = (metrics::nodes(world).iter()).filter(|node| world.node_status(node.id()).up);
     let tips = running.map(|node| &node.miner.tip);
-    let rivals = tips.filter(|tip| tip.height() > tip.fork_height(main) + 1);
+    let rivals = tips.filter(|tip| tip.height() > tip.fork_height(main_tip) + 1);
     rivals.map(Block::height).max()
 }
 
@@ -40,10 +40,10 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
             .map(|(_, attacker)| attacker.strategy)
         {
             None => match rival_height(world) {
-                Some(other) => t!(
+                Some(rival) => t!(
                     "The miners end on different chains, of {height} and {other} blocks",
                     height,
-                    other
+                    other = rival
                 ),
                 None => t!(
                     "The longest chain has {height:# block|# blocks}, and {count:# block is|# blocks are} stale",

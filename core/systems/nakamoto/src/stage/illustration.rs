@@ -26,8 +26,8 @@ use std::cmp::Ordering;
 pub(crate) fn illustrate(world: &dyn World, _: Option<NodeId>) -> Illustration {
     let nodes = nodes(world);
     let mut picture = Illustration::new(Placement::CardRing(nodes.iter().map(Node::id).collect()));
-    let usual = usual_weight(nodes);
-    picture.discs = nodes.iter().map(|node| disc(node, usual)).collect();
+    let common_weight = usual_weight(nodes);
+    picture.discs = nodes.iter().map(|node| disc(node, common_weight)).collect();
     let mut tree = BlockTree::default();
     if let Some(main) = main_miner(world).or(nodes.first().map(|node| &node.miner)) {
         let mut window = Window::of(nodes, &main.tip);
@@ -37,8 +37,9 @@ pub(crate) fn illustrate(world: &dyn World, _: Option<NodeId>) -> Illustration {
         picture.description = describe(world, main, &tree);
     }
     // The tree shows an honest block before the attacker hears of it, so the note counts it too.
-    let honest = main_miner(world).map_or(0, |miner| miner.tip.height());
-    let leads = attackers(world).filter_map(|(miner, attacker)| lead(miner, attacker, honest));
+    let honest_height = main_miner(world).map_or(0, |miner| miner.tip.height());
+    let leads =
+        attackers(world).filter_map(|(miner, attacker)| lead(miner, attacker, honest_height));
     let leads = Vec::from_iter(leads);
     tree.note = leads.first().cloned().unwrap_or_default();
     picture.description.extend(leads);
@@ -70,6 +71,7 @@ fn weight(node: &Node) -> u64 {
 /// Returns the weight that all miners but at most one share, if more than two do. Their captions
 /// are left out, because they would crowd the ring.
 fn usual_weight(nodes: &[Node]) -> Option<u64> {
+    // If at most one miner differs, then one of the first two has the usual weight.
     nodes.iter().take(2).map(weight).find(|candidate| {
         let count = nodes
             .iter()
@@ -133,16 +135,18 @@ impl Window {
         }
         for node in nodes {
             let tip = &node.miner.tip;
-            let secret = node
+            let first_secret = node
                 .attacker
                 .as_ref()
                 .and_then(|attacker| attacker.withheld.front());
+            // An attacker's public branch ends just below its first withheld block.
             window.mark_chain(
-                secret.map_or(tip, Block::parent),
+                first_secret.map_or(tip, Block::parent),
                 BranchKind::Fork,
                 node.attacker.is_none(),
             );
-            window.entry(tip).branch = secret.map_or(BranchKind::Fork, |_| BranchKind::Hidden);
+            window.entry(tip).branch =
+                first_secret.map_or(BranchKind::Fork, |_| BranchKind::Hidden);
         }
         window.mark_chain(main, BranchKind::Main, true);
         window
@@ -196,9 +200,9 @@ impl Window {
             return;
         };
         let is_secret = !attacker.withheld.is_empty();
-        if let Some(own) = self.blocks.get_mut(&conflict.own) {
-            own.note = Text::from(t!("pays itself")).toned(Tone::Bad);
-            own.note.observed = is_secret;
+        if let Some(own_payment) = self.blocks.get_mut(&conflict.own) {
+            own_payment.note = Text::from(t!("pays itself")).toned(Tone::Bad);
+            own_payment.note.observed = is_secret;
         }
         if conflict.rival.height() >= conflict.own.height {
             let payment = self.entry(conflict.rival.at(conflict.own.height));
@@ -210,7 +214,7 @@ impl Window {
     /// Turns the entries into boxes. A block with the `needed` number of confirmations is drawn
     /// solid.
     fn boxes(&self, nodes: &[Node], needed: u32) -> Vec<TreeBlock> {
-        let draw = |(id, entry): (&BlockId, &Entry)| {
+        let to_box = |(id, entry): (&BlockId, &Entry)| {
             let mut block = TreeBlock::default();
             (block.name, block.height) = (id.to_string(), id.height);
             (block.hue, block.branch) = (block_hue(*id), entry.branch);
@@ -224,28 +228,34 @@ impl Window {
                 block.count = format!("{}/{needed}", entry.confirmations);
             }
             block.note = entry.note.clone();
-            let here = nodes.iter().filter(|node| node.miner.tip.id() == *id);
-            block.markers = here.map(|node| (node.id(), miner_hue(node.id()))).collect();
+            let miners_here = nodes.iter().filter(|node| node.miner.tip.id() == *id);
+            block.markers = miners_here
+                .map(|node| (node.id(), miner_hue(node.id())))
+                .collect();
             block
         };
-        self.blocks.iter().map(draw).collect()
+        self.blocks.iter().map(to_box).collect()
     }
 }
 
 /// Returns a sentence that compares an attacker's secret branch with the public chain, or `None` if
 /// there is no secret branch.
 fn lead(miner: &Miner, attacker: &Attacker, honest_height: u32) -> Option<Text> {
-    let own = attacker.withheld.back()?.height();
-    let public = attacker.public.height().max(honest_height);
+    let secret_height = attacker.withheld.back()?.height();
+    let public_height = attacker.public.height().max(honest_height);
     let node = miner.context.membership.short(miner.context.id());
-    let count = own.abs_diff(public);
-    let text = match own.cmp(&public) {
-        Ordering::Greater => t!("The secret branch of {node} is {count} ahead.", node, count),
+    let distance = secret_height.abs_diff(public_height);
+    let text = match secret_height.cmp(&public_height) {
+        Ordering::Greater => t!(
+            "The secret branch of {node} is {count} ahead.",
+            node,
+            count = distance
+        ),
         Ordering::Equal => t!("The secret branch of {node} is level.", node),
         Ordering::Less => t!(
             "The secret branch of {node} is {count} behind.",
             node,
-            count
+            count = distance
         ),
     };
     Some(Text::from(text).observed())

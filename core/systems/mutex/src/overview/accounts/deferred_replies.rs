@@ -117,10 +117,10 @@ fn handover(moment: StepContext<'_>) -> Option<AccountStep> {
 /// The step shows the second entry, because the critical section is empty at the end of the run.
 fn one_at_a_time(world: &dyn World) -> Option<AccountStep> {
     let record = record(world)?;
-    let is_served = record.occupancy.waiting().next().is_none();
-    let second = entries(world).nth(1)?;
+    let are_all_served = record.occupancy.waiting().next().is_none();
+    let second_entry = entries(world).nth(1)?;
     let sentence = t!(
         "Replies take the place of shared memory: a node enters only when all others have replied, so two are never inside at once."
     );
-    (is_served && record.most_inside == 1).then(|| AccountStep::new(second.at, sentence))
+    (are_all_served && record.most_inside == 1).then(|| AccountStep::new(second_entry.at, sentence))
 }
