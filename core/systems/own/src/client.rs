@@ -123,6 +123,7 @@ impl Client {
                 self.issue(context, choices, Origin::Workload(op), out);
             }
             Input::Message { from, msg } => {
+                // A request's `msg_id` is its index in the history plus 1.
                 let reply = parsed(&msg.body);
                 let mut pending = self.pending.iter().map(|(index, _)| *index);
                 if let Some(index) = pending.find(|index| reply["in_reply_to"] == index + 1) {
@@ -156,6 +157,8 @@ impl Client {
         {
             operation.ended = now;
         }
+        // A request that was sent in this step still has the time `Time::NEVER`, which the minimum
+        // replaces.
         let last = self.history.len().saturating_sub(1);
         if let Some(operation) = self.history.get_mut(last) {
             operation.at = operation.at.min(now);
@@ -261,6 +264,7 @@ impl Client {
 
     /// Returns a number that is unique to the next request of this client.
     fn unique_number(&self, context: &Context) -> u64 {
+        // Interleave the clients' numbers, so that no two clients ever use the same one.
         let earlier = self.history.len() as u64 * u64::from(context.membership.clients());
         earlier + u64::from(client_index(context)) + 1
     }
@@ -346,6 +350,8 @@ impl Client {
         if outcome == Outcome::Ok && operation.request_type() == "read" {
             self.last_read = Some(index);
         }
+        // Under `mutex`, a request of the workload is complete only once its lock has been
+        // released.
         let is_in_section = self.workload == Workload::Mutex && origin != Origin::Call;
         let is_complete = !is_in_section || self.advance_section(outcome, out);
         match origin {
@@ -364,6 +370,7 @@ impl Client {
                         degraded: false,
                     }
                 });
+                // The probes begin after the workload's last request.
                 if op.number >= context.settings.requests && !self.is_probing {
                     self.is_probing = true;
                     ClientTimer::Probe.set(PROBE_INTERVAL, out);

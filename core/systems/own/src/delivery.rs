@@ -56,8 +56,8 @@ pub(crate) fn deliveries(read: &Operation) -> Option<Vec<(Instance, &Value)>> {
 /// Formats up to two messages of one broadcast in a read, as in `11` or `11, 22`. The text is empty
 /// if the read has none.
 pub(crate) fn delivered(read: &Operation, instance: &Instance) -> String {
-    let all = deliveries(read).into_iter().flatten();
-    let messages = all
+    let all_deliveries = deliveries(read).into_iter().flatten();
+    let messages = all_deliveries
         .filter(|delivery| delivery.0 == *instance)
         .map(|delivery| quoted(delivery.1));
     Vec::from_iter(messages.take(2)).join(", ")

@@ -66,6 +66,7 @@ pub(crate) enum Event {
 impl Operation {
     /// Returns a number that no other operation of the run has.
     pub(crate) fn id(&self) -> u64 {
+        // The node's ID fits into the low 16 bits.
         (self.index as u64) << 16 | u64::from(self.node.0)
     }
 
@@ -176,6 +177,7 @@ pub(crate) fn quoted(value: &Value) -> String {
 pub(crate) fn shortened(text: &str) -> String {
     let mut characters = text.chars().filter(|character| !character.is_control());
     let mut short: String = characters.by_ref().take(MAX_QUOTED).collect();
+    // Add an ellipsis only if characters are left over.
     short.extend(characters.next().map(|_| '…'));
     short
 }

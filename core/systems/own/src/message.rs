@@ -97,6 +97,7 @@ pub(crate) fn fields_in_order(mut text: &str) -> impl Iterator<Item = (String, &
         text = unread;
         Some((value, read))
     };
+    // Read two JSON values for each field: its name, and then its value.
     std::iter::from_fn(move || Some((next()?.0.as_str()?.to_owned(), next()?.1)))
 }
 

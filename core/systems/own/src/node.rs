@@ -133,15 +133,15 @@ impl Protocol for Node {
     /// A storm involves all correct servers, so their rates are limited together, and the first
     /// server keeps the count. If a limit is exceeded, each server stops at its next step.
     fn end_step_among(nodes: &mut [Self], node: NodeId, now: Time) -> bool {
-        let correct = nodes[node.index()]
+        let correct_server = nodes[node.index()]
             .server()
             .filter(|server| server.traitor.is_none());
-        if let Some((input, step)) = correct.and_then(Server::last_step)
+        if let Some((input, step)) = correct_server.and_then(Server::last_step)
             && let Some(Self {
                 context,
-                role: Role::Server(first),
+                role: Role::Server(first_server),
             }) = nodes.first_mut()
-            && let Some(failure) = first.supervise(context, now, &input, &step)
+            && let Some(failure) = first_server.supervise(context, now, &input, &step)
         {
             for node in nodes.iter_mut() {
                 if let Role::Server(server) = &mut node.role {

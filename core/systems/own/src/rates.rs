@@ -27,8 +27,8 @@ const MAX_TYPES: usize = 64;
 
 /// Scales an amount in proportion to the step limit, if that limit is above the default.
 fn scaled(limits: Limits, amount: u64) -> u64 {
-    let usual = Limits::default().million_ticks;
-    amount * u64::from(limits.million_ticks.max(usual)) / u64::from(usual)
+    let default_limit = Limits::default().million_ticks;
+    amount * u64::from(limits.million_ticks.max(default_limit)) / u64::from(default_limit)
 }
 
 /// A token bucket that enforces one limit.
@@ -55,6 +55,8 @@ impl Bucket {
     }
 
     fn refill(&mut self, micros: u64, is_request: bool) {
+        // Time refills the bucket only up to its burst, but keeps a higher level that requests have
+        // built up.
         let refilled = (self.level).saturating_add(self.per_second.saturating_mul(micros));
         self.level = self.level.max(refilled.min(self.burst * PARTS));
         if is_request {
@@ -93,6 +95,7 @@ impl Rates {
         // If every server relays a request to all others, which acknowledge it, that takes 2n².
         let pairs = servers * servers;
         let per_request = 20 + 3 * pairs;
+        // Each array holds the burst, the tokens per second and the tokens per request.
         Self {
             limits,
             messages: Bucket::new(limits, [4000, 1500 + 15 * pairs, per_request]),
@@ -113,14 +116,16 @@ impl Rates {
                 ..
             }
         );
-        let micros = std::mem::replace(&mut self.last, now).0.abs_diff(now.0);
+        let elapsed_micros = std::mem::replace(&mut self.last, now).0.abs_diff(now.0);
         for bucket in [&mut self.messages, &mut self.timers, &mut self.ticks] {
-            bucket.refill(micros, is_request);
+            bucket.refill(elapsed_micros, is_request);
         }
         let is_timer = matches!(input, Input::Timer(_));
-        let sent = sent_types(step).count() as u64;
+        let sent_count = sent_types(step).count() as u64;
         // A timer pays for its first message, as in a retry.
-        let has_room = self.messages.take(sent.saturating_sub(is_timer.into()));
+        let has_room = self
+            .messages
+            .take(sent_count.saturating_sub(is_timer.into()));
         self.count_types(step);
         if !has_room {
             return Some(self.message_storm());
@@ -128,11 +133,13 @@ impl Rates {
         if !self.timers.take(is_timer.into()) {
             return Some(timer_storm(step));
         }
+        // Charge only the ticks beyond the free allowance for the step and its messages.
         let free = match input {
             Input::Start(_) => FREE_START_TICKS,
             _ => FREE_TICKS,
         };
-        let ticks = work(input, step).saturating_sub(scaled(self.limits, free + FREE_TICKS * sent));
+        let ticks =
+            work(input, step).saturating_sub(scaled(self.limits, free + FREE_TICKS * sent_count));
         (!self.ticks.take(ticks)).then(|| too_busy(input))
     }
 
@@ -176,21 +183,22 @@ fn sent_types(step: &Step) -> impl Iterator<Item = &Rc<str>> {
 /// Returns the ticks to charge for a step. A step that handles a service's reply also pays for the
 /// size of that reply.
 fn work(input: &Input, step: &Step) -> u64 {
-    let served = match input {
+    let reply_bytes = match input {
         Input::Message {
             src: Address::Service(_),
             body,
         } => body.len(),
         _ => 0,
     };
-    let bytes = step.outputs.iter().map(|output| match output {
+    let output_bytes = step.outputs.iter().map(|output| match output {
         Output::Send { body: text, .. }
         | Output::Forward { body: text, .. }
         | Output::Log(text) => text.len(),
         Output::Write { key, value } | Output::Show { key, value } => key.len() + value.len(),
         Output::SetTimer { .. } | Output::ClearTimer(_) => 0,
     });
-    u64::from(step.ticks).max((served + bytes.sum::<usize>()) as u64 * TICKS_PER_OUTPUT_BYTE)
+    u64::from(step.ticks)
+        .max((reply_bytes + output_bytes.sum::<usize>()) as u64 * TICKS_PER_OUTPUT_BYTE)
 }
 
 fn timer_storm(step: &Step) -> Failure {

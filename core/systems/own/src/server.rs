@@ -96,6 +96,7 @@ impl Server {
             monotonic: moment.monotonic(),
             random: moment.bits(0),
         };
+        // A halted server runs no code, and only reports the failure.
         let step = match &self.halt {
             None => process.step(input.clone(), now),
             halt => Rc::new(Step {
@@ -110,6 +111,8 @@ impl Server {
         for output in &step.outputs {
             self.apply(context, output, out);
         }
+        // Pass the step to the checkers. If the step has failed, the claim below makes that a
+        // violation.
         out.inform(&*step);
         if step.failure.is_some() {
             out.claim(Claim::Reached {
@@ -180,8 +183,8 @@ impl Server {
             let text = format!("[twin {}] {line}", traitor.twin + 1).into();
             self.log.push(LogLine { at, node, text });
         }
-        if let Some(first) = &mut self.traitor {
-            first.note_shown(traitor.twin, &twin.shown);
+        if let Some(own_traitor) = &mut self.traitor {
+            own_traitor.note_shown(traitor.twin, &twin.shown);
         }
         twin.has_failed |= step.failure.is_some();
     }
@@ -219,12 +222,12 @@ impl Server {
     fn start(&mut self, context: &Context) -> Start {
         let settings = &context.settings;
         let servers = context.membership.servers().into();
-        let other = self
+        let traitor_program = self
             .traitor
             .as_ref()
             .and_then(|traitor| traitor.program.as_ref());
         self.process = Some(Process::new(
-            other.map_or(&settings.program, |program| &program.1),
+            traitor_program.map_or(&settings.program, |program| &program.1),
         ));
         self.starts += 1;
         Start {
@@ -264,11 +267,14 @@ impl Server {
                 Rc::make_mut(&mut self.disk).insert(key, value);
             }
             Output::Show { key, value } => {
-                let old = Rc::make_mut(&mut self.shown).insert(Rc::clone(&key), Rc::clone(&value));
-                if old.is_none() && self.card_fields.len() < CARD_FIELDS {
+                // The first fields to be shown get a place on the card, and only their changes are
+                // recorded.
+                let previous =
+                    Rc::make_mut(&mut self.shown).insert(Rc::clone(&key), Rc::clone(&value));
+                if previous.is_none() && self.card_fields.len() < CARD_FIELDS {
                     self.card_fields.push(Rc::clone(&key));
                 }
-                if old != Some(value)
+                if previous != Some(value)
                     && self.card_fields.contains(&key)
                     && !self.changed.contains(&key)
                 {
@@ -285,6 +291,7 @@ impl Server {
     /// Such a reply is not sent, because it would displace the reply of a correct server.
     fn is_foreign_reply(&self, context: &Context, client: u32, msg: &Msg) -> bool {
         let to = node_at(&context.membership, Address::Client(client));
+        // A client's own server is its number modulo the number of servers.
         self.traitor
             .as_ref()
             .is_some_and(|traitor| traitor.program.is_some())
@@ -385,6 +392,7 @@ impl Server {
             DiskState::AllBut(lost) => self.writes.len().saturating_sub(lost as usize),
             DiskState::Image(_) | DiskState::Nothing => 0,
         };
+        // Rebuild the disk from the writes that survive.
         server.writes.truncate(surviving);
         let mut disk = Fields::new();
         disk.extend(server.writes.iter().cloned());

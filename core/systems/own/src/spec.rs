@@ -68,10 +68,10 @@ pub const SPEC: &Spec = &Spec::bare::<Node>("own")
 /// Returns the end time and a description of the first request that was not answered. Probes and
 /// requests to a traitor do not count.
 fn first_unanswered(world: &dyn World) -> Option<(Time, String)> {
-    let all = metrics::operations(world.node_states::<Node>()?);
+    let all_operations = metrics::operations(world.node_states::<Node>()?);
     let traitors = Vec::from_iter(world.scenario().byzantine_by(world.now()));
-    let counted =
-        all.filter(|operation| !operation.is_probe && !traitors.contains(&operation.server));
+    let counted = all_operations
+        .filter(|operation| !operation.is_probe && !traitors.contains(&operation.server));
     let unanswered = counted.filter(|operation| !operation.is_answered());
     let first = unanswered.min_by_key(|operation| operation.at)?;
     Some((first.ended.min(world.now()), first.describe()))

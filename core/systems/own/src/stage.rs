@@ -90,6 +90,7 @@ fn arrangement(run: &Run<'_>) -> Arrangement {
     if total - servers > MAX_SEPARATE || servers > MAX_LINKED_SERVERS {
         return Arrangement::of_roles(run.membership());
     }
+    // The clients are numbered after the servers, and take the servers in turn.
     let server_of = |client: u16| (client - servers) % servers;
     let link = |from, to| Link {
         ends: (NodeId(from), NodeId(to)),
@@ -100,6 +101,7 @@ fn arrangement(run: &Run<'_>) -> Arrangement {
     // The later servers are on the left of the ring, so their clients come first.
     let (left, right): (Vec<u16>, Vec<u16>) =
         (servers..total).partition(|client| 2 * server_of(*client) > servers);
+    // The last argument of a group is the width of its cards.
     let clients = Group::each(left.into_iter().chain(right), 130);
     Arrangement {
         links: Some(links),
@@ -204,16 +206,17 @@ fn body_label(msg: &Msg) -> MessageLabel {
     if payload.peek().is_none() && kind.ends_with("_ok") {
         return MessageLabel::faint(kind);
     }
+    // Add fields while they fit, and then say how many are left out.
     let mut fields = String::new();
     while let Some((name, value)) = payload.next() {
-        let longer = format!("{fields} {}={value}", name.escape_debug());
-        if longer.trim_start().chars().count() > MAX_LABEL {
+        let with_field = format!("{fields} {}={value}", name.escape_debug());
+        if with_field.trim_start().chars().count() > MAX_LABEL {
             if !fields.is_empty() {
                 fields += &format!(" (+{})", payload.count() + 1);
             }
             break;
         }
-        fields = longer;
+        fields = with_field;
     }
     MessageLabel::new(Text::from(format!("{kind}{fields}")).or(kind))
 }
@@ -224,9 +227,10 @@ pub(crate) fn facts(server: &Server) -> StateFields {
         let parts = fields
             .iter()
             .flat_map(|(name, value)| [", ", name, ": ", value]);
-        let mut all = parts.skip(1).flat_map(str::chars);
-        let mut text: String = all.by_ref().take(MAX_FACT).collect();
-        text.extend(all.next().map(|_| '…'));
+        // Skip the separator before the first field, and add an ellipsis if the text is cut off.
+        let mut characters = parts.skip(1).flat_map(str::chars);
+        let mut text: String = characters.by_ref().take(MAX_FACT).collect();
+        text.extend(characters.next().map(|_| '…'));
         if text.is_empty() { "–".into() } else { text }
     };
     vec![

@@ -84,10 +84,10 @@ impl Traitor {
 
     /// Notes what another twin shows after its step.
     pub(crate) fn note_shown(&mut self, twin: u8, shown: &Rc<Fields>) {
-        let all = &mut self.shown_by_twins;
+        let shown_by_twins = &mut self.shown_by_twins;
         let index = usize::from(twin);
-        all.resize(all.len().max(index + 1), None);
-        all[index] = Some(Rc::clone(shown));
+        shown_by_twins.resize(shown_by_twins.len().max(index + 1), None);
+        shown_by_twins[index] = Some(Rc::clone(shown));
     }
 
     /// Returns the body of a message as this twin receives it. An altered request is reported to
@@ -99,6 +99,8 @@ impl Traitor {
         };
         self.altered += 1;
         let body = request.to_string().into();
+        // The index combines the count with the twin's number, so that the operations of different
+        // twins never share an ID.
         let operation = Operation {
             node: context.id(),
             client: address(&context.membership, from),

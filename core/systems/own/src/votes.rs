@@ -124,20 +124,21 @@ impl Tally {
 
 impl Poll {
     fn tally(&mut self, kind: String, message: String) -> Option<&mut Tally> {
-        let all = &mut self.tallies;
-        let known = all
+        let tallies = &mut self.tallies;
+        let position = tallies
             .iter()
             .position(|tally| tally.kind == kind && tally.message == message);
-        let index = known.unwrap_or(all.len());
-        if known.is_none() && index < MAX_TALLIES {
-            all.push(Tally {
+        let index = position.unwrap_or(tallies.len());
+        if position.is_none() && index < MAX_TALLIES {
+            tallies.push(Tally {
                 kind,
                 message,
                 voters: Vec::new(),
                 sent: None,
             });
         }
-        all.get_mut(index)
+        // If the list is full, the index is past its end, and the result is `None`.
+        tallies.get_mut(index)
     }
 
     /// Says what the server has received and sent, and in which of these `rounds` it has not voted.
@@ -152,6 +153,7 @@ impl Poll {
                 .iter()
                 .map(|tally| t!("“{vote}”", vote = tally.vote())),
         );
+        // Also name the rounds in which the server has sent no vote.
         let skipped = rounds
             .iter()
             .filter(|round| tallies.iter().all(|tally| tally.kind != **round));

@@ -4,6 +4,8 @@
 //! one ballot. An acceptor only ever answers. It promises a ballot that is higher than any before,
 //! and accepts a proposal unless it has promised a higher ballot. It writes both to disk before it
 //! replies, so that a restart cannot make it break its word.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/paxos.md`.
 
 use super::message::Table;
 use super::node::Context;
@@ -122,6 +124,7 @@ impl Acceptor {
                 ]
             )
         });
+        // With `FORGET_BALLOT`, the accepted proposals take on the promised ballot.
         let promised = table
             .get(&PROMISE)
             .map(|promise| promise.ballot)

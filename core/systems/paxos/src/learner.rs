@@ -2,6 +2,8 @@
 //!
 //! A learner either hears the decision from the proposer, or counts the acceptors' votes itself.
 //! Proposers also learn values, so both roles store them in `Decisions`.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/paxos.md`.
 
 use super::node::Context;
 use super::votes::Votes;

@@ -91,7 +91,7 @@ impl Protocol for Node {
         match (&mut self.role, action) {
             (Role::Proposer(proposer), "time-out") => proposer.retry((&self.context, moment), out),
             (Role::Proposer(proposer), _) => {
-                proposer.propose((&self.context, moment), Request::of(args), out)
+                proposer.propose((&self.context, moment), Request::of(args), out);
             }
             _ => {}
         }

@@ -97,8 +97,9 @@ fn leadership(past: &dyn World, event: &Event) -> Option<Leadership> {
             });
             let mut is_under_way = false;
             past.in_flight(&mut |message| {
-                let is_own = [message.transit.from, message.transit.to].contains(&event.node);
-                is_under_way |= is_own && message.transit.label.view == label.view;
+                let involves_proposer =
+                    [message.transit.from, message.transit.to].contains(&event.node);
+                is_under_way |= involves_proposer && message.transit.label.view == label.view;
             });
             (is_under_way && !is_preempted).then_some(Leadership::TimedOut(label.view + 1))
         }
@@ -127,6 +128,7 @@ fn awaited(world: &dyn World) -> Option<String> {
     // single proposer fails too.
     let is_delayed =
         (world.impairments().iter()).any(|impairment| impairment.kind == LinkFaultKind::Slow);
+    // The headroom is in thousandths, so 1000 means that the timeout just covers a ballot.
     let has_time =
         !is_delayed && headroom(scenario, TIMEOUTS).is_none_or(|headroom| headroom >= 1000);
     let is_duel = has_time && proposers.len() > 1 && ballots > proposers.len() as u64;
@@ -136,23 +138,23 @@ fn awaited(world: &dyn World) -> Option<String> {
 /// Returns a sentence that says what was chosen, and in how many ballots.
 fn achieved(world: &dyn World) -> String {
     let checker = world.checker::<Agreement>();
-    let (count, ballots) = checker.map_or((0, 0), |checker| (checker.chosen, checker.ballots));
+    let (chosen, ballots) = checker.map_or((0, 0), |checker| (checker.chosen, checker.ballots));
     match checker.and_then(|checker| checker.first_value) {
-        Some(value) if count == 1 && ballots == 1 => {
+        Some(value) if chosen == 1 && ballots == 1 => {
             t!(
                 "The value {some} was chosen in a single ballot.",
                 some = value.shown()
             )
         }
-        Some(value) if count == 1 => t!(
+        Some(value) if chosen == 1 => t!(
             "The value {some} was chosen, and no other, although {ballots} ballots began.",
             some = value.shown(),
             ballots
         ),
-        _ if count == 0 => t!("No value was chosen.").into(),
+        _ if chosen == 0 => t!("No value was chosen.").into(),
         _ => t!(
             "{count} slots each got one value, in {ballots:# ballot|# ballots}.",
-            count,
+            count = chosen,
             ballots
         ),
     }
@@ -194,6 +196,7 @@ async fn violated(world: &dyn World, property: &Property, witness: &Witness) -> 
     let quorum = quorums(world).accept as usize;
     let mut tallies: Vec<(Proposal, Vec<NodeId>)> = Vec::new();
     let mut chosen: Vec<(Proposal, Vec<NodeId>)> = Vec::new();
+    // Count the acceptances for the slot until two different values have a quorum.
     replay(world, &mut |_, events| {
         for event in events {
             let EventKind::Claimed(claim) = &event.kind else {
@@ -214,22 +217,28 @@ async fn violated(world: &dyn World, property: &Property, witness: &Witness) -> 
         until(chosen.len() > 1)
     })
     .await;
+    // Build a row of the table for each of the two values.
     let membership = &world.scenario().membership;
     let row = |(side, (proposal, voters)): (usize, &(Proposal, Vec<NodeId>))| {
         let heading = t!("in ballot {some}", some = proposal.ballot.name(membership));
         let count = voters.len();
-        let some = proposal.value.shown();
-        let result = t!("{count:# vote|# votes}: {some} is chosen", count, some);
+        let value_name = proposal.value.shown();
+        let result = t!(
+            "{count:# vote|# votes}: {some} is chosen",
+            count,
+            some = value_name
+        );
         VoteRow::unanimous(heading, voters, side, result)
     };
-    let both = chosen.get(..2)?;
+    let two_choices = chosen.get(..2)?;
     let table = VoteCounts::new(
         world,
         t!("Slot {slot}, accepted by", slot = witness.sequence),
-        both.iter()
+        two_choices
+            .iter()
             .map(|choice| choice.0.value.shown().into())
             .collect(),
-        both.iter().enumerate().map(row).collect(),
+        two_choices.iter().enumerate().map(row).collect(),
     );
     let fact = t!("{What}.", what = witness.says);
     Some(Reason::two_quorums(world, fact, table))
@@ -242,13 +251,13 @@ fn accept(
     proposal: Proposal,
     acceptor: NodeId,
 ) -> &(Proposal, Vec<NodeId>) {
-    let known = tallies.iter().position(|tally| tally.0 == proposal);
-    let index = known.unwrap_or_else(|| {
+    let existing_index = tallies.iter().position(|tally| tally.0 == proposal);
+    let index = existing_index.unwrap_or_else(|| {
         tallies.push((proposal, Vec::new()));
         tallies.len() - 1
     });
-    if let Err(place) = tallies[index].1.binary_search(&acceptor) {
-        tallies[index].1.insert(place, acceptor);
+    if let Err(position) = tallies[index].1.binary_search(&acceptor) {
+        tallies[index].1.insert(position, acceptor);
     }
     &tallies[index]
 }

@@ -7,6 +7,8 @@
 //!
 //! In Multi-Paxos, one Phase 1 covers all slots and makes the proposer the leader. Each further
 //! value then needs only Phase 2, until a higher ballot deposes the leader.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/paxos.md`.
 
 use super::learner::Decisions;
 use super::message::{Table, accepted};
@@ -107,9 +109,11 @@ pub(super) struct Proposer {
 
 impl Proposer {
     pub(super) fn new(context: &Context) -> Self {
-        let place = context.id().0 - context.membership.nodes_of(PROPOSERS).start;
+        let proposer_index = context.id().0 - context.membership.nodes_of(PROPOSERS).start;
         Self {
-            initial: (place < context.settings.starters).then_some(Value(u64::from(place) + 1)),
+            // Each of the first `starters` proposers begins with a different value.
+            initial: (proposer_index < context.settings.starters)
+                .then_some(Value(u64::from(proposer_index) + 1)),
             ..Self::idle(Disk::new())
         }
     }
@@ -170,8 +174,8 @@ impl Proposer {
         };
         out.claim(reached(PROPOSED, proposed.label()));
         self.wanted = Some(value);
-        let multi = step.0.settings.multi;
-        if !multi {
+        let is_multi = step.0.settings.multi;
+        if !is_multi {
             self.pending.clear();
         }
         self.pending.push_back(Pending {
@@ -179,10 +183,13 @@ impl Proposer {
             slot: None,
             accept_to: accept_to.clone(),
         });
-        let is_new_ballot = !multi || number.is_some_and(|number| number > self.last_number());
+        let is_new_ballot = !is_multi || number.is_some_and(|number| number > self.last_number());
+        // Start Phase 1 if a new ballot is wanted, or if this proposer is neither leading nor
+        // preparing.
         if is_new_ballot || self.next_slot.is_none() && self.preparing.is_none() {
             self.prepare(step, number, prepare_to, accept_to, out);
         } else if self.preparing.is_none() {
+            // The leader goes straight to Phase 2. A busy leader's retry timer is already running.
             if !self.is_busy() {
                 wait(step, out);
             }
@@ -208,6 +215,7 @@ impl Proposer {
         accept_to: To,
         out: &mut Out<Node>,
     ) {
+        // Use the scripted number, or else outbid every refusal. Never reuse a number.
         let number = number
             .unwrap_or(self.refused_for + 1)
             .max(self.last_number() + 1);
@@ -270,6 +278,7 @@ impl Proposer {
             "nothing is proposed during Phase 1"
         );
         preparing.promises.insert(from);
+        // Keep the report with the highest ballot for each slot.
         for report in accepted(table) {
             if skips!(
                 context,
@@ -282,9 +291,9 @@ impl Proposer {
             ) {
                 continue;
             }
-            let best = preparing.reported.entry(report.slot).or_insert(report);
-            if report.ballot != best.ballot {
-                *best = prefer(context, *best, report);
+            let highest = preparing.reported.entry(report.slot).or_insert(report);
+            if report.ballot != highest.ballot {
+                *highest = prefer(context, *highest, report);
             }
         }
         let has_quorum = |preparing: &mut Preparing| {
@@ -297,10 +306,12 @@ impl Proposer {
             out.record_rule(rules::FREE, self.ballot.unwrap_or_default().label());
         }
         if context.settings.multi {
-            self.lead(&prepared, out)
+            self.lead(&prepared, out);
         } else {
-            let own = self.pending.front().map(|pending| pending.value);
-            let value = adopt(prepared.reported.get(&1), out).or(own);
+            // Single-decree Paxos has only slot 1. A reported value takes precedence over the
+            // proposer's own.
+            let own_value = self.pending.front().map(|pending| pending.value);
+            let value = adopt(prepared.reported.get(&1), out).or(own_value);
             self.request_acceptance(1, value.unwrap_or_default(), prepared.accept_to, out);
         }
     }
@@ -392,12 +403,12 @@ impl Proposer {
         out: &mut Out<Node>,
     ) {
         let (context, _) = step;
-        let place = self
+        let index = self
             .open
             .partition_point(|(open, _)| open.slot < proposal.slot);
         let Some((_, voters)) = self
             .open
-            .get_mut(place)
+            .get_mut(index)
             .filter(|(open, _)| *open == proposal)
         else {
             return;
@@ -406,22 +417,24 @@ impl Proposer {
         if voters.count() < context.settings.quorums.accept {
             return;
         }
-        self.open.remove(place);
+        self.open.remove(index);
         self.decided.insert(proposal);
         self.last_decided = Some(proposal);
+        // In single-decree Paxos, any decision settles the pending value, even if another value
+        // won.
         let is_settled =
             |pending: &Pending| !context.settings.multi || pending.slot == Some(proposal.slot);
-        if let Some(own) = self.pending.iter().position(is_settled) {
-            self.pending.remove(own);
+        if let Some(settled_index) = self.pending.iter().position(is_settled) {
+            self.pending.remove(settled_index);
         }
         out.claim(reached(DECIDED, proposal.label()));
         if !context.settings.all_learn && context.membership.count(LEARNERS) > 0 {
             out.send_to(To::Role(LEARNERS as u8), Msg::Decided(proposal));
         }
         if self.is_busy() {
-            wait(step, out)
+            wait(step, out);
         } else {
-            out.cancel_timer(())
+            out.cancel_timer(());
         }
     }
 
@@ -435,9 +448,10 @@ impl Proposer {
                 quorums.prepare,
             )
         });
-        let first = self.open.front();
+        let oldest_open = self.open.front();
         promises
-            .or(first.map(|(_, voters)| (usize::from(ACCEPTED), voters.count(), quorums.accept)))
+            .or(oldest_open
+                .map(|(_, voters)| (usize::from(ACCEPTED), voters.count(), quorums.accept)))
     }
 
     pub(super) fn sketch(&self, context: &Context, idle: NodeSummary) -> NodeSummary {
@@ -474,11 +488,11 @@ fn adopt(reported: Option<&Proposal>, out: &mut Out<Node>) -> Option<Value> {
 }
 
 /// Returns whichever of two reported proposals has the higher ballot.
-fn prefer(context: &Context, one: Proposal, other: Proposal) -> Proposal {
-    let (low, high) = if one.ballot < other.ballot {
-        (one, other)
+fn prefer(context: &Context, first: Proposal, other: Proposal) -> Proposal {
+    let (low, high) = if first.ballot < other.ballot {
+        (first, other)
     } else {
-        (other, one)
+        (other, first)
     };
     let prefers_low = skips!(
         context,

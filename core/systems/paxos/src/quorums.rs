@@ -2,6 +2,8 @@
 //!
 //! Both default to a majority of the acceptors, but they can be set separately. Agreement requires
 //! only that every Phase 1 quorum overlaps every Phase 2 quorum.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/paxos.md`.
 
 use super::spec::ACCEPTORS;
 use crate::spec::settings;
@@ -42,9 +44,9 @@ impl Quorums {
         let prepare = self.prepare;
         let accept = self.accept;
         let n = self.acceptors;
-        let equal = Bound::quorum("acceptors", prepare, n);
-        let says = match self.intersect() {
-            _ if prepare == accept => return equal,
+        let symmetric_bound = Bound::quorum("acceptors", prepare, n);
+        let sentence = match self.intersect() {
+            _ if prepare == accept => return symmetric_bound,
             true => t!(
                 "Quorums of {prepare} and {accept} out of {n} intersect, and tolerate {most:# crash|# crashes}.",
                 prepare,
@@ -61,8 +63,8 @@ impl Quorums {
         };
         Bound {
             holds: self.intersect(),
-            description: says,
-            ..equal
+            description: sentence,
+            ..symmetric_bound
         }
     }
 }

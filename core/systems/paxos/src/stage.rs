@@ -82,10 +82,14 @@ fn quorums(run: &Run<'_>) -> Quorums {
 /// Arranges the nodes in three tiers. The proposers stand between the learners and the acceptors,
 /// because they send to both.
 fn arrangement(run: &Run<'_>) -> Arrangement {
-    let wider = if is_multi(run) { 30 } else { 0 };
+    let extra_width = if is_multi(run) { 30 } else { 0 };
     let widths = [(LEARNERS, 104), (PROPOSERS, 186), (ACCEPTORS, 186)];
-    let tiers = widths
-        .map(|(role, width)| vec![Group::each(run.membership().nodes_of(role), width + wider)]);
+    let tiers = widths.map(|(role, width)| {
+        vec![Group::each(
+            run.membership().nodes_of(role),
+            width + extra_width,
+        )]
+    });
     Arrangement::new(Flow::Across, tiers.into())
 }
 
@@ -97,29 +101,32 @@ fn headline(run: &Run<'_>) -> Headline {
     let chosen = observer.zip(latest).map(|(observer, (proposal, at))| {
         let all = || observer.votes.chosen(proposal.slot, quorums(run).accept);
         let other = all().find(|other| other.value != proposal.value);
-        let some = proposal.value.shown();
+        let value = proposal.value.shown();
         let time = duration(at.since(Time::ZERO));
         match other {
             Some(other) => Text::from(t!(
                 "{some} and {last}",
                 some = other.value.shown(),
-                last = some
+                last = value
             ))
             .toned(Tone::Bad),
-            None if is_multi(run) => t!("{some} in slot {slot}", some, slot = proposal.slot).into(),
-            None => t!("{some} at {time}", some, time).into(),
+            None if is_multi(run) => {
+                t!("{some} in slot {slot}", some = value, slot = proposal.slot).into()
+            }
+            None => t!("{some} at {time}", some = value, time).into(),
         }
     });
+    // Count the proposers and learners that know the latest chosen value.
     let decisions = run.nodes.iter().filter_map(Node::decisions);
-    let count = decisions
+    let informed_count = decisions
         .filter(|node| {
             latest.is_some_and(|(proposal, _)| node.get(proposal.slot) == Some(proposal.value))
         })
         .count();
-    let known = match count {
+    let known_to = match informed_count {
         0 if latest.is_some() => Text::from(t!("no node")).toned(Tone::Warn),
         0 => "–".into(),
-        count => t!("{count:# node|# nodes}", count).into(),
+        informed_count => t!("{count:# node|# nodes}", count = informed_count).into(),
     };
     let mut headline = Headline {
         title: if is_multi(run) {
@@ -133,7 +140,7 @@ fn headline(run: &Run<'_>) -> Headline {
                 t!("chosen"),
                 chosen.unwrap_or_else(|| t!("nothing").into()).observed(),
             ),
-            HeadlineMetric::new(t!("known to"), known.observed()),
+            HeadlineMetric::new(t!("known to"), known_to.observed()),
             HeadlineMetric::new(
                 t!("ballots"),
                 observer
@@ -156,13 +163,18 @@ fn headline(run: &Run<'_>) -> Headline {
 }
 
 fn quorum_figure(quorums: Quorums) -> HeadlineMetric {
-    let some = quorums.prepare;
-    let last = quorums.accept;
-    let all = quorums.acceptors;
-    let sizes = if some == last {
-        t!("{some} of {all}", some, all)
+    let prepare = quorums.prepare;
+    let accept = quorums.accept;
+    let acceptors = quorums.acceptors;
+    let sizes = if prepare == accept {
+        t!("{some} of {all}", some = prepare, all = acceptors)
     } else {
-        t!("{some}, then {last} of {all}", some, last, all)
+        t!(
+            "{some}, then {last} of {all}",
+            some = prepare,
+            last = accept,
+            all = acceptors
+        )
     };
     let tone = if quorums.intersect() {
         Tone::Plain
@@ -210,22 +222,29 @@ fn label(run: &Run<'_>, _: &Transit, msg: &Msg) -> MessageLabel {
             proposal.value.shown().into()
         }
     };
-    let inner = match msg {
+    let arguments = match msg {
         Msg::Prepare(ballot) | Msg::Nack(ballot) => ballot.number.to_string(),
         Msg::Promise(ballot, table) => {
+            // Show only the report for the highest slot, with an ellipsis if there are others.
             let mut reports = accepted(table).rev();
-            let last = reports.next().map(|report| {
+            let latest_report = reports.next().map(|report| {
                 let number = report.ballot.number;
                 let text = t!("{some} in ballot {number}", some = placed(&report), number);
                 format!(", {text}")
             });
-            let more = reports.next().map_or("", |_| ", …");
-            format!("{}{more}{}", ballot.number, last.unwrap_or_default())
+            let ellipsis = reports.next().map_or("", |_| ", …");
+            format!(
+                "{}{ellipsis}{}",
+                ballot.number,
+                latest_report.unwrap_or_default()
+            )
         }
         Msg::Accept(proposal) | Msg::Accepted(proposal) => {
             format!("{}, {}", proposal.ballot.number, placed(proposal))
         }
         Msg::Decided(proposal) => placed(proposal),
     };
-    MessageLabel::new(Text::from(format!("{}({inner})", t(KINDS[msg.kind()].title))).or(inner))
+    MessageLabel::new(
+        Text::from(format!("{}({arguments})", t(KINDS[msg.kind()].title))).or(arguments),
+    )
 }

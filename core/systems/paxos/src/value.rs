@@ -39,6 +39,8 @@ impl Value {
         if let [letter @ (b'A'..=b'Z' | b'a'..=b'z')] = name.as_bytes() {
             return Some(Self((letter.to_ascii_uppercase() - b'A' + 1).into()));
         }
+        // Setting the bit `HASHED` keeps a hash from colliding with the code of a letter or the
+        // no-op.
         let hash = (name.bytes()).fold(0, |hash, byte| mix(hash ^ u64::from(byte)));
         let value = Self::in_digest(hash | HASHED);
         names().entry(value.0).or_insert_with(|| name.leak());

@@ -12,18 +12,23 @@ pub(super) struct Votes(PersistentList<SmallVec<(Proposal, Voters), 1>>);
 impl Votes {
     /// Counts an acceptance, and returns whether this very vote completes a quorum. A repeated vote
     /// is ignored.
-    pub(super) fn add(&mut self, proposal: Proposal, by: AuthenticatedSender, quorum: u32) -> bool {
+    pub(super) fn add(
+        &mut self,
+        proposal: Proposal,
+        voter: AuthenticatedSender,
+        quorum: u32,
+    ) -> bool {
         self.0.pad_to(proposal.slot as usize, &SmallVec::new());
         let Some(tallies) = self.0.get_mut(proposal.slot as usize - 1) else {
             return false;
         };
-        let place = tallies.iter().rposition(|(known, _)| *known == proposal);
-        let place = place.unwrap_or_else(|| {
+        let index = tallies.iter().rposition(|(known, _)| *known == proposal);
+        let index = index.unwrap_or_else(|| {
             tallies.push((proposal, Voters::default()));
             tallies.len() - 1
         });
-        let voters = &mut tallies[place].1;
-        voters.insert(by) && voters.count() == quorum
+        let voters = &mut tallies[index].1;
+        voters.insert(voter) && voters.count() == quorum
     }
 
     /// Returns the last slot's proposal with the most acceptances, together with their number.

@@ -86,12 +86,12 @@ fn converged(world: &dyn World) -> Option<AccountStep> {
     let additions = operations(nodes).filter(|operation| operation.request_type() == "add");
     let count = additions.count().to_string();
     let mut servers = nodes.iter().filter_map(Node::server);
-    let is_complete =
+    let all_have_every_element =
         servers.all(|server| server.shown.get("size").is_some_and(|size| **size == count));
     let sentence = t!(
         "Without faults, every server ends with {count:the one element|all # elements}. But the program never resends, so one lost merge would keep the sets apart forever.",
         count
     );
-    (world.ended() && is_complete)
+    (world.ended() && all_have_every_element)
         .then(|| about_servers(world, AccountStep::new(world.now(), sentence)))
 }

@@ -88,24 +88,28 @@ impl Store {
         caller: NodeId,
         bits: u64,
     ) -> (Reply, bool) {
-        let unseen = self.version - self.sessions.get(&caller).unwrap_or(&0);
-        let lag = below(bits, unseen.min(self.undo.len() as u64) + 1);
-        let mut later = self.undo.range(self.undo.len() - lag as usize..);
-        let past = match later.find(|(updated, _)| updated == key) {
-            Some((_, before)) => before.as_ref(),
+        // Pick a random version. The key's value there is the one that the first later update
+        // replaced.
+        let unseen_updates = self.version - self.sessions.get(&caller).unwrap_or(&0);
+        let lag = below(bits, unseen_updates.min(self.undo.len() as u64) + 1);
+        let mut later_updates = self.undo.range(self.undo.len() - lag as usize..);
+        let past_value = match later_updates.find(|(updated, _)| updated == key) {
+            Some((_, previous)) => previous.as_ref(),
             None => self.latest.get(key),
         };
-        let (reply, stored) = operation.on(past);
-        if stored.is_none_or(|new| past.is_some_and(|old| is_equal(old, new))) {
+        let (reply, stored) = operation.on(past_value);
+        // An operation that changes nothing can take effect at that version.
+        if stored.is_none_or(|new| past_value.is_some_and(|old| is_equal(old, new))) {
             self.sessions.insert(caller, self.version - lag);
             let is_stale = self.is_stale(key, operation, &reply);
             return (reply, is_stale);
         }
+        // Any other operation takes effect at the latest version.
         let (mut reply, stored) = operation.on(self.latest.get(key));
         match stored.map(|value| self.put(key, value)) {
-            Some(Ok(before)) => {
+            Some(Ok(previous)) => {
                 self.version += 1;
-                self.undo.push_back((Rc::clone(key), before));
+                self.undo.push_back((Rc::clone(key), previous));
                 self.undo.drain(..self.undo.len().saturating_sub(MAX_LAG));
             }
             Some(Err(error)) => reply = error,
@@ -128,15 +132,15 @@ impl Store {
         if let from @ (0 | 1) = below(bits[0], 4) {
             self.gossip(from as usize);
         }
-        let index = below(bits[1], 2) as usize;
-        let known = self.replicas[index].entries.get(key);
-        let (reply, stored) = operation.on(known.map(|(_, value)| value));
+        let replica_index = below(bits[1], 2) as usize;
+        let stored_entry = self.replicas[replica_index].entries.get(key);
+        let (reply, stored) = operation.on(stored_entry.map(|(_, value)| value));
         let is_stale = self.is_stale(key, operation, &reply);
         if let Some(value) = stored {
             if let Err(error) = self.put(key, value) {
                 return (error, false);
             }
-            let replica = &mut self.replicas[index];
+            let replica = &mut self.replicas[replica_index];
             replica.clock += 1;
             let entry = (replica.clock, Rc::clone(value));
             Rc::make_mut(&mut replica.entries).insert(Rc::clone(key), entry);
@@ -155,9 +159,10 @@ impl Store {
         receiver.clock = receiver.clock.max(sender.clock);
         for key in std::mem::take(&mut sender.unsent) {
             let entry = &sender.entries[&key];
+            // If both replicas have an unsent write of this key, one of the two is lost.
             self.lost += u64::from(receiver.unsent.contains(&key));
-            let known = receiver.entries.get(&key);
-            if known.is_none_or(|known| (entry.0, from) > (known.0, 1 - from)) {
+            let existing = receiver.entries.get(&key);
+            if existing.is_none_or(|existing| (entry.0, from) > (existing.0, 1 - from)) {
                 receiver.unsent.remove(&key);
                 Rc::make_mut(&mut receiver.entries).insert(key, entry.clone());
             }

@@ -29,20 +29,23 @@ pub(super) fn summarize_run(world: &dyn World) -> Option<(Time, String)> {
         return Some((error.at, sentence));
     }
     let mut sentences = Vec::new();
-    let mut starts = Vec::new();
+    let mut first_send_times = Vec::new();
     for (index, node) in (0..).zip(world.node_states::<Node>()?) {
         let traitor = node.server().and_then(|server| server.traitor.as_ref());
         if let Some(traitor) = traitor.filter(|traitor| traitor.program.is_some()) {
             sentences.push(traitor.outbox.describe(Address::Server(index)));
-            starts.extend(traitor.outbox.start());
+            first_send_times.extend(traitor.outbox.start());
         }
     }
-    let (answered, sentence) = answers(world).unzip();
+    let (answered_at, sentence) = answers(world).unzip();
     sentences.extend(sentence);
     let half_way = Span(world.scenario().latency.p999().0 / 2);
-    let in_flight = starts.into_iter().min().map(|start| start + half_way);
+    let in_flight_at = first_send_times
+        .into_iter()
+        .min()
+        .map(|start| start + half_way);
     Some((
-        in_flight.or(answered).unwrap_or(world.now()),
+        in_flight_at.or(answered_at).unwrap_or(world.now()),
         sentences.join(" "),
     ))
 }
@@ -50,18 +53,18 @@ pub(super) fn summarize_run(world: &dyn World) -> Option<(Time, String)> {
 /// Returns when the correct servers last answered, and a sentence with their answers.
 fn answers(world: &dyn World) -> Option<(Time, String)> {
     let scenario = world.scenario();
-    let mut last = BTreeMap::new();
+    let mut last_answers = BTreeMap::new();
     let traitors = Vec::from_iter(scenario.byzantine_by(world.now()));
     for operation in operations(world.node_states::<Node>()?) {
         if let Some(result) = operation.result(Workload::of(scenario))
             && !traitors.contains(&operation.server)
         {
             let answer = format!("{}: {}", operation.server_address(), quoted(result));
-            last.insert(operation.server, (operation.ended, answer));
+            last_answers.insert(operation.server, (operation.ended, answer));
         }
     }
-    let at = last.values().map(|answer| answer.0).max()?;
-    let answers = Vec::from_iter(last.into_values().map(|answer| answer.1)).join(", ");
+    let at = last_answers.values().map(|answer| answer.0).max()?;
+    let answers = Vec::from_iter(last_answers.into_values().map(|answer| answer.1)).join(", ");
     Some((
         at,
         t!(

@@ -76,13 +76,14 @@ pub(crate) fn correct_servers(world: &dyn World) -> impl Iterator<Item = (NodeId
 /// Describes what each correct server has seen of a broadcast, beginning with `first`. The list is
 /// empty if there were no votes.
 fn polls(world: &dyn World, instance: &Instance, first: NodeId) -> Vec<Clue> {
-    let empty = Poll::default();
-    let all = correct_servers(world)
-        .map(|(id, server)| (id, server.votes.of(instance).unwrap_or(&empty)));
-    let mut all = Vec::from_iter(all);
-    all.sort_by_key(|(id, _)| *id != first);
+    let no_votes = Poll::default();
+    let server_polls = correct_servers(world)
+        .map(|(id, server)| (id, server.votes.of(instance).unwrap_or(&no_votes)));
+    let mut server_polls = Vec::from_iter(server_polls);
+    server_polls.sort_by_key(|(id, _)| *id != first);
     let kinds = || {
-        all.iter()
+        server_polls
+            .iter()
             .flat_map(|entry| &entry.1.tallies)
             .map(|tally| tally.kind.as_str())
     };
@@ -97,5 +98,5 @@ fn polls(world: &dyn World, instance: &Instance, first: NodeId) -> Vec<Clue> {
             poll.describe(Address::Server(id.0.into()), rounds),
         )
     };
-    all.iter().map(clue).collect()
+    server_polls.iter().map(clue).collect()
 }

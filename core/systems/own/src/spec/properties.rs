@@ -69,8 +69,8 @@ pub(crate) fn applies(scenario: &Scenario, property: &Property) -> bool {
 
 /// Selects the most specific property that has been checked, which is the last in `ALL`.
 pub(crate) fn focus(world: &dyn World) -> Focus {
-    let last = world.properties().iter().rfind(|status| status.checked);
-    last.map_or(Focus::Gravest, |status| {
+    let most_specific = world.properties().iter().rfind(|status| status.checked);
+    most_specific.map_or(Focus::Gravest, |status| {
         Focus::Property(status.promise.name)
     })
 }

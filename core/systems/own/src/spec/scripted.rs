@@ -70,6 +70,7 @@ pub(super) fn workload_default(
     let is_up_to = |minor| version.is_some_and(|version| version <= (0, minor));
     match name {
         "probes" if Workload::of(scenario).has_reads() => {
+            // Up to version 0.8, probes only read. From 0.9 to 0.12, they always update too.
             let only_reads = is_up_to(8) || !is_up_to(12) && is_fully_scripted(scenario);
             Some(parameter::Value::Name(if only_reads {
                 "reads"

@@ -106,6 +106,7 @@ impl Workload {
 
     /// Builds the body of a request. `unique` is a number that no other request of the run has.
     pub(crate) fn request(self, Choices { read, key, bits }: Choices, unique: u64) -> Value {
+        // Derive several independent random numbers from the same bits, one for each index.
         let draw = |index, bound| below(mix(bits.wrapping_add(index)), bound).cast_signed();
         let value = |index| draw(index, REGISTER_VALUES);
         let heads = draw(0, 2) == 0;

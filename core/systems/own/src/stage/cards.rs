@@ -48,8 +48,8 @@ pub(super) fn shared_card(run: &Run<'_>, nodes: &[NodeId]) -> Card {
 /// Returns how many requests of the clients among these nodes were answered, and how many they have
 /// sent.
 pub(super) fn progress<'a>(nodes: impl Iterator<Item = &'a Node>) -> (usize, usize) {
-    let each = nodes.filter_map(Node::client).map(Client::progress);
-    each.fold((0, 0), |sum, counts| (sum.0 + counts.0, sum.1 + counts.1))
+    let per_client = nodes.filter_map(Node::client).map(Client::progress);
+    per_client.fold((0, 0), |sum, counts| (sum.0 + counts.0, sum.1 + counts.1))
 }
 
 fn answered(progress: (usize, usize)) -> Row {
@@ -119,19 +119,19 @@ fn server_card(run: &Run<'_>, server: &Server) -> Card {
 /// Returns what the other twins show in a field of the card, if that differs from the first twin.
 fn other_twins(server: &Server, field: usize) -> Option<Text> {
     let name = server.card_fields.get(field)?;
-    let mut full = Vec::new();
-    let mut short = Vec::new();
+    let mut full_parts = Vec::new();
+    let mut short_parts = Vec::new();
     for (number, shown) in (1u32..).zip(&server.traitor.as_ref()?.shown_by_twins) {
         let Some(shown) = shown else { continue };
         if shown.get(name) != server.shown.get(name) {
             let value =
                 (shown.get(name)).map_or_else(|| "–".into(), |value| clipped(unquoted(value)));
-            full.push(format!("{}: {value}", t!("twin {number}", number)));
-            short.push(value);
+            full_parts.push(format!("{}: {value}", t!("twin {number}", number)));
+            short_parts.push(value);
         }
     }
-    let text = Text::from(full.join(", ")).or(format!("≠ {}", short.join(", ")));
-    (!short.is_empty()).then(|| text.observed())
+    let text = Text::from(full_parts.join(", ")).or(format!("≠ {}", short_parts.join(", ")));
+    (!short_parts.is_empty()).then(|| text.observed())
 }
 
 /// Describes the last message that a server has received, and the last that it has sent.
@@ -145,14 +145,16 @@ fn last_messages(run: &Run<'_>, server: &Server) -> [Text; 2] {
     });
     [
         match received {
-            Some((some, node)) => {
-                Text::from(t!("got {some} from {node}", some, node)).or(format!("← {node}"))
+            Some((kind_name, node)) => {
+                Text::from(t!("got {some} from {node}", some = kind_name, node))
+                    .or(format!("← {node}"))
             }
             None => Text::from(t!("nothing received")).or("–"),
         },
         match sent {
-            Some((some, node)) => {
-                Text::from(t!("sent {some} to {node}", some, node)).or(format!("→ {node}"))
+            Some((kind_name, node)) => {
+                Text::from(t!("sent {some} to {node}", some = kind_name, node))
+                    .or(format!("→ {node}"))
             }
             None => Text::from(t!("nothing sent")).or("–"),
         },
@@ -184,6 +186,8 @@ pub(crate) fn main_value(run: &Run<'_>, node: NodeId) -> MainValue {
             .and_then(|name| server.shown.get(name))
         {
             Some(value) => {
+                // A whole number chooses its colour directly, and any other value by a hash of its
+                // text.
                 let hash = value
                     .bytes()
                     .fold(0, |sum, byte| (sum * 31 + u64::from(byte)) % 65_521);
@@ -198,6 +202,7 @@ pub(crate) fn main_value(run: &Run<'_>, node: NodeId) -> MainValue {
         },
         Role::Client(client) => MainValue::of_row(answered(client.progress())),
         Role::Service(service) => {
+            // The second row of a service's card has its first key, or its next timestamp.
             MainValue::of_row(services::card(run, node, service).rows.swap_remove(1))
         }
     };

@@ -56,21 +56,21 @@ pub fn full_console(world: &dyn World) -> Vec<LogLine> {
 /// Returns the errors up to the present, in order of time.
 #[must_use]
 pub fn errors(world: &dyn World) -> Vec<ProgramError> {
-    let mut all: Vec<_> = servers(world)
+    let mut all_errors: Vec<_> = servers(world)
         .flat_map(|server| server.errors.iter())
         .cloned()
         .collect();
-    all.sort_by_key(|error| error.at);
-    all
+    all_errors.sort_by_key(|error| error.at);
+    all_errors
 }
 
 fn last_lines(world: &dyn World, count: usize) -> Vec<LogLine> {
-    let mut all: Vec<_> = servers(world)
+    let mut lines: Vec<_> = servers(world)
         .flat_map(|server| server.last_lines(count))
         .cloned()
         .collect();
-    all.sort_by_key(|line| line.at);
-    all
+    lines.sort_by_key(|line| line.at);
+    lines
 }
 
 fn servers(world: &dyn World) -> impl Iterator<Item = &Server> {

@@ -23,9 +23,12 @@ fn service_at(run: &Run<'_>, node: NodeId) -> Option<Service> {
 /// their values.
 pub(super) fn card(run: &Run<'_>, node: NodeId, service: &ServiceNode) -> Card {
     let mut card = Card::default();
-    let last = service.last.as_ref().map(|last| exchange(run, last));
-    let last = last.unwrap_or_else(|| Text::from(t!("no request")).or("–"));
-    card.rows.push(Row::line(last));
+    let last_exchange = service
+        .last
+        .as_ref()
+        .map(|last_exchange| exchange(run, last_exchange));
+    let last_exchange = last_exchange.unwrap_or_else(|| Text::from(t!("no request")).or("–"));
+    card.rows.push(Row::line(last_exchange));
     if service_at(run, node) == Some(Service::LinTso) {
         let count = service.timestamps;
         let next = Text::from(t!("next: {count}", count)).or(count.to_string());
@@ -34,7 +37,11 @@ pub(super) fn card(run: &Run<'_>, node: NodeId, service: &ServiceNode) -> Card {
         card.rows.extend(key_rows(service));
     }
     let count = service.store.lost;
-    if service.last.as_ref().is_some_and(|last| last.is_stale) {
+    if service
+        .last
+        .as_ref()
+        .is_some_and(|last_exchange| last_exchange.is_stale)
+    {
         card.tag = Text::from(t!("stale")).toned(Tone::Warn);
     } else if count > 0 {
         card.tag = Text::from(t!("{count} lost", count)).toned(Tone::Warn);
@@ -55,9 +62,10 @@ fn key_rows(service: &ServiceNode) -> Vec<Row> {
     });
     let first = entries.next().unwrap_or_else(|| t!("no keys").into());
     let mut rows = vec![Row::value(first)];
-    let more = service.store.latest.len().saturating_sub(CARD_KEYS);
+    let hidden_keys = service.store.latest.len().saturating_sub(CARD_KEYS);
     for index in 1..CARD_KEYS {
-        let note = (more > 0 && index + 1 == CARD_KEYS).then(|| format!("+{more}").into());
+        let note =
+            (hidden_keys > 0 && index + 1 == CARD_KEYS).then(|| format!("+{hidden_keys}").into());
         let entry = entries.next().unwrap_or_default();
         rows.push(Row::Line(entry, note.unwrap_or_default()));
     }

@@ -58,13 +58,14 @@ impl Change {
 /// that change least often, as long as all their changes fit.
 pub(crate) fn changes(world: &dyn World, until: Time) -> Vec<(Time, NodeId, String)> {
     let nodes = world.node_states::<Node>().into_iter().flatten();
-    let all = nodes
+    let all_changes = nodes
         .filter_map(Node::server)
         .flat_map(|server| server.changes.iter());
-    let mut all: Vec<&Change> = all.filter(|change| change.at <= until).collect();
-    all.sort_by_key(|change| change.at);
+    let mut all_changes: Vec<&Change> = all_changes.filter(|change| change.at <= until).collect();
+    all_changes.sort_by_key(|change| change.at);
+    // For each field, note whether it holds words, and which changes concern it.
     let mut by_field = BTreeMap::<&str, (bool, Vec<usize>)>::new();
-    for (index, change) in all.iter().enumerate() {
+    for (index, change) in all_changes.iter().enumerate() {
         for (name, value) in (change.card.iter()).filter(|field| change.changed.contains(&field.0))
         {
             let (is_word, indices) = by_field.entry(name).or_default();
@@ -74,6 +75,8 @@ pub(crate) fn changes(world: &dyn World, until: Time) -> Vec<(Time, NodeId, Stri
     }
     let mut fields = Vec::from_iter(by_field.into_values());
     fields.sort_by_key(|(is_word, indices)| (!is_word, indices.len()));
+    // The first field is always taken, cut to its latest changes. Any further field is taken only
+    // if all of its changes fit.
     let mut chosen = BTreeSet::new();
     for (_, indices) in fields {
         let added = indices
@@ -84,7 +87,7 @@ pub(crate) fn changes(world: &dyn World, until: Time) -> Vec<(Time, NodeId, Stri
             chosen.extend(indices.into_iter().rev().take(MAX_CHANGES));
         }
     }
-    let chosen = chosen.into_iter().map(|index| all[index]);
+    let chosen = chosen.into_iter().map(|index| all_changes[index]);
     chosen
         .map(|change| (change.at, change.node, change.sentence()))
         .collect()

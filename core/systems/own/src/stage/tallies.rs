@@ -18,8 +18,9 @@ fn shown<'a>(run: &Run<'a>) -> Option<&'a Instance> {
         .kinds()
         .iter()
         .find(|kind| kind.name == ROUNDS[0])?;
-    let all = correct_servers(run.world).filter_map(|(_, server)| server.votes.latest.as_ref());
-    all.max().map(|latest| &latest.1)
+    let latest_polls =
+        correct_servers(run.world).filter_map(|(_, server)| server.votes.latest.as_ref());
+    latest_polls.max().map(|latest| &latest.1)
 }
 
 /// Returns the headline figure that names the broadcast on the cards.

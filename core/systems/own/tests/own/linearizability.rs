@@ -32,9 +32,9 @@ fn check(history: &[Operation]) -> Result<(), Rejection> {
     let mut register = Register::default();
     for (_, is_end, id) in events {
         if is_end {
-            register.complete(id as u64, history[id].completion)?
+            register.complete(id as u64, history[id].completion)?;
         } else {
-            register.invoke(id as u64, history[id].update)
+            register.invoke(id as u64, history[id].update);
         }
     }
     Ok(())

@@ -131,13 +131,13 @@ fn in_ballot(
 /// Returns the closing step, if the second of two ballots wanted another value but adopted that of
 /// the first.
 fn kept(world: &dyn World) -> Option<AccountStep> {
-    let observer = world.checker::<Agreement>()?;
-    let value = observer.first_value?;
+    let agreement = world.checker::<Agreement>()?;
+    let value = agreement.first_value?;
     let mut wanted = proposals(world, PROPOSED).map(|proposal| proposal.value);
     let is_contested = wanted.next()? == value && wanted.next()? != value;
     let mut events = world.event_log().events.iter();
     let is_adopted = events.any(|event| Trigger::Rule(rules::ADOPT.name).is(event, world));
-    let is_kept = observer.ballots == 2 && observer.chosen == 1 && is_adopted;
+    let is_kept = agreement.ballots == 2 && agreement.chosen == 1 && is_adopted;
     let sentence = t!(
         "{value} was chosen once a majority had accepted it, before any node knew. Any two majorities overlap, so every later ballot finds {value} and keeps it.",
         value = value.shown()

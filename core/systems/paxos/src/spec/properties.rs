@@ -6,6 +6,8 @@
 //!
 //! Each property also has a guarantee function, which says whether Paxos promises the property
 //! under the run's settings and faults.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/paxos.md`.
 
 use crate::quorums::Quorums;
 use crate::rules::PAPER;
@@ -120,14 +122,14 @@ pub(super) fn note_reach(world: &dyn World, faults: &mut FaultAssumptions) {
 
 /// Promises progress only for a single proposer that retries slowly enough and can reach a quorum.
 fn progresses(faults: &FaultAssumptions) -> Guarantee {
-    let own = settings::read(&faults.settings, &faults.membership);
+    let config = settings::read(&faults.settings, &faults.membership);
     let membership = &faults.membership;
     let mut proposers = proposers(faults);
-    let competes = proposers
+    let has_rivals = proposers
         .next()
         .is_some_and(|first| proposers.any(|other| other != first));
-    let down = faults.down_among(|node| membership.role_index(node) == ACCEPTORS);
-    if own
+    let acceptors_down = faults.down_among(|node| membership.role_index(node) == ACCEPTORS);
+    if config
         .retry
         .zip(faults.max_latency)
         .is_none_or(|(retry, delay)| retry < delay.times(4))
@@ -135,9 +137,9 @@ fn progresses(faults: &FaultAssumptions) -> Guarantee {
         Guarantee::Never(
             t!("Progress needs a retry timeout of at least four message delays.").into(),
         )
-    } else if competes {
+    } else if has_rivals {
         Guarantee::NotNow(t!("Several proposers can preempt each other forever; random backoff only makes that unlikely.").into())
-    } else if down + own.quorums.larger() > own.quorums.acceptors
+    } else if acceptors_down + config.quorums.larger() > config.quorums.acceptors
         || faults.may_have(FaultEffect::Ongoing) && !faults.has_spared_progress()
     {
         Guarantee::NotNow(
@@ -177,26 +179,27 @@ impl Agreement {
                 .chosen(new.slot, self.quorum)
                 .filter(|other| *other != new)
         };
+        // Choosing the same value again in a later ballot changes nothing.
         if earlier().any(|other| other.value == new.value) {
             return;
         }
         if let Some(old) = earlier().next() {
-            let some = old.value.shown();
-            let last = new.value.shown();
+            let old_value = old.value.shown();
+            let new_value = new.value.shown();
             let slot = new.slot;
-            let first = old.ballot.number;
-            let second = new.ballot.number;
+            let old_ballot = old.ballot.number;
+            let new_ballot = new.ballot.number;
             let nodes = [old.ballot.proposer, new.ballot.proposer];
-            let [node, by] = nodes.map(|node| context.membership.name(node));
-            let says = t!(
+            let [node, new_proposer] = nodes.map(|node| context.membership.name(node));
+            let sentence = t!(
                 "for slot {slot}, {some} was chosen in ballot {first} of {node}, and {last} in ballot {second} of {by}",
                 slot,
-                some,
-                first,
+                some = old_value,
+                first = old_ballot,
                 node,
-                last,
-                second,
-                by
+                last = new_value,
+                second = new_ballot,
+                by = new_proposer
             );
             context.breaks.push(Witness {
                 sequence: slot.into(),
@@ -204,7 +207,7 @@ impl Agreement {
                     context.now,
                     &nodes,
                     &[old.value.name(), new.value.name()],
-                    says,
+                    sentence,
                 )
             });
         }
@@ -258,15 +261,15 @@ impl Checker for Validity {
                     && !self.proposed.contains_key(&accepted.value.0) =>
             {
                 let node = context.membership.name(context.node);
-                let some = accepted.value.name();
-                let says = t!(
+                let value = accepted.value.name();
+                let sentence = t!(
                     "{node} accepted {some}, which no proposer proposed",
                     node,
-                    some
+                    some = value
                 );
                 context
                     .breaks
-                    .push(witness(context.now, &[context.node], &[some], says));
+                    .push(witness(context.now, &[context.node], &[value], sentence));
             }
             _ => {}
         }
@@ -288,7 +291,7 @@ impl Checker for LearnedChosen {
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
         match proposal(claim) {
             Some((ACCEPTED, accepted)) => {
-                drop(self.votes.add(accepted, context.sender(), self.quorum))
+                self.votes.add(accepted, context.sender(), self.quorum);
             }
             Some((DECIDED | LEARNED, decided))
                 if !self
@@ -296,17 +299,17 @@ impl Checker for LearnedChosen {
                     .is_chosen(decided.slot, decided.value, self.quorum) =>
             {
                 let node = context.membership.name(context.node);
-                let some = decided.value.shown();
-                let says = t!(
+                let value = decided.value.shown();
+                let sentence = t!(
                     "{node} decided {some}, which no quorum had accepted in one ballot",
                     node,
-                    some
+                    some = value
                 );
                 context.breaks.push(witness(
                     context.now,
                     &[context.node],
                     &[decided.value.name()],
-                    says,
+                    sentence,
                 ));
             }
             _ => {}
@@ -331,18 +334,19 @@ struct Progress {
 
 impl Progress {
     fn new(scenario: &Scenario) -> Self {
-        let own = settings::read(&scenario.settings, &scenario.membership);
-        let attempt = own.retry.unwrap_or_default() + own.backoff;
+        let config = settings::read(&scenario.settings, &scenario.membership);
+        let attempt = config.retry.unwrap_or_default() + config.backoff;
         Self {
+            // Allow three attempts, and the eight message delays of two ballots.
             deadline: Deadline::new(scenario, attempt.times(3), 8),
-            quorums: own.quorums,
+            quorums: config.quorums,
             quorate: (scenario
                 .membership
                 .nodes_of(PROPOSERS)
                 .map(|proposer| (NodeId(proposer), None)))
             .collect(),
-            multi: own.multi,
-            retries: own.retry.is_some(),
+            multi: config.multi,
+            retries: config.retry.is_some(),
             waiting: vec![LiteMap::new(); scenario.membership.nodes_of(PROPOSERS).end.into()],
             has_decision: false,
             is_waiting: false,
@@ -434,11 +438,11 @@ impl Checker for Progress {
                 .any(|proposer| self.is_overdue(*proposer, present.now));
         let violation = is_violated.then(|| {
             let fields = Fields::new(&present.membership).nodes("who", &waiting);
-            let says = say(
+            let sentence = say(
                 "{who} {who:has|have} not decided at the end of the run",
                 &fields,
             );
-            witness(present.now, &waiting, &[], says.text)
+            witness(present.now, &waiting, &[], sentence.text)
         });
         Some(Evaluation {
             checked: is_violated || !self.is_waiting && self.has_decision,

@@ -1,4 +1,6 @@
 //! The settings of Paxos: their definitions and their parsed values.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/paxos.md`.
 
 use crate::flaw;
 use crate::quorums::{self, Quorums};

@@ -61,22 +61,23 @@ fn promised_row(run: &Run<'_>, acceptor: &Acceptor) -> Row {
 /// Builds the row of an acceptor's latest accepted proposals. In single-decree Paxos, a note says
 /// whether the value is chosen, which the acceptor itself cannot know.
 fn accepted_row(run: &Run<'_>, acceptor: &Acceptor) -> Row {
-    let observer = run.world.checker::<Agreement>();
+    let agreement = run.world.checker::<Agreement>();
     let is_chosen = |proposal: &Proposal| {
-        observer.is_some_and(|all| {
-            all.votes
+        agreement.is_some_and(|checker| {
+            checker
+                .votes
                 .is_chosen(proposal.slot, proposal.value, quorums(run).accept)
         })
     };
-    let mut last: Vec<Proposal> = accepted(acceptor.table()).rev().take(MAX_SLOTS).collect();
-    last.reverse();
+    let mut latest: Vec<Proposal> = accepted(acceptor.table()).rev().take(MAX_SLOTS).collect();
+    latest.reverse();
     let entry = |proposal: &Proposal| {
-        let some = proposal.value.shown();
+        let value = proposal.value.shown();
         let number = proposal.ballot.number;
         let slot = proposal.slot;
         let description = t!(
             "{some} for slot {slot} in ballot {number}",
-            some,
+            some = value,
             slot,
             number
         );
@@ -85,7 +86,7 @@ fn accepted_row(run: &Run<'_>, acceptor: &Acceptor) -> Row {
             ..cell(proposal.value, slot, in_ballot(*proposal), description)
         }
     };
-    let note = match last.last() {
+    let note = match latest.last() {
         None => nothing(),
         Some(proposal) if is_chosen(proposal) && !is_multi(run) => {
             Text::from(t!("chosen")).observed()
@@ -94,8 +95,8 @@ fn accepted_row(run: &Run<'_>, acceptor: &Acceptor) -> Row {
     };
     Row::Cells(Cells {
         label: if is_multi(run) { "" } else { t!("accepted") }.into(),
-        cells: last.iter().map(entry).collect(),
-        more: acceptor.slots() - last.len(),
+        cells: latest.iter().map(entry).collect(),
+        more: acceptor.slots() - latest.len(),
         note,
         keep_last: true,
         headings: is_multi(run),
@@ -106,9 +107,9 @@ fn accepted_row(run: &Run<'_>, acceptor: &Acceptor) -> Row {
 /// Returns the value of a proposal together with its ballot: `X in ballot 2`.
 pub(super) fn in_ballot(proposal: Proposal) -> Text {
     let number = proposal.ballot.number;
-    let some = proposal.value.shown();
+    let value = proposal.value.shown();
     let brief = t!("{some} in {number}", some = short(proposal.value), number);
-    Text::from(t!("{some} in ballot {number}", some, number)).or(brief)
+    Text::from(t!("{some} in ballot {number}", some = value, number)).or(brief)
 }
 
 /// Shortens a value's name to at most six characters, for small cards.
@@ -142,8 +143,8 @@ fn cell(value: Value, slot: u32, text: Text, description: String) -> Cell {
 }
 
 fn decided(value: Value) -> Text {
-    let some = value.shown();
-    Text::from(t!("decided {some}", some))
+    let name = value.shown();
+    Text::from(t!("decided {some}", some = name))
         .or(format!("✓ {}", short(value)))
         .toned(Tone::Good)
 }
@@ -157,25 +158,25 @@ fn decided_row(run: &Run<'_>, decisions: &Decisions) -> Row {
                 .map_or_else(|| Text::from(t!("undecided")).or("?"), decided),
         );
     }
-    let more = decisions.slots.len().saturating_sub(MAX_SLOTS);
+    let hidden = decisions.slots.len().saturating_sub(MAX_SLOTS);
     let entry = |(slot, value): (u32, &Option<Value>)| match value {
         Some(value) => {
-            let some = value.shown();
+            let name = value.shown();
             cell(
                 *value,
                 slot,
-                Text::from(some).or(short(*value)),
-                t!("{some} in slot {slot}", some, slot),
+                Text::from(name).or(short(*value)),
+                t!("{some} in slot {slot}", some = name, slot),
             )
         }
         None => Cell::new(" ", Hue::SLATE, Fill::Empty, t!("undecided").into()),
     };
     Row::Cells(Cells {
-        cells: (more as u32 + 1..)
-            .zip(decisions.slots.since(more))
+        cells: (hidden as u32 + 1..)
+            .zip(decisions.slots.since(hidden))
             .map(entry)
             .collect(),
-        more,
+        more: hidden,
         note: if decisions.count() == 0 {
             t!("nothing decided")
         } else {
@@ -190,7 +191,7 @@ fn decided_row(run: &Run<'_>, decisions: &Decisions) -> Row {
 /// Fills in a proposer's card with its ballot, its value, the votes that it has counted, and its
 /// phase.
 fn fill_proposer(run: &Run<'_>, proposer: &Proposer, card: &mut Card) {
-    let own = proposer.pending.front().map(|pending| pending.value);
+    let own_value = proposer.pending.front().map(|pending| pending.value);
     let proposed = proposer.open.front().map(|(proposal, _)| proposal.value);
     card.central = proposer.next_slot.is_some();
     let phase = match (&proposer.preparing, proposed) {
@@ -199,11 +200,14 @@ fn fill_proposer(run: &Run<'_>, proposer: &Proposer, card: &mut Card) {
         (None, Some(_)) => Text::from(t!("phase 2")).toned(Tone::Active),
         (None, None) => Text::default(),
     };
-    let value = match proposed.or(own).map(|value| (value.shown(), short(value))) {
-        Some((some, brief)) if proposed.is_some() => {
-            Text::from(t!("proposes {some}", some)).or(brief)
+    let value = match proposed
+        .or(own_value)
+        .map(|value| (value.shown(), short(value)))
+    {
+        Some((name, brief)) if proposed.is_some() => {
+            Text::from(t!("proposes {some}", some = name)).or(brief)
         }
-        Some((some, brief)) => Text::from(t!("wants {some}", some)).or(brief),
+        Some((name, brief)) => Text::from(t!("wants {some}", some = name)).or(brief),
         None => (proposer.decided.get(1).filter(|_| !is_multi(run)))
             .map_or_else(|| t!("idle").into(), decided),
     };
@@ -224,24 +228,27 @@ fn fill_proposer(run: &Run<'_>, proposer: &Proposer, card: &mut Card) {
     let (held, of, hue, text) = counted.unwrap_or_default();
     card.tag = proposer.ballot.map(written).unwrap_or_default();
     // Point out when the proposer has had to adopt another value in place of its own.
-    let replaced = own.filter(|own| !is_multi(run) && proposed.is_some_and(|other| other != *own));
-    let replaced = replaced.map(|own| {
-        Text::from(t!("not its own {some}", some = own.name()))
-            .or(t!("not {some}", some = short(own)))
+    let replaced = own_value
+        .filter(|own_value| !is_multi(run) && proposed.is_some_and(|other| other != *own_value));
+    let replaced = replaced.map(|own_value| {
+        Text::from(t!("not its own {some}", some = own_value.name()))
+            .or(t!("not {some}", some = short(own_value)))
             .toned(Tone::Warn)
     });
-    let is_done = proposed.or(own).is_none() && !is_multi(run);
+    // Once a single-decree proposer is done, show what it had wanted, with a warning if another
+    // value won.
+    let is_done = proposed.or(own_value).is_none() && !is_multi(run);
     let wanted = proposer
         .wanted
         .zip(proposer.decided.get(1))
         .filter(|_| is_done);
-    let wanted = wanted.map(|(own, decided)| {
-        let tone = if own == decided {
+    let wanted = wanted.map(|(own_value, decided)| {
+        let tone = if own_value == decided {
             Tone::Plain
         } else {
             Tone::Warn
         };
-        Text::from(t!("wanted {some}", some = short(own))).toned(tone)
+        Text::from(t!("wanted {some}", some = short(own_value))).toned(tone)
     });
     card.rows = vec![
         Row::Value(value, replaced.or(wanted).unwrap_or_default()),
@@ -268,8 +275,8 @@ pub(crate) fn main_value(run: &Run<'_>, node: NodeId) -> MainValue {
             level,
         )
     };
-    let last = |all: &Decisions| Some(of((*all.slots.last()?)?, 1.0));
-    let found = match &run.node(node).role {
+    let last = |decisions: &Decisions| Some(of((*decisions.slots.last()?)?, 1.0));
+    let shown = match &run.node(node).role {
         Role::Acceptor(acceptor) => {
             let value = accepted(acceptor.table())
                 .next_back()
@@ -284,10 +291,10 @@ pub(crate) fn main_value(run: &Run<'_>, node: NodeId) -> MainValue {
         }
         Role::Proposer(proposer) => match (proposer.open.front(), proposer.pending.front()) {
             (Some((proposal, _)), _) => Some(of(proposal.value, 0.5)),
-            (None, Some(own)) => Some(of(own.value, 0.0)),
+            (None, Some(pending)) => Some(of(pending.value, 0.0)),
             (None, None) => last(&proposer.decided),
         },
         Role::Learner(learner) => last(&learner.decided),
     };
-    found.unwrap_or_default()
+    shown.unwrap_or_default()
 }

@@ -73,6 +73,7 @@ fn of_proposer(run: &Run<'_>, proposer: &Proposer, slot: Option<u64>) -> Rings {
     let promised = preparing.map_or(0, |preparing| preparing.promises.count());
     let promises = Ring::new(&kinds::PROMISE, ballot.label(), sizes.prepare)
         .with_votes(promised, preparing.is_none());
+    // Choose the proposal whose acceptances the second ring shows.
     let mut undecided = proposer.open.iter();
     let asked_for = undecided.find(|(proposal, _)| Some(proposal.slot.into()) == slot);
     let open = asked_for.or(proposer.open.front());
@@ -85,8 +86,8 @@ fn of_proposer(run: &Run<'_>, proposer: &Proposer, slot: Option<u64>) -> Rings {
     let acceptances =
         Ring::new(&kinds::ACCEPTED, label, sizes.accept).with_votes(held, decided.is_some());
     let note = if let Some(decided) = decided {
-        let some = decided.value.shown();
-        Text::from(t!("Decided {some}", some)).or(format!("✓ {}", short(decided.value)))
+        let name = decided.value.shown();
+        Text::from(t!("Decided {some}", some = name)).or(format!("✓ {}", short(decided.value)))
     } else if preparing.is_some() {
         let needed = sizes.prepare;
         let text = t!(
@@ -133,13 +134,14 @@ fn proposer_cells(
         cells.drain(..cells.len().saturating_sub(Rings::LOG_ENTRIES));
         return cells;
     }
+    // During Phase 1 there is no proposal yet, only the wanted value.
     let Some(proposal) = proposal else {
         let number = proposer.ballot.map_or(0, |ballot| ballot.number);
-        let wanted = proposer.pending.front().map(|own| {
-            let some = own.value.shown();
-            let text = Text::from(t!("wants {some} in ballot {number}", some, number));
-            let text = text.or(t!("wants {some}", some = short(own.value)));
-            cell(text, own.value, Fill::Tentative)
+        let wanted = proposer.pending.front().map(|own_value| {
+            let name = own_value.value.shown();
+            let text = Text::from(t!("wants {some} in ballot {number}", some = name, number));
+            let text = text.or(t!("wants {some}", some = short(own_value.value)));
+            cell(text, own_value.value, Fill::Tentative)
         });
         return Vec::from_iter(wanted);
     };
@@ -149,8 +151,11 @@ fn proposer_cells(
         Fill::Tentative
     };
     let mut text = in_ballot(proposal);
-    if let Some(own) = proposer.wanted.filter(|own| *own != proposal.value) {
-        let instead = t!("not {some}", some = short(own));
+    if let Some(own_value) = proposer
+        .wanted
+        .filter(|own_value| *own_value != proposal.value)
+    {
+        let instead = t!("not {some}", some = short(own_value));
         let brief = format!("{}, {instead}", short(proposal.value));
         text = Text::from(format!("{}, {instead}", text.full)).or(brief);
     }
@@ -171,8 +176,9 @@ fn of_learner(run: &Run<'_>, learner: &Learner) -> Rings {
     }
     let is_counting = rings.rounds.iter().any(|ring| !ring.is_closed);
     if let Some(Some(value)) = learner.decided.slots.last().filter(|_| !is_counting) {
-        let some = value.shown();
-        rings.note = Text::from(t!("Learned {some}", some)).or(format!("✓ {}", short(*value)));
+        let name = value.shown();
+        rings.note =
+            Text::from(t!("Learned {some}", some = name)).or(format!("✓ {}", short(*value)));
         rings.value = body(*value, true);
         rings.slot = learner.decided.slots.len() as u64;
     }

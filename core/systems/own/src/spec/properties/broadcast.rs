@@ -77,16 +77,16 @@ impl Ledger {
         is_witness: impl Fn(&Operation) -> bool,
         describe: impl Fn(&Instance, &Operation) -> String,
     ) -> Finding {
-        let Some(found) = self.read(read).filter(|_| settling.covers(read)) else {
+        let Some(in_read) = self.read(read).filter(|_| settling.covers(read)) else {
             return Finding::Nothing;
         };
-        let found: BTreeSet<_> = found.into_iter().map(|delivery| delivery.0).collect();
+        let in_read: BTreeSet<_> = in_read.into_iter().map(|delivery| delivery.0).collect();
         let mut finding = Finding::Nothing;
         for (instance, (earlier, _)) in &self.first {
             if earlier.ended + settling.period > read.at {
                 continue;
             }
-            if !found.contains(instance) {
+            if !in_read.contains(instance) {
                 let description = describe(instance, earlier);
                 return Finding::violation(description, read, [earlier])
                     .about(instance)
@@ -254,21 +254,31 @@ impl HistoryCheck for Integrity {
     }
 
     fn ended(&mut self, read: &Operation, _: Workload, _: &Settling) -> Finding {
-        let Some(found) = self.requests.read(read).filter(|found| !found.is_empty()) else {
+        let Some(in_read) = self
+            .requests
+            .read(read)
+            .filter(|in_read| !in_read.is_empty())
+        else {
             return Finding::Nothing;
         };
-        let last = self.last_reads.insert(read.server, read.clone());
-        let before = last.as_ref().and_then(deliveries).into_iter().flatten();
-        let before = BTreeMap::from_iter(before);
-        let mut seen = BTreeSet::new();
-        for (instance, message) in &found {
-            let finding = if !seen.insert(instance) {
+        let previous_read = self.last_reads.insert(read.server, read.clone());
+        let previous_deliveries = previous_read
+            .as_ref()
+            .and_then(deliveries)
+            .into_iter()
+            .flatten();
+        let previous_deliveries = BTreeMap::from_iter(previous_deliveries);
+        let mut seen_instances = BTreeSet::new();
+        // A broadcast must appear only once in this read, must not have changed since the previous
+        // read, and must not be forged.
+        for (instance, message) in &in_read {
+            let finding = if !seen_instances.insert(instance) {
                 delivered_twice(read, instance, None)
-            } else if before
+            } else if previous_deliveries
                 .get(instance)
                 .is_some_and(|earlier| earlier != message)
             {
-                delivered_twice(read, instance, last.as_ref())
+                delivered_twice(read, instance, previous_read.as_ref())
             } else if let Some(forged) = self.forged(read, instance, message) {
                 forged
             } else {
@@ -307,8 +317,12 @@ impl Integrity {
     }
 }
 
-fn delivered_twice(read: &Operation, instance: &Instance, last: Option<&Operation>) -> Finding {
-    let messages = last.into_iter().chain([read]);
+fn delivered_twice(
+    read: &Operation,
+    instance: &Instance,
+    previous_read: Option<&Operation>,
+) -> Finding {
+    let messages = previous_read.into_iter().chain([read]);
     let description = t!(
         "{server} delivered more than once in broadcast {id} of {sender}: {values}",
         server = read.server_address(),
@@ -317,5 +331,5 @@ fn delivered_twice(read: &Operation, instance: &Instance, last: Option<&Operatio
         values =
             Vec::from_iter(messages.map(|operation| delivered(operation, instance))).join(", ")
     );
-    Finding::violation(description, read, last)
+    Finding::violation(description, read, previous_read)
 }

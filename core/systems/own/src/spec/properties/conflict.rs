@@ -34,11 +34,13 @@ impl Entry {
 /// the last reply left out. Returns `None` if the search finds no such order.
 pub(super) fn conflicting(history: &PersistentList<Entry>) -> Option<&Operation> {
     let entries = Vec::from_iter(history.iter());
-    let (last, before) = entries.split_last()?;
-    let (old, recent) = before.split_at(before.len().saturating_sub(WINDOW));
+    let (failing_entry, before) = entries.split_last()?;
+    let (older, recent) = before.split_at(before.len().saturating_sub(WINDOW));
     let mut register = Register::default();
     let mut candidates = Vec::new();
-    old.iter()
+    // Replay the history, and save the register's state before each recent reply.
+    older
+        .iter()
         .try_for_each(|entry| entry.apply(&mut register))
         .ok()?;
     for (index, entry) in recent.iter().enumerate() {
@@ -47,12 +49,13 @@ pub(super) fn conflicting(history: &PersistentList<Entry>) -> Option<&Operation>
         }
         entry.apply(&mut register).ok()?;
     }
+    // From each saved state, apply only the later invocations and the failing entry.
     for (operation, mut register, later) in candidates.into_iter().rev() {
         let requests = later
             .iter()
             .filter(|entry| matches!(entry, Entry::Invoked(..)));
         match requests
-            .chain([last])
+            .chain([failing_entry])
             .try_for_each(|entry| entry.apply(&mut register))
         {
             Ok(()) => return Some(operation),

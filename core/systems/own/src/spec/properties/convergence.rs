@@ -35,8 +35,8 @@ impl HistoryCheck for Convergence {
 
     /// A traitor need not spread what it has acknowledged.
     fn corrupted(&mut self, server: NodeId) {
-        let all = std::mem::take(&mut self.acknowledged);
-        for update in all.iter().filter(|update| update.server != server) {
+        let updates = std::mem::take(&mut self.acknowledged);
+        for update in updates.iter().filter(|update| update.server != server) {
             self.acknowledged.push(update.clone());
         }
     }
@@ -104,16 +104,16 @@ fn check_set(
     Finding::Holds
 }
 
-/// Checks that the sum `found` is possible if every `due` addition has taken effect.
+/// Checks that the `returned` sum is possible if every `due` addition has taken effect.
 fn check_sum(
     read: &Operation,
-    found: i64,
+    returned: i64,
     due: Vec<&Operation>,
     mut sums: Sums,
     period: Span,
 ) -> Finding {
     due.iter().for_each(|update| sums.require(update));
-    if sums.contains(found) {
+    if sums.contains(returned) {
         return Finding::Holds;
     }
     let server = read.server_address();
@@ -122,7 +122,7 @@ fn check_sum(
         t!(
             "{server} returned {found}, but the acknowledged additions sum to {sum}",
             server,
-            found,
+            found = returned,
             sum = min
         )
     } else {
@@ -130,7 +130,7 @@ fn check_sum(
         t!(
             "{server} returned {found}, but the additions so far allow only {min} to {max}, as each is due after the settling time of {period} (the setting settle_ms)",
             server,
-            found,
+            found = returned,
             min,
             max,
             period

@@ -78,7 +78,7 @@ impl Clash {
         let elements = read.result(workload).and_then(|result| result.as_array());
         elements
             .zip(element)
-            .is_some_and(|(all, element)| all.contains(element))
+            .is_some_and(|(array, element)| array.contains(element))
     }
 }
 
@@ -142,7 +142,8 @@ impl Finding {
             let clash = Rc::make_mut(clash);
             let pair = Vec::from_iter(earlier.into_iter().chain([&clash.last]).cloned());
             let id = |operation: &Operation| (operation.node, operation.index);
-            let is_other = |operation: &Operation| pair.iter().all(|one| id(one) != id(operation));
+            let is_other =
+                |operation: &Operation| pair.iter().all(|listed| id(listed) != id(operation));
             clash.involved.retain(is_other);
             clash.involved.splice(..0, pair);
             clash.involved.truncate(MAX_INVOLVED);
@@ -268,6 +269,8 @@ impl<C: HistoryCheck> Checker for HistoryChecker<C> {
                 Rc::make_mut(&mut self.check).began(&operation, self.workload);
             }
             Some(Event::Ended(operation, sender)) => {
+                // Drop the reply if a traitor has received or answered the request. The outcome is
+                // then unknown.
                 let by_traitor = [operation.server, *sender]
                     .iter()
                     .any(|node| self.settling.is_traitor(*node));
@@ -284,8 +287,8 @@ impl<C: HistoryCheck> Checker for HistoryChecker<C> {
                 match finding {
                     Finding::Nothing => {}
                     Finding::Holds => self.has_checked = true,
-                    Finding::Violated(says, clash) => {
-                        self.witness = Some((clash.witness(says), clash))
+                    Finding::Violated(description, clash) => {
+                        self.witness = Some((clash.witness(description), clash));
                     }
                     Finding::Undecided(why) => self.why_undecided = Some(why),
                 }

@@ -41,8 +41,8 @@ impl Key {
         if value.is_null() {
             return ABSENT;
         }
-        let known = self.values.iter().position(|known| known == value);
-        1 + known.unwrap_or_else(|| {
+        let position = self.values.iter().position(|position| position == value);
+        1 + position.unwrap_or_else(|| {
             self.values.push(value.clone());
             self.values.len() - 1
         })
@@ -85,18 +85,18 @@ impl Key {
     fn violation(&self, last: &Operation) -> Finding {
         let precedes =
             |update: &&Operation| update.outcome() == Outcome::Ok && update.ended <= last.at;
-        let latest = self
+        let latest_update = self
             .updates
             .iter()
             .filter(precedes)
             .max_by_key(|update| update.at);
-        let since = latest.map_or(Time::ZERO, |update| update.at);
+        let since = latest_update.map_or(Time::ZERO, |update| update.at);
         let matters =
             |other: &&Operation| other.ended >= since || other.outcome() == Outcome::Unknown;
         let reads = self.reads.iter().rev().filter(|read| read.ended >= since);
         // An old value, or one that nobody wrote, conflicts with no single recent reply. In that
         // case, fall back on a direct comparison.
-        let mut recent = latest.into_iter().chain(reads);
+        let mut recent = latest_update.into_iter().chain(reads);
         let contradicted = conflicting(&self.history)
             .or_else(|| recent.find(|earlier| contradicts(last, earlier)));
         let description = describe(last, contradicted);
@@ -113,15 +113,17 @@ impl Key {
 /// `earlier` left.
 fn contradicts(last: &Operation, earlier: &Operation) -> bool {
     let workload = Workload::LinKv;
-    let left = (earlier.result(workload)).or_else(|| workload.argument(&earlier.request));
-    let Some(left) = left.filter(|_| earlier.outcome() == Outcome::Ok) else {
+    let left_value = (earlier.result(workload)).or_else(|| workload.argument(&earlier.request));
+    let Some(left_value) = left_value.filter(|_| earlier.outcome() == Outcome::Ok) else {
         return false;
     };
     let expected = last.request.get("from");
+    // A failed compare-and-set contradicts the value if it expected exactly that value. Any other
+    // error claims that the key is missing.
     match last.error_code() {
-        Some(PRECONDITION_FAILED) => expected == Some(left),
+        Some(PRECONDITION_FAILED) => expected == Some(left_value),
         Some(_) => true,
-        None => last.result(workload).or(expected) != Some(left),
+        None => last.result(workload).or(expected) != Some(left_value),
     }
 }
 
@@ -217,6 +219,8 @@ impl HistoryCheck for Linearizable {
         let Some(key) = self.key(operation) else {
             return Finding::Nothing;
         };
+        // Remove the entry that was made when the request began, since the ended operation replaces
+        // it.
         key.updates.retain(|update| update.id() != operation.id());
         let completion = key.completion(operation);
         key.history
@@ -238,6 +242,7 @@ impl HistoryCheck for Linearizable {
         let Completion::Done(access) = completion else {
             return Finding::Nothing;
         };
+        // Note whether the history has become able to contradict anything.
         let follows_update = key
             .first_update
             .is_some_and(|updated_at| updated_at <= operation.at);

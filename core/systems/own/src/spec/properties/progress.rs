@@ -62,12 +62,14 @@ impl Progress {
     /// A client holds the lock only briefly, so a refusal counts as an answer only while other
     /// clients get the lock. Refusals without any grant for a whole timeout are a violation.
     fn refused(&mut self, operation: &Operation, settling: &Settling) -> Finding {
-        let first = self.first_refusal.take();
-        let first = first.filter(|first| settling.last_fault <= first.at);
-        let first = first.unwrap_or_else(|| operation.clone());
-        let duration = operation.ended.since(first.ended);
+        // Measure from the first refusal since the last fault, which may be this one.
+        let first_refusal = self.first_refusal.take();
+        let first_refusal =
+            first_refusal.filter(|first_refusal| settling.last_fault <= first_refusal.at);
+        let first_refusal = first_refusal.unwrap_or_else(|| operation.clone());
+        let duration = operation.ended.since(first_refusal.ended);
         if duration < settling.timeout {
-            self.first_refusal = Some(first);
+            self.first_refusal = Some(first_refusal);
             return Finding::Nothing;
         }
         let description = t!(
@@ -75,7 +77,7 @@ impl Progress {
             duration,
             since = settling.last_fault
         );
-        Finding::violation(description, operation, [&first])
+        Finding::violation(description, operation, [&first_refusal])
     }
 }
 

@@ -98,6 +98,7 @@ impl Register {
         match how {
             Completion::Done(_) => self.recent.push_back(RegisterEvent::Return(operation)),
             Completion::NoEffect => {}
+            // A pending operation is already treated as unknown, so there is nothing new to check.
             Completion::Unknown => return Ok(()),
         }
         let mut work = Work::default();
@@ -210,6 +211,7 @@ impl Frontier {
     /// Extends the states in every possible way until the open operation at `target` is applied,
     /// and then closes that operation.
     fn linearize(&mut self, target: usize, work: &mut Work) -> Result<(), Rejection> {
+        // Search breadth first, and do not extend a state that has applied the target.
         let mut visited = Visited::default();
         let mut queue = VecDeque::new();
         let mut candidates = std::mem::take(&mut self.states);
@@ -228,6 +230,7 @@ impl Frontier {
             };
             candidates = self.successors(&state);
         }
+        // Keep only the states that have applied the target, and remove its flag from them.
         self.open.remove(target);
         for ((value, mut applied), alternatives) in visited.0 {
             if applied.remove(target) {

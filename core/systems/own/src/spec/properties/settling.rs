@@ -42,10 +42,10 @@ impl Settling {
             Workload::of(scenario),
             Workload::LinKv | Workload::Consensus
         );
-        let others = usize::from(scenario.servers().saturating_sub(1));
+        let other_servers = usize::from(scenario.servers().saturating_sub(1));
         let tolerated = match scenario.settings.name(settings::TOLERATES.name) {
-            Some("crashes") => others / 2,
-            Some("byzantine") => others / 3,
+            Some("crashes") => other_servers / 2,
+            Some("byzantine") => other_servers / 3,
             _ => 0,
         };
         let latency = scenario.max_delay();

@@ -78,7 +78,7 @@ impl Validity {
         result: &Value,
     ) -> Option<String> {
         let server = operation.server_address();
-        let found = quoted(result);
+        let returned = quoted(result);
         let invented = |value: &Value| {
             let is_submitted = self.submitted.contains(&entry(operation, workload, value));
             (!is_submitted && !self.allows_any_value).then(|| {
@@ -96,7 +96,7 @@ impl Validity {
                     t!(
                         "{server} returned {found} instead of {expected}",
                         server,
-                        found,
+                        found = returned,
                         expected = quoted(sent)
                     )
                 })
@@ -106,7 +106,7 @@ impl Validity {
                 None => Some(t!(
                     "{server} returned {found} instead of an array",
                     server,
-                    found
+                    found = returned
                 )),
             },
             Workload::ByzantineBroadcast => check_deliveries(operation, result),
@@ -115,14 +115,14 @@ impl Validity {
                 (Some(_), Sums { min, max }) => Some(t!(
                     "{server} returned {found}, but the additions so far allow only {min} to {max}",
                     server,
-                    found,
+                    found = returned,
                     min,
                     max
                 )),
                 (None, _) => Some(t!(
                     "{server} returned {found} instead of an integer",
                     server,
-                    found
+                    found = returned
                 )),
             },
             // As in Maelstrom, null stands for a key that does not exist.
