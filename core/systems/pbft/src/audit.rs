@@ -117,7 +117,7 @@ fn hides_certificate(commit: &Statement, change: &Statement) -> bool {
 fn does_not_follow(statement: &Statement, quorums: Quorums, settings: &Args) -> bool {
     let window = spec::settings(settings).window;
     let body = statement.body::<NewView>();
-    body.is_some_and(|new| !is_valid_new_view(new, quorums, window))
+    body.is_some_and(|new_view| !is_valid_new_view(new_view, quorums, window))
 }
 
 /// Returns when accountable safety is guaranteed. The guarantee needs signatures, so it never

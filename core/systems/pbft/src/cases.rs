@@ -125,13 +125,13 @@ fn silent_primary(dice: &mut Dice) -> Draft {
 fn two_faced(dice: &mut Dice, nodes: u16, accomplices: usize) -> Draft {
     let backups = dice.shuffled(1, nodes);
     let (traitors, correct) = backups.split_at(accomplices);
-    let (few, many) = correct.split_at(correct.len() / 2);
-    let arguments = json!({ "camps": [many, few], "split_clients": true });
+    let (smaller_camp, larger_camp) = correct.split_at(correct.len() / 2);
+    let arguments = json!({ "camps": [larger_camp, smaller_camp], "split_clients": true });
     let lie = |node: &u16| corrupt(*node, "two-faced", arguments.clone());
     let script = [0].iter().chain(traitors).map(lie).collect();
     let mut setup = setup(nodes, NORMAL_CASE_MS);
     setup["clients"] = 2.into();
-    Draft::provable(setup, script, &[many[0], few[0]])
+    Draft::provable(setup, script, &[larger_camp[0], smaller_camp[0]])
 }
 
 fn two_faced_primary(dice: &mut Dice) -> Draft {

@@ -166,9 +166,9 @@ impl Client {
     fn most_of_one_view(&self, result: u64, committed: &Voters) -> u32 {
         let matching = self.tentative.iter().filter(|group| group.result == result);
         let counts = matching.map(|group| {
-            let mut all = committed.clone();
-            all.merge(&group.from);
-            all.count()
+            let mut combined = committed.clone();
+            combined.merge(&group.from);
+            combined.count()
         });
         counts.max().unwrap_or(0)
     }
@@ -241,6 +241,7 @@ impl Client {
         }
         let ascending = few_ascending(views().map(Into::into));
         let f = self.context.quorums.f as usize;
+        // The (f + 1)-th highest view is the highest that f + 1 replicas have reached.
         if let Some(&confirmed) = ascending.iter().rev().nth(f) {
             self.view = self.view.max(confirmed as u32);
         }

@@ -39,21 +39,23 @@ fn unprepared(violation: &Violation<'_>) -> Option<Facts> {
         Claim::Reached { label, .. } if *label == committed => Some(event.node),
         _ => None,
     });
-    let holders = Vec::from_iter(claims.chain([node]));
+    let prepared_replicas = Vec::from_iter(claims.chain([node]));
     let mut replicas = (0..world.scenario().servers()).map(NodeId);
-    let lacking =
-        replicas.find(|replica| world.node_status(*replica).honest && !holders.contains(replica));
+    let unprepared_replica = replicas
+        .find(|replica| world.node_status(*replica).honest && !prepared_replicas.contains(replica));
     // A missing claim proves that a replica had not prepared only if all events were recorded.
-    Some(match lacking.filter(|_| violation.has_all_events()) {
-        Some(other) => {
-            let lacks = fact(other, t!("had not prepared it")).or(t!("unprepared"));
-            fact(node, text).and(lacks)
-        }
-        None => {
-            let why = t!("committed {slot}, which too few prepared", slot);
-            fact(node, why).or(text).alone()
-        }
-    })
+    Some(
+        match unprepared_replica.filter(|_| violation.has_all_events()) {
+            Some(other) => {
+                let lacks = fact(other, t!("had not prepared it")).or(t!("unprepared"));
+                fact(node, text).and(lacks)
+            }
+            None => {
+                let why = t!("committed {slot}, which too few prepared", slot);
+                fact(node, why).or(text).alone()
+            }
+        },
+    )
 }
 
 /// Returns the fact that a replica was forced into a new view.

@@ -222,7 +222,7 @@ impl Message for Msg {
 
     fn contents(&self) -> Value {
         let label = self.label();
-        let mut all = match self {
+        let mut json = match self {
             Self::Request(op) | Self::Read(op) | Self::Relay(op) => {
                 object!({ "operation": op.to_string(), "read": op.read })
             }
@@ -254,8 +254,8 @@ impl Message for Msg {
                 "committed": reply.committed.iter().map(Committed::describe).collect::<Vec<_>>(),
                 "new_view": reply.new_view.as_ref().map(|new| new.body().view) }),
         };
-        all["kind"] = KINDS[self.kind()].name.into();
-        all
+        json["kind"] = KINDS[self.kind()].name.into();
+        json
     }
 
     fn garbled(&self, bits: u64) -> Option<Self> {
@@ -310,12 +310,12 @@ pub(super) const fn view_label(view: u32) -> Label {
 /// Returns the JSON fields of a proposal or vote. `value` is the name of the batch, if the message
 /// carries a batch.
 fn described(label: Label, value: Option<String>) -> Value {
-    let mut all = object!({ "view": label.view, "sequence": label.sequence,
+    let mut json = object!({ "view": label.view, "sequence": label.sequence,
         "digest": hex(label.digest) });
     if let Some(value) = value {
-        all["value"] = value.into();
+        json["value"] = value.into();
     }
-    all
+    json
 }
 
 fn describe_change(change: &Signed<ViewChange>) -> Value {

@@ -16,14 +16,14 @@ use quorumscope_engine::{t, text};
 /// Returns the state shown in overviews. The phase and votes refer to the next sequence number to
 /// execute.
 pub(super) fn summary(replica: &Replica) -> NodeSummary {
-    let working = replica.last_executed + 1;
-    let slot = replica.log.get(working);
+    let next_sequence = replica.last_executed + 1;
+    let slot = replica.log.get(next_sequence);
     let (phase, votes) = progress(replica, slot);
     NodeSummary {
         leads: replica.is_primary(),
         phase,
         round: replica.view,
-        slot: slot.map_or(0, |_| working),
+        slot: slot.map_or(0, |_| next_sequence),
         votes: Some(votes),
         done: replica.last_executed,
         state: replica.service.state,
@@ -37,8 +37,8 @@ pub(super) fn summary(replica: &Replica) -> NodeSummary {
 /// Returns the primary that this replica is trying to replace, or `None` outside a view change
 /// (section 4.4).
 fn suspects(replica: &Replica) -> Option<NodeId> {
-    let left = replica.view.checked_sub(1).filter(|_| !replica.active)?;
-    Some(primary(left, replica.context.quorums.n))
+    let previous_view = replica.view.checked_sub(1).filter(|_| !replica.active)?;
+    Some(primary(previous_view, replica.context.quorums.n))
 }
 
 /// Returns the replica's phase for `slot`, and the matching votes that it has and needs for the
@@ -122,9 +122,9 @@ pub(super) fn details(replica: &Replica) -> NodeDetails {
 /// Describes one slot of the log. A committed batch takes precedence over the batch that the
 /// replica accepted.
 fn cell(replica: &Replica, sequence: u64, slot: &Slot) -> LogSlot {
-    let executed = sequence <= replica.last_executed;
+    let is_executed = sequence <= replica.last_executed;
     let stage = match slot.stage {
-        _ if executed => Some(stages::index::EXECUTED),
+        _ if is_executed => Some(stages::index::EXECUTED),
         _ if slot.committed.is_some() => Some(stages::index::COMMITTED),
         Stage::Empty => None,
         Stage::PrePrepared => Some(stages::index::PRE_PREPARED),
@@ -155,9 +155,9 @@ fn cell(replica: &Replica, sequence: u64, slot: &Slot) -> LogSlot {
 
 /// Lists the votes in a tally as pairs of voter and digest, sorted by voter.
 fn votes(tally: &Tally) -> Vec<(NodeId, u64)> {
-    let all = tally.all();
+    let by_digest = tally.all();
     let mut votes = Vec::new();
-    for vote in all.flat_map(|(digest, voters)| voters.iter().map(|who| (who, *digest))) {
+    for vote in by_digest.flat_map(|(digest, voters)| voters.iter().map(|voter| (voter, *digest))) {
         // Voters are sorted and usually share one digest, so this mostly appends.
         let position = votes.partition_point(|other| *other < vote);
         votes.insert(position, vote);

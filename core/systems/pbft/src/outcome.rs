@@ -60,30 +60,31 @@ fn correct_replicas(world: &dyn World) -> impl Iterator<Item = &Replica> {
 /// to the same high watermark.
 fn full_window(world: &dyn World) -> Option<String> {
     let log = &correct_replicas(world).next()?.log;
-    let high = log.high_watermark();
-    let is_full =
-        |replica: &Replica| [replica.last_executed, replica.log.high_watermark()] == [high; 2];
+    let high_watermark = log.high_watermark();
+    let is_full = |replica: &Replica| {
+        [replica.last_executed, replica.log.high_watermark()] == [high_watermark; 2]
+    };
     let template = "The replicas have reached the end of their window at sequence number {slot}: too few \
         CHECKPOINTs match for a stable checkpoint to move it.";
     (correct_replicas(world).all(is_full))
-        .then(|| say(template, &fields(world).number("slot", high)).text)
+        .then(|| say(template, &fields(world).number("slot", high_watermark)).text)
 }
 
 /// Returns a sentence about the view change that most correct replicas are waiting in, or `None` if
 /// there is no such view change.
 fn awaited(world: &dyn World) -> Option<String> {
-    let working = correct_replicas(world);
+    let correct = correct_replicas(world);
     let sizes = world.scenario().votes();
-    let (changing, active): (Vec<&Replica>, Vec<_>) = working.partition(|replica| !replica.active);
+    let (changing, active): (Vec<&Replica>, Vec<_>) = correct.partition(|replica| !replica.active);
     // A replica that is behind, or has given up alone, does not speak for the others.
     let is_of_majority = |replica: &&&Replica| {
         let peers = changing.iter().filter(|peer| peer.view == replica.view);
         2 * peers.count() > changing.len() + active.len()
     };
     let replica = changing.iter().find(is_of_majority)?;
-    let next: NodeId = primary(replica.view, sizes.n);
+    let next_primary: NodeId = primary(replica.view, sizes.n);
     let has_doubled = replica.view_timeout() > replica.context.settings.view_timeout;
-    let template = match world.node_status(next) {
+    let template = match world.node_status(next_primary) {
         status if !status.honest => {
             "The replicas wait for view {round}, whose primary, {who}, is a traitor[; each failed \
                 view has doubled their timeout, now {timeout}]."
@@ -98,7 +99,7 @@ fn awaited(world: &dyn World) -> Option<String> {
         }
     };
     let fields = fields(world)
-        .node("who", next)
+        .node("who", next_primary)
         .number("round", replica.view)
         .maybe(
             "timeout",

@@ -261,6 +261,8 @@ impl Replica {
         if self.active {
             return label.view == self.view;
         }
+        // Only the deliberate bug `VOTES_ON` lets a replica keep voting in the view that it has
+        // left.
         let is_for_view_just_left = label.view + 1 == self.view;
         is_for_view_just_left
             && skips!(

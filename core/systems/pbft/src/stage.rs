@@ -69,7 +69,7 @@ pub(crate) fn batch_name(world: &dyn World, batch: &[Op]) -> String {
 /// Returns the label of a message in flight: its kind and its subject, such as `PREPARE m3`.
 fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
     let label = transit.label;
-    let about = match msg {
+    let subject = match msg {
         Msg::Request(op) | Msg::Read(op) | Msg::Relay(op) | Msg::Reply { op, .. } => {
             request_name(run, &[*op])
         }
@@ -90,7 +90,7 @@ fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
     };
     let kind = run.world.default_label(transit).text.full;
     MessageLabel {
-        text: Text::from(format!("{kind} {about}")).or(about),
+        text: Text::from(format!("{kind} {subject}")).or(subject),
         faint: matches!(msg, Msg::Status(_)),
         hue: None,
     }

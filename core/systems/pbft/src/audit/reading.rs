@@ -82,15 +82,15 @@ fn view_change(change: &Signed<ViewChange>, out: &mut Statements<'_>) {
 /// PRE-PREPARE of the new primary.
 fn new_view(new: &Signed<NewView>, out: &mut Statements<'_>) {
     let body = new.body();
-    let changes = body.changes.iter().map(digest_of_change);
+    let change_digests = body.changes.iter().map(digest_of_change);
     let proposals = body.proposals.iter();
-    let proposed = proposals.flat_map(|proposal| [proposal.sequence, proposal.digest]);
+    let proposal_words = proposals.flat_map(|proposal| [proposal.sequence, proposal.digest]);
     out.add(Statement {
         signer: new.by(),
         kind: NEW_VIEW,
         view: body.view,
         sequence: 0,
-        value: hash(changes.chain(proposed)),
+        value: hash(change_digests.chain(proposal_words)),
         body: Some(Rc::new(body.clone())),
     });
     for proposal in &body.proposals {

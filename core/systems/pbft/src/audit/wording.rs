@@ -45,7 +45,7 @@ pub(super) fn describe(audit: &Audit<'_>, statement: &Statement) -> String {
             )
         };
     }
-    if let Some(new) = statement.body::<NewView>() {
+    if let Some(new_view) = statement.body::<NewView>() {
         let proposal = |proposal: &Proposal| {
             format!(
                 "{}: {}",
@@ -53,7 +53,7 @@ pub(super) fn describe(audit: &Audit<'_>, statement: &Statement) -> String {
                 phrase_of(audit, proposal.digest)
             )
         };
-        let proposals: Vec<_> = new.proposals.iter().map(proposal).collect();
+        let proposals: Vec<_> = new_view.proposals.iter().map(proposal).collect();
         return if proposals.is_empty() {
             t!(
                 "{kind} for view {view}, which carries nothing over",
@@ -83,15 +83,15 @@ pub(super) fn details(audit: &Audit<'_>, statement: &Statement) -> Value {
     if let Some(change) = statement.body() {
         return view_change(change);
     }
-    let Some(new) = statement.body::<NewView>() else {
+    let Some(new_view) = statement.body::<NewView>() else {
         return object!({ "digest": hex(statement.value) });
     };
-    let changes = new.changes.iter().map(|change| {
-        let mut all = view_change(change.body());
-        all["signer"] = change.by().0.into();
-        all
+    let changes = new_view.changes.iter().map(|change| {
+        let mut json = view_change(change.body());
+        json["signer"] = change.by().0.into();
+        json
     });
-    let proposals = new.proposals.iter().map(|proposal| {
+    let proposals = new_view.proposals.iter().map(|proposal| {
         object!({ "sequence": proposal.sequence, "value": name_of(audit, proposal.digest),
             "digest": hex(proposal.digest) })
     });

@@ -138,32 +138,40 @@ pub(super) async fn explain(world: &dyn World) -> Option<Reason> {
     if !has_liars && reader.slow_read.is_none() {
         return None;
     }
-    let past = replay(world, &mut |past, events| {
-        events.iter().for_each(|event| reader.read(past, event));
+    let replayed = replay(world, &mut |replayed, events| {
+        events.iter().for_each(|event| reader.read(replayed, event));
         until(false)
     })
     .await;
-    let split = (reader.slow_read.take())
+    let split_read = (reader.slow_read.take())
         .filter(|read| read.given_up_at().is_some() && !reader.has_changed_view);
-    let of_read = split.map(|read| of_split_read(world, &read));
+    let read_reason = split_read.map(|read| of_split_read(world, &read));
     if !has_liars {
-        return of_read;
+        return read_reason;
     }
     // Competing proposals take precedence over every other lie.
-    if let Some(((_, slot), both)) = reader
+    if let Some(((_, slot), sides)) = reader
         .contests
-        .first(&|digest| named(past.as_ref(), digest))
+        .first(&|digest| named(replayed.as_ref(), digest))
     {
         let heading = t!("Votes for sequence number {slot}, from", slot);
-        return Some(contest::reason(past.as_ref(), heading, &both, &WORDING));
+        return Some(contest::reason(
+            replayed.as_ref(),
+            heading,
+            &sides,
+            &WORDING,
+        ));
     }
     let has_changed_view = reader.has_changed_view;
     let mut lies = reader.lies.into_iter();
     // A traitor's call for a new view was not spurious if a correct replica also called for one.
     let lie = lies.find(|lie| lie.0 != SPURIOUS_VIEW_CHANGE || !has_changed_view);
     let Some((defence, senders, count)) = lie else {
-        return of_read.or_else(|| guards::explain(world, GUARDS).filter(|_| !has_changed_view));
+        return read_reason
+            .or_else(|| guards::explain(world, GUARDS).filter(|_| !has_changed_view));
     };
+    // Use more specific wording if a certificate was rejected, or if clients wait for a full quorum
+    // of replies.
     let reads_need_quorum = [settings::READ_ONLY.name, settings::REPLY_QUORUM.name]
         .iter()
         .all(|name| scenario.settings.flag(name));
@@ -182,7 +190,8 @@ pub(super) async fn explain(world: &dyn World) -> Option<Reason> {
         .number("replies", FaultAssumptions::of(world).accepted_replies())
         .number("weak", sizes.weak())
         .number("quorum", sizes.quorum);
-    Some(of_read.unwrap_or_else(|| argue(world, defence, &fields).about_traitors(traitors)))
+    // A split read takes precedence over the lie.
+    Some(read_reason.unwrap_or_else(|| argue(world, defence, &fields).about_traitors(traitors)))
 }
 
 /// Explains why a read-only request took longer than any other request: its replies differed.
@@ -193,6 +202,7 @@ fn of_split_read(world: &dyn World, read: &SplitRead) -> Reason {
         .number("quorum", world.scenario().votes().quorum);
     let mut fact = "The read-only request of {client} got {count} different results.";
     let value = |result: u64| Operations::of(world).result(read.op, result);
+    // With exactly two results that can both be named, give the count of each.
     if let [(first, first_senders), (second, second_senders)] = &read.results[..]
         && let Some((first, second)) = value(*first).zip(value(*second))
     {
@@ -232,6 +242,7 @@ impl DefenceReader {
                 self.count_lie(defence, transit.from);
             }
             EventKind::RuleApplied(rule, _) if rule.name == rules::UNVERIFIED.name => {
+                // The event does not name the client, so blame the first Byzantine client.
                 let scenario = past.scenario();
                 let mut clients = (scenario.servers()..scenario.total_nodes()).map(NodeId);
                 if let Some(client) = clients.find(|client| !past.node_status(*client).honest) {
@@ -245,7 +256,7 @@ impl DefenceReader {
                 if is_correct() {
                     self.has_changed_view = true;
                 } else {
-                    self.count_lie(SPURIOUS_VIEW_CHANGE, event.node)
+                    self.count_lie(SPURIOUS_VIEW_CHANGE, event.node);
                 }
             }
             _ => {}

@@ -73,23 +73,24 @@ pub(super) async fn explain(
         certificates: Vec::new(),
         executions: Vec::new(),
     };
-    let past = replay(world, &mut |past, events| {
+    let replayed = replay(world, &mut |replayed, events| {
         events.iter().for_each(|event| reader.read(event));
-        let mut properties = past.properties().iter();
+        let mut properties = replayed.properties().iter();
         until(properties.any(|status| status.promise.name == property.name && !status.holds()))
     })
     .await;
-    let (all, stage) = if is_executed {
+    // For agreement, compare the executions. Otherwise compare the prepared certificates.
+    let (candidates, stage) = if is_executed {
         (&reader.executions, None)
     } else {
         (&reader.certificates, Some(PREPARED))
     };
-    let all = all
+    let candidates = candidates
         .iter()
         .filter(|certificate| stage.is_none_or(|stage| certificate.stage == stage));
     // The replay stopped at the violation, so the last certificate is one side of the conflict.
-    let second = all.clone().next_back()?;
-    let first = all
+    let second = candidates.clone().next_back()?;
+    let first = candidates
         .clone()
         .rfind(|certificate| certificate.label.digest != second.label.digest)?;
     let kind = if first.stage == COMMITTED && second.stage == COMMITTED {
@@ -97,20 +98,21 @@ pub(super) async fn explain(
     } else {
         "PREPARE"
     };
-    let mut both = [first, second].map(|certificate| {
-        let (rank, name) = named(past.as_ref(), certificate.label.digest);
+    // Build the two sides of the table, in the order of the values' ranks.
+    let mut sides = [first, second].map(|certificate| {
+        let (rank, name) = named(replayed.as_ref(), certificate.label.digest);
         let voters = certificate.voters.clone();
         (certificate.holder, Side { rank, name, voters })
     });
-    if both[1].1.rank < both[0].1.rank {
-        both.swap(0, 1);
+    if sides[1].1.rank < sides[0].1.rank {
+        sides.swap(0, 1);
     }
     let template = if is_executed {
         "{Who} executed {first} at sequence number {slot}, and {peer} executed {second}."
     } else {
         "{Who} prepared {first} at sequence number {slot}, and {peer} prepared {second}."
     };
-    let [(who, first), (peer, second)] = &both;
+    let [(who, first), (peer, second)] = &sides;
     let fields = (fields(world).node("who", *who))
         .node("peer", *peer)
         .number("slot", witness.sequence)
@@ -121,7 +123,7 @@ pub(super) async fn explain(
         kind,
         slot = witness.sequence
     );
-    let table = fork::table(past.as_ref(), heading, &both, &|count, name| {
+    let table = fork::table(replayed.as_ref(), heading, &sides, &|count, name| {
         if is_executed {
             t!("{count:# vote|# votes}: executes {name}", count, name)
         } else {
@@ -209,13 +211,13 @@ impl ForkReader {
     /// certificate at the latest stage that it reached, or else the COMMITs that it received inside
     /// a state transfer.
     fn behind_execution(&self, holder: NodeId, label: Label) -> Certificate {
-        let all = self.certificates.iter();
-        let own =
-            all.filter(|certificate| (certificate.holder, certificate.label) == (holder, label));
-        let own = own
+        let certificates = self.certificates.iter();
+        let own_certificate = certificates
+            .filter(|certificate| (certificate.holder, certificate.label) == (holder, label));
+        let own_certificate = own_certificate
             .max_by_key(|certificate| certificate.stage == COMMITTED)
             .cloned();
-        let sent = [COMMITTED, PREPARED].map(|stage| Certificate {
+        let from_sent_votes = [COMMITTED, PREPARED].map(|stage| Certificate {
             holder,
             stage,
             label,
@@ -223,9 +225,13 @@ impl ForkReader {
         });
         let is_complete =
             |certificate: &Certificate| certificate.voters.len() >= self.sizes.quorum as usize;
-        let [committed, prepared] = sent;
-        match own {
-            Some(own) if own.stage == COMMITTED || !is_complete(&committed) => own,
+        let [committed, prepared] = from_sent_votes;
+        match own_certificate {
+            Some(own_certificate)
+                if own_certificate.stage == COMMITTED || !is_complete(&committed) =>
+            {
+                own_certificate
+            }
             _ if is_complete(&committed) => committed,
             _ => prepared,
         }

@@ -30,16 +30,16 @@ impl SplitRead {
     /// Starts following the slowest request of a run, if that request is read-only and may have
     /// timed out. A faster request would not explain the time that the run has lost.
     pub(crate) fn of_slowest(world: &dyn World) -> Option<Self> {
-        let own = &world.scenario().settings;
+        let config = &world.scenario().settings;
         let latencies = issued_requests(world)
             .filter_map(|request| Some((request.response?.0.since(request.at), request)));
         let (latency, request) = latencies.max_by_key(|(latency, _)| *latency)?;
-        let is_read_only = request.op.read && own.flag(settings::READ_ONLY.name);
+        let is_read_only = request.op.read && config.flag(settings::READ_ONLY.name);
         // A restarted client also repeats its request, without any timeout, so clients that have
         // crashed are excluded.
-        let may_have_timed_out = Some(latency) >= own.span(settings::CLIENT_TIMEOUT_MS.name)
+        let may_have_timed_out = Some(latency) >= config.span(settings::CLIENT_TIMEOUT_MS.name)
             && world.node_status(request.op.client).crashes == 0;
-        (is_read_only && may_have_timed_out && removed(own).is_none()).then_some(Self {
+        (is_read_only && may_have_timed_out && removed(config).is_none()).then_some(Self {
             op: request.op,
             sent_at: request.at,
             results: Vec::new(),

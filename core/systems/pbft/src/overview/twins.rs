@@ -35,18 +35,18 @@ const PAYMENTS: [&str; 2] = [
 /// conclusion.
 fn two_tests([lying, silent]: [&dyn World; 2]) -> Option<Twins> {
     let sizes = lying.scenario().votes();
-    let other = silent.scenario().votes();
-    if (sizes.n, sizes.quorum) != (other.n, other.quorum) {
+    let silent_sizes = silent.scenario().votes();
+    if (sizes.n, sizes.quorum) != (silent_sizes.n, silent_sizes.quorum) {
         return None;
     }
     let n = sizes.n as usize;
     let quorum = sizes.quorum as usize;
     // Playback pauses before the first timeout, because what follows, such as a view change,
     // belongs to neither test.
-    let rest = [lying, silent].map(|world| before_timeouts(world).last().map(|event| event.at));
-    let rest = rest[0]?.max(rest[1]?);
-    let (is_safe, safety) = safety(lying, n, quorum, rest)?;
-    let is_live = is_live(silent, n, quorum, rest)?;
+    let pause_at = [lying, silent].map(|world| before_timeouts(world).last().map(|event| event.at));
+    let pause_at = pause_at[0]?.max(pause_at[1]?);
+    let (is_safe, safety) = safety(lying, n, quorum, pause_at)?;
+    let is_live = is_live(silent, n, quorum, pause_at)?;
     let sentence = match (is_safe, is_live) {
         (false, true) if (n, quorum) == (3, 2) => t!(
             "Quorums of 2 among 3 share only the traitor, so both payments pass. With a fourth replica, two quorums of 3 would share an honest one."
@@ -87,7 +87,11 @@ fn two_tests([lying, silent]: [&dyn World; 2]) -> Option<Twins> {
         Side::new(t!("The traitor stays silent"), is_live, liveness),
     ];
     let lead = lead(lying, quorum)?;
-    Some(Twins::new(lead, AccountStep::new(rest, sentence), sides))
+    Some(Twins::new(
+        lead,
+        AccountStep::new(pause_at, sentence),
+        sides,
+    ))
 }
 
 /// Returns the introductory steps, which lead up to the conclusion.
@@ -123,17 +127,22 @@ fn lead(lying: &dyn World, quorum: usize) -> Option<Vec<AccountStep>> {
 /// quorums do not explain the result, or if the fork comes after the time `rest`.
 fn safety(world: &dyn World, n: usize, quorum: usize, rest: Time) -> Option<(bool, &'static str)> {
     let traitor = only_traitor(world, "two-faced", &PAYMENTS)?;
-    let [(_, one), (_, other)] = &votes(world).0[..] else {
+    let [(_, first_voters), (_, second_voters)] = &votes(world).0[..] else {
         return None;
     };
-    let shared = one.iter().filter(|voter| other.contains(voter));
-    if !shared.eq([&traitor]) || one.len() + other.len() != n + 1 {
+    // The traitor alone must have voted for both payments, and every other replica for exactly one.
+    let shared = first_voters
+        .iter()
+        .filter(|voter| second_voters.contains(voter));
+    if !shared.eq([&traitor]) || first_voters.len() + second_voters.len() != n + 1 {
         return None;
     }
     let mut properties = world.properties().iter();
     let agreement = properties.find(|status| status.promise.name == properties::AGREEMENT.name)?;
+    // Two quorums overlap in at least 2Q − n replicas, and only one replica is a traitor.
     let share_honest = 2 * quorum > n + 1;
-    let passed = usize::from(one.len() >= quorum) + usize::from(other.len() >= quorum);
+    let passed =
+        usize::from(first_voters.len() >= quorum) + usize::from(second_voters.len() >= quorum);
     match (passed, agreement.witnesses.first()) {
         (2, Some(fork)) if fork.at <= rest => Some((false, t!("The coin is spent twice"))),
         (1, None) if share_honest => Some((true, t!("Only one payment passes"))),
@@ -152,6 +161,7 @@ fn is_live(world: &dyn World, n: usize, quorum: usize, rest: Time) -> Option<boo
     if voters.iter().filter(|voter| **voter != traitor).count() != n - 1 {
         return None;
     }
+    // Without the traitor there are n − 1 votes, which suffice only if the quorum is below n.
     match issued_requests(world).next()?.response {
         Some((at, _)) => (at <= rest && quorum < n).then_some(true),
         None => (quorum == n).then_some(false),

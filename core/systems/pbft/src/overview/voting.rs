@@ -55,12 +55,14 @@ fn reports(world: &dyn World, view: u32, sequence: u64) -> Option<Reports> {
     let nodes = world.node_states::<Pbft>()?.iter();
     let replicas = Vec::from_iter(nodes.filter_map(Pbft::replica));
     let leader = primary(view, replicas.len() as u32);
-    let own: &Replica = replicas[leader.index()];
+    let leader_state: &Replica = replicas[leader.index()];
     let backups = || replicas.iter().filter(|replica| replica.id() != leader);
     let rejected = || backups().filter_map(|backup| of_view(&backup.rejected_view, view));
     let mut accepted = backups().filter_map(|backup| of_view(&backup.new_view, view));
+    // Prefer the NEW-VIEW as the backups received it, since a lying primary may have stored a
+    // different one.
     let delivered = rejected().next().or_else(|| accepted.next());
-    let opened = delivered.or_else(|| of_view(&own.new_view, view));
+    let opened = delivered.or_else(|| of_view(&leader_state.new_view, view));
     let report = |change: &Signed<ViewChange>| {
         (change.body().view == view).then(|| (change.by(), reported(change.body(), sequence)))
     };
@@ -68,7 +70,11 @@ fn reports(world: &dyn World, view: u32, sequence: u64) -> Option<Reports> {
         leader,
         received: match opened {
             Some(opened) => opened.changes.iter().filter_map(report).collect(),
-            None => own.view_changes.values().filter_map(report).collect(),
+            None => leader_state
+                .view_changes
+                .values()
+                .filter_map(report)
+                .collect(),
         },
         is_opened: opened.is_some(),
         opening: delivered.map(|new_view| carried(new_view, sequence)),

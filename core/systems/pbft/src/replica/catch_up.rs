@@ -125,8 +125,8 @@ impl Replica {
             }
             _ => false,
         };
-        let early = self.buffered.iter().filter(|(_, msg)| is_ahead(msg));
-        let senders = distinct(early.map(|(from, _)| from.sender().0.into()));
+        let early_messages = self.buffered.iter().filter(|(_, msg)| is_ahead(msg));
+        let senders = distinct(early_messages.map(|(from, _)| from.sender().0.into()));
         senders as u32 >= self.context.quorums.weak()
     }
 
@@ -173,6 +173,7 @@ impl Replica {
         if !self.active {
             self.retransmit_view_change(out);
         }
+        // The restart has cancelled all timers.
         self.catch_up_timer_set = false;
         self.update_catch_up_timer(out);
     }
@@ -236,6 +237,8 @@ impl Replica {
                 self.recovery_replies = None;
             }
         }
+        // Apply the parts from oldest to newest: the checkpoint, the commits above it, and then the
+        // view.
         self.install_checkpoint(reply, out);
         for certificate in &reply.committed {
             if !certificate.is_valid(self.context.quorums) {
@@ -260,8 +263,8 @@ impl Replica {
         }
         // A replica that has already reached this state needs only the proof.
         if self.last_executed >= proof.sequence() {
-            if let Some(own) = self.matching_snapshot(proof) {
-                self.make_stable(proof.clone(), own, out);
+            if let Some(own_snapshot) = self.matching_snapshot(proof) {
+                self.make_stable(proof.clone(), own_snapshot, out);
             }
             return;
         }

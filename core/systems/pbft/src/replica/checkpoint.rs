@@ -173,8 +173,8 @@ impl Replica {
         self.checkpoints.unstable.push(Rc::new(snapshot));
         out.record_rule(rules::CHECKPOINT, self.label(sequence, digest));
         out.multicast(Msg::Checkpoint { sequence, digest });
-        let own = self.context.sender();
-        self.checkpoints.add_vote(sequence, digest, own);
+        let own_signature = self.context.sender();
+        self.checkpoints.add_vote(sequence, digest, own_signature);
         self.try_stable(sequence, digest, out);
     }
 
@@ -277,11 +277,11 @@ impl Replica {
 
     /// Returns this replica's own unstable checkpoint that matches `proof`, if there is one.
     pub(crate) fn matching_snapshot(&self, proof: &CheckpointProof) -> Option<Rc<Snapshot>> {
-        let own = &self.checkpoints.unstable;
-        let found = own
+        let unstable = &self.checkpoints.unstable;
+        let candidate = unstable
             .iter()
             .find(|snapshot| snapshot.sequence == proof.sequence())?;
-        (found.digest() == proof.digest()).then(|| found.clone())
+        (candidate.digest() == proof.digest()).then(|| candidate.clone())
     }
 }
 

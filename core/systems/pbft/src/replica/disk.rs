@@ -61,6 +61,7 @@ pub(crate) fn rebooted(before: &Replica, kept: DiskState) -> Replica {
     replica.splits_clients = before.splits_clients;
     replica.rolled_back_to =
         (replica.last_executed < before.last_executed).then_some(replica.last_executed);
+    // The replica must now hear from its peers, unless it has none.
     replica.recovery_replies = (replica.context.quorums.n > 1).then(Voters::default);
     replica
 }
@@ -93,6 +94,7 @@ fn undo(replica: &mut Replica, lost: u32) {
         match write {
             Write::Accepted(sequence) => {
                 if let Some(slot) = replica.log.slot(sequence) {
+                    // The batch is lost with the proposal, unless the slot has a certificate.
                     let lost = slot.accepted.take().map(|(digest, _)| digest);
                     if slot.prepared.is_none() && slot.committed.is_none() {
                         slot.batches.retain(|(digest, _)| Some(*digest) != lost);
@@ -101,10 +103,10 @@ fn undo(replica: &mut Replica, lost: u32) {
                 }
                 replica.next_sequence = replica.next_sequence.min(sequence);
             }
-            Write::Prepared(sequence, earlier) => {
+            Write::Prepared(sequence, previous_certificate) => {
                 if let Some(slot) = replica.log.slot(sequence) {
                     slot.stage = slot.stage.min(Stage::PrePrepared);
-                    slot.prepared = earlier;
+                    slot.prepared = previous_certificate;
                 }
             }
             Write::Committed(sequence) => {
@@ -138,12 +140,12 @@ fn undo(replica: &mut Replica, lost: u32) {
 /// Pending requests, timers and buffered messages are lost. So are other replicas' VIEW-CHANGEs,
 /// and their votes for unstable checkpoints.
 fn persistent_part(replica: Replica) -> Replica {
-    let own = replica.id();
+    let own_id = replica.id();
     let view = replica.view;
     let executed = replica.last_executed;
     let sender = replica.context.sender();
     let mut changes = replica.view_changes;
-    changes.retain(|signer, change| *signer == own && change.body().view == view);
+    changes.retain(|signer, change| *signer == own_id && change.body().view == view);
     Replica {
         view,
         active: replica.active,

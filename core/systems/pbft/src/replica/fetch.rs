@@ -20,6 +20,7 @@ impl Replica {
         if let Some(batch) = self.log.batch(label) {
             return Some(batch.clone());
         }
+        // Try each pending request as a batch of one, and then the empty batch.
         let single_requests = self.pending.chunks(1);
         let null_request: &[Op] = &[];
         let mut candidates = single_requests.chain([null_request]);
@@ -45,12 +46,13 @@ impl Replica {
     /// Backups are preferred, because their uplinks are less busy than the primary's. If no answer
     /// comes, the catch-up timer asks the other replicas.
     pub(crate) fn fetch_missing(&self, new_view: &NewView, out: &mut Out<Pbft>) {
-        let Some(&first) = self.inventory().missing.first() else {
+        let Some(&first_missing) = self.inventory().missing.first() else {
             return;
         };
         let holders = new_view.changes.iter().filter(|change| {
             let mut labels = change.body().prepared.iter().map(Prepared::label);
-            change.by() != self.id() && labels.any(|label| (label.sequence, label.digest) == first)
+            change.by() != self.id()
+                && labels.any(|label| (label.sequence, label.digest) == first_missing)
         });
         // Choose the next backup after this replica, so that the replicas do not all ask the same
         // peer.
@@ -67,9 +69,9 @@ impl Replica {
         let mut batches = Vec::new();
         for (sequence, slot) in self.log.iter_after(requester.executed) {
             for (digest, batch) in &slot.batches {
-                let name = (sequence, *digest);
+                let key = (sequence, *digest);
                 let is_committed = slot.committed.is_some() && slot.candidate() == Some(*digest);
-                if missing.contains(&name) || (is_committed && !held.contains(&name)) {
+                if missing.contains(&key) || (is_committed && !held.contains(&key)) {
                     batches.push((sequence, batch.clone()));
                 }
             }
@@ -85,6 +87,8 @@ impl Replica {
             let Some(slot) = slot.filter(|slot| slot.missing() == Some(label.digest)) else {
                 continue;
             };
+            // The batch is the one accepted in this view, so its requests are now known to be
+            // proposed.
             if slot.digest() == Some(label.digest) {
                 self.mark_proposed(batch);
                 self.await_execution(batch);

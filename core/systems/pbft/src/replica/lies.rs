@@ -23,7 +23,7 @@ use std::rc::Rc;
 /// and `bits` is its parameter, such as the bits to flip in a digest. A message that the lie does
 /// not concern is sent unchanged.
 pub(crate) fn lie(liar: &Replica, name: &str, msg: &Msg, bits: u64) -> Vec<Msg> {
-    let other = match name {
+    let replacement = match name {
         "lying-new-view" => alternative(liar, "empty-view", msg),
         "corrupt-reply" => alternative(liar, "false-result", msg),
         "lying-checkpoint" => return deny_checkpoint(liar, msg).into_iter().collect(),
@@ -36,16 +36,16 @@ pub(crate) fn lie(liar: &Replica, name: &str, msg: &Msg, bits: u64) -> Vec<Msg> 
         }
         _ => None,
     };
-    vec![other.unwrap_or_else(|| msg.clone())]
+    vec![replacement.unwrap_or_else(|| msg.clone())]
 }
 
 /// Returns the messages that a Byzantine client sends instead of `msg`.
 pub(crate) fn client_lie(liar: &Client, name: &str, msg: &Msg, bits: u64) -> Vec<Msg> {
-    let other = match name {
+    let replacement = match name {
         "unverifiable" => altered(msg, |op| op.unverified_by = bits as u16),
         _ => another_request(liar, name, msg),
     };
-    vec![other.unwrap_or_else(|| msg.clone())]
+    vec![replacement.unwrap_or_else(|| msg.clone())]
 }
 
 /// Returns a different request that the client could sign with the same timestamp, or `None` if
@@ -80,11 +80,11 @@ pub(crate) const fn half_mask(replicas: u32) -> u64 {
 /// Returns `msg` together with the message that contradicts it, in the order that `other_first`
 /// selects.
 fn with_conflicting(msg: &Msg, other: Option<Msg>, other_first: bool) -> Vec<Msg> {
-    let mut both: Vec<Msg> = std::iter::once(msg.clone()).chain(other).collect();
+    let mut messages: Vec<Msg> = std::iter::once(msg.clone()).chain(other).collect();
     if other_first {
-        both.reverse();
+        messages.reverse();
     }
-    both
+    messages
 }
 
 /// Returns another message that this replica could sign in place of `msg`, or `None` if `choice`
@@ -95,8 +95,8 @@ pub(crate) fn alternative(liar: &Replica, choice: &str, msg: &Msg) -> Option<Msg
             Some(Msg::PrePrepare(null_at(*label), Rc::new([])))
         }
         ("other-request", Msg::PrePrepare(label, batch)) => {
-            let other = liar.pending.iter().find(|op| !batch.contains(op))?;
-            let batch: Batch = Rc::new([*other]);
+            let other_request = liar.pending.iter().find(|op| !batch.contains(op))?;
+            let batch: Batch = Rc::new([*other_request]);
             let label = Label {
                 digest: message::digest(&batch),
                 ..*label
@@ -123,8 +123,8 @@ pub(crate) fn alternative(liar: &Replica, choice: &str, msg: &Msg) -> Option<Msg
             result: wrong_result(&liar.service, choice, *op, *result)?,
             tentative: *tentative,
         }),
-        ("empty-view", Msg::NewView(new)) => Some(Msg::NewView(
-            liar.context.sign(with_null_requests(new.body())),
+        ("empty-view", Msg::NewView(new_view)) => Some(Msg::NewView(
+            liar.context.sign(with_null_requests(new_view.body())),
         )),
         ("other-state", Msg::Checkpoint { sequence, digest }) => Some(Msg::Checkpoint {
             sequence: *sequence,
@@ -157,8 +157,12 @@ fn deny_checkpoint(liar: &Replica, msg: &Msg) -> Option<Msg> {
         Msg::ViewChange(change) => {
             let mut body = change.body().clone();
             body.stable = CheckpointProof::default();
-            let within = |one: &Prepared| one.label().sequence <= liar.context.settings.window;
-            body.prepared.retain(within);
+            // The VIEW-CHANGE now claims the initial checkpoint, so it is valid only with
+            // certificates from the first window.
+            let is_in_first_window = |certificate: &Prepared| {
+                certificate.label().sequence <= liar.context.settings.window
+            };
+            body.prepared.retain(is_in_first_window);
             Some(Msg::ViewChange(liar.context.sign(body)))
         }
         // Withhold NEW-VIEW, because its VIEW-CHANGEs would reveal the checkpoint proof.
@@ -174,13 +178,13 @@ fn deny_checkpoint(liar: &Replica, msg: &Msg) -> Option<Msg> {
 /// the certificate would then forge the primary's PRE-PREPARE.
 fn false_prepared(liar: &Replica, change: &ViewChange) -> Option<Msg> {
     let mut change = change.clone();
-    let last = change
+    let replaced_sequence = change
         .prepared
         .pop()
         .map(|certificate| certificate.label().sequence);
     let label = Label {
         view: change.view.saturating_sub(1),
-        sequence: last.unwrap_or(change.stable.sequence() + 1),
+        sequence: replaced_sequence.unwrap_or(change.stable.sequence() + 1),
         digest: NULL,
     };
     let mut voters = Voters::default();
@@ -267,12 +271,12 @@ const fn other(label: Label, bits: u64) -> Label {
 }
 
 /// Returns the NEW-VIEW with each of its PRE-PREPAREs changed to the null request.
-fn with_null_requests(new: &NewView) -> NewView {
-    let empty = |proposal: &Proposal| Proposal::null(proposal.sequence);
+fn with_null_requests(new_view: &NewView) -> NewView {
+    let to_null = |proposal: &Proposal| Proposal::null(proposal.sequence);
     NewView {
-        view: new.view,
-        changes: new.changes.clone(),
-        proposals: new.proposals.iter().map(empty).collect(),
+        view: new_view.view,
+        changes: new_view.changes.clone(),
+        proposals: new_view.proposals.iter().map(to_null).collect(),
     }
 }
 

@@ -268,10 +268,10 @@ impl Log {
 
     /// Returns the allocated slots after a sequence number.
     pub(crate) fn after(&self, sequence: u64) -> &[Slot] {
-        let passed = sequence
+        let skipped = sequence
             .saturating_sub(self.low)
             .min(self.slots.len() as u64);
-        &self.slots[passed as usize..]
+        &self.slots[skipped as usize..]
     }
 
     /// Returns the slot of a sequence number, if it is allocated.
@@ -318,8 +318,8 @@ impl Log {
     pub(crate) fn forget_quorums(&mut self) {
         self.discarded = None;
         for slot in &mut self.slots {
-            let unfinished = slot.accepted.is_some() && slot.committed.is_none();
-            let witnessed = slot.witnessed.filter(|_| unfinished);
+            let is_unfinished = slot.accepted.is_some() && slot.committed.is_none();
+            let witnessed = slot.witnessed.filter(|_| is_unfinished);
             slot.witnessed = witnessed.map(|witnessed| Witnessed::proposal(witnessed.label));
         }
     }

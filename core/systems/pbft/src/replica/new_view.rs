@@ -95,6 +95,7 @@ impl Replica {
             "a NEW-VIEW carries a quorum of VIEW-CHANGEs"
         );
         let (min_s, mut proposals) = compute_pre_prepares(&changes);
+        // This deliberate bug starts O at the primary's own checkpoint instead of at min-s.
         if self.context.flawed(flaw::OWN_START) && self.log.low_watermark() < min_s {
             let nulls = (self.log.low_watermark() + 1..=min_s).map(Proposal::null);
             proposals = nulls.chain(proposals).collect();

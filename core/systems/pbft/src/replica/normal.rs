@@ -208,8 +208,8 @@ impl Replica {
         let Some(slot) = self.log.slot(label.sequence) else {
             return;
         };
-        let count = slot.prepares.add(label.digest, from);
-        if count >= needed && slot.stage == Stage::PrePrepared {
+        let vote_count = slot.prepares.add(label.digest, from);
+        if vote_count >= needed && slot.stage == Stage::PrePrepared {
             self.check_prepared(label, out);
         }
     }
@@ -269,6 +269,7 @@ impl Replica {
             return;
         }
         out.multicast(Msg::Commit(label));
+        // Tentative execution must wait until all earlier requests have executed.
         if self.context.settings.tentative
             && label.sequence == self.last_executed + 1
             && let Some(batch) = self.log.batch(label).cloned()
@@ -302,17 +303,17 @@ impl Replica {
         let Some(slot) = self.log.slot(label.sequence) else {
             return;
         };
-        let count = slot.commits.add(label.digest, from);
-        if count >= quorum && slot.stage == Stage::Prepared {
+        let vote_count = slot.commits.add(label.digest, from);
+        if vote_count >= quorum && slot.stage == Stage::Prepared {
             self.check_committed_local(label, out);
             return;
         }
         // Not in the paper: check for two signs that this replica has been left out, and must catch
         // up.
-        let others_commit_without_it = count == quorum && slot.stage < Stage::Prepared;
+        let others_commit_without_it = vote_count == quorum && slot.stage < Stage::Prepared;
         let is_other_digest = |accepted| accepted != label.digest;
         let others_prepared_another =
-            count == weak_quorum && slot.digest().is_some_and(is_other_digest);
+            vote_count == weak_quorum && slot.digest().is_some_and(is_other_digest);
         if others_commit_without_it || others_prepared_another {
             self.update_catch_up_timer(out);
         }
@@ -382,7 +383,7 @@ impl Replica {
         if matches!(slot.accepted, Some((accepted, _)) if accepted != label.digest) {
             return false;
         }
-        let (tally, goal) = if is_commit {
+        let (tally, stage_at_quorum) = if is_commit {
             (&mut slot.commits, Stage::Committed)
         } else {
             (&mut slot.prepares, Stage::Prepared)
@@ -391,7 +392,9 @@ impl Replica {
         // vote, which is the PRE-PREPARE.
         let uncounted = if is_commit { 1 } else { 2 };
         match tally.first_for(label.digest) {
-            Some(voters) if voters.count() + uncounted < quorum || slot.stage >= goal => {
+            Some(voters)
+                if voters.count() + uncounted < quorum || slot.stage >= stage_at_quorum =>
+            {
                 voters.insert(from);
                 true
             }
@@ -408,6 +411,7 @@ impl Replica {
         for op in self.pending.clone() {
             let batch: Batch = [op].into();
             let digest = digest(&batch);
+            // Skip a request that already has a sequence number.
             let mut slots = self.log.after(self.last_executed).iter();
             if !self.active || slots.any(|slot| slot.digest() == Some(digest)) {
                 continue;

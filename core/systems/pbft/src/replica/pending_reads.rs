@@ -25,6 +25,7 @@ impl Replica {
         if self.service.client_index(op).is_none() || !op.verified_by(self.id()) {
             return;
         }
+        // A client's new read replaces its earlier one.
         self.pending_reads
             .retain(|older| older.op.session() != op.session());
         let barrier = self.read_barrier();
@@ -42,8 +43,9 @@ impl Replica {
             .log
             .get(next)
             .is_some_and(|slot| slot.prepared.is_some());
-        let waits = self.context.settings.tentative && !self.context.flawed(flaw::READS_EARLY);
-        if waits && is_prepared {
+        let waits_for_commit =
+            self.context.settings.tentative && !self.context.flawed(flaw::READS_EARLY);
+        if waits_for_commit && is_prepared {
             next
         } else {
             self.last_executed

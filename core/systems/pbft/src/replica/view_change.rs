@@ -60,6 +60,7 @@ impl Replica {
             self.extend_timer(out);
             return;
         }
+        // In an active view the replica waited for a request, and otherwise for NEW-VIEW.
         let rule = if self.active {
             rules::SUSPECT
         } else {
@@ -152,6 +153,8 @@ impl Replica {
             return;
         }
         if !is_valid_view_change(change.body(), quorums, self.context.settings.window) {
+            // Ignore the message. If a certificate lacks votes, also note the rejection in the
+            // trace.
             let mut certificates = change.body().prepared.iter();
             let unproved = certificates.find(|certificate| certificate.lacks_votes(quorums));
             if let Some(certificate) = unproved {
@@ -278,8 +281,8 @@ impl Replica {
         }
         if !backs_off || self.backoff_count.is_power_of_two() {
             out.record_rule(rules::REPEAT, self.label(0, 0));
-            if let Some(own) = self.view_changes.get(&self.id()) {
-                out.multicast(Msg::ViewChange(own.clone()));
+            if let Some(own_view_change) = self.view_changes.get(&self.id()) {
+                out.multicast(Msg::ViewChange(own_view_change.clone()));
             }
         }
         if !self.pending.is_empty() {

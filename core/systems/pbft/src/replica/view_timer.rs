@@ -38,6 +38,8 @@ impl Replica {
             // During a view change, the timer waits for NEW-VIEW instead.
             return;
         }
+        // Keep timing the same request until it executes, and then take the oldest pending one. The
+        // primary times nothing.
         let awaited = self
             .timed_request
             .filter(|op| self.service.is_unexecuted(*op))

@@ -39,9 +39,9 @@ pub(crate) const CLOSED_FORMS: &[ClosedForm] =
 fn messages(scenario: &Scenario) -> Option<f64> {
     let spec = scenario.spec;
     let workload = &scenario.workload;
-    let own = settings(&scenario.settings);
+    let config = settings(&scenario.settings);
     // Only these settings may differ from their defaults.
-    let free = [
+    let may_differ = [
         "view_timeout_ms",
         "client_timeout_ms",
         "checkpoint_interval",
@@ -51,15 +51,19 @@ fn messages(scenario: &Scenario) -> Option<f64> {
     ];
     let reset = |args, name| spec.with(&args, name, None);
     let is_plain = scenario.script.is_empty()
-        && free.into_iter().fold(scenario.settings.clone(), reset) == spec.defaults()
+        && may_differ
+            .into_iter()
+            .fold(scenario.settings.clone(), reset)
+            == spec.defaults()
         && workload.name("arrivals") == Some("closed");
     let requests = workload.number("requests")?.unsigned_abs();
     // An answer takes five message delays, from REQUEST to REPLY.
-    let answer = scenario.latency.upper_bound()?.times(5);
-    let all = requests * u64::from(scenario.clients());
-    let is_calm = (1..own.checkpoint_interval).contains(&all)
-        && answer < own.view_timeout.min(own.client_timeout)
-        && Time::ZERO + (answer + workload.span("gap_ms")?).times(requests) < scenario.until;
+    let answer_time = scenario.latency.upper_bound()?.times(5);
+    let total_requests = requests * u64::from(scenario.clients());
+    // The run must reach no checkpoint, let no timer expire, and finish all requests in time.
+    let is_calm = (1..config.checkpoint_interval).contains(&total_requests)
+        && answer_time < config.view_timeout.min(config.client_timeout)
+        && Time::ZERO + (answer_time + workload.span("gap_ms")?).times(requests) < scenario.until;
     let decision = spec.decision.filter(|_| is_plain && is_calm)?;
     Some((decision.messages)(scenario.servers()))
 }

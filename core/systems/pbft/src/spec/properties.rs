@@ -153,8 +153,8 @@ impl CertificateHolders {
             self.floor = middle;
             self.certificates.remove_before((middle + 1, 0, 0));
         }
-        let name = (label.sequence, label.view, label.digest);
-        let holders = self.certificates.get_or_insert_with(name, Voters::default);
+        let key = (label.sequence, label.view, label.digest);
+        let holders = self.certificates.get_or_insert_with(key, Voters::default);
         holders.insert(sender);
         holders.count() == 1
     }
@@ -163,9 +163,9 @@ impl CertificateHolders {
     /// holders.
     fn other(&self, label: Label) -> Option<(u64, &Voters)> {
         let slot = (label.sequence, label.view);
-        let here = self.certificates.since((slot.0, slot.1, 0));
-        let mut here = here.take_while(|((sequence, view, _), _)| (*sequence, *view) == slot);
-        let ((.., digest), voters) = here.find(|((.., digest), _)| *digest != label.digest)?;
+        let at_slot = self.certificates.since((slot.0, slot.1, 0));
+        let mut at_slot = at_slot.take_while(|((sequence, view, _), _)| (*sequence, *view) == slot);
+        let ((.., digest), voters) = at_slot.find(|((.., digest), _)| *digest != label.digest)?;
         Some((*digest, voters))
     }
 }
@@ -196,25 +196,25 @@ impl Checker for PreparedUniqueness {
             return;
         }
         let node = context.node;
-        let first = self.prepared.record(*label, context.sender());
+        let is_first_holder = self.prepared.record(*label, context.sender());
         // Until a conflict has been seen, only the first holder of a certificate can create one.
-        if !first && !self.contested {
+        if !is_first_holder && !self.contested {
             return;
         }
-        let other = self.prepared.other(*label);
-        self.contested |= other.is_some();
-        let rival = other.and_then(|(digest, voters)| {
+        let conflicting = self.prepared.other(*label);
+        self.contested |= conflicting.is_some();
+        let rival = conflicting.and_then(|(digest, voters)| {
             let rival = voters.iter().find(|&rival| rival != node)?;
             Some((rival, digest))
         });
         if let Some((rival, digest)) = rival {
-            let both = vec![rival.min(node), rival.max(node)];
+            let pair = vec![rival.min(node), rival.max(node)];
             let fields = Fields::new(&context.membership)
-                .with("who", Arg::Nodes(both.clone()))
+                .with("who", Arg::Nodes(pair.clone()))
                 .label(About::Number, *label);
             context.breaks.push(Witness {
                 at: context.now,
-                nodes: both,
+                nodes: pair,
                 sequence: label.sequence,
                 values: vec![format!("{digest:016x}"), format!("{:016x}", label.digest)],
                 says: say(
@@ -276,18 +276,18 @@ impl CommittedLocal {
     /// request.
     fn committed(&self, label: Label, context: &mut CheckContext<'_>) {
         let node = context.node;
-        let weak = self.quorums.weak();
-        let name = (label.sequence, label.view, label.digest);
-        let voters = self.prepared.certificates.get(name);
+        let weak_quorum = self.quorums.weak();
+        let key = (label.sequence, label.view, label.digest);
+        let voters = self.prepared.certificates.get(key);
         let holders = || voters.into_iter().flat_map(Voters::iter);
         let reliable = holders().filter(|id| !self.equivocators.contains(*id));
-        if reliable.take(weak as usize).count() == weak as usize {
+        if reliable.take(weak_quorum as usize).count() == weak_quorum as usize {
             return;
         }
-        let count = holders().filter(|id| context.honest[id.index()]).count() as u32;
+        let honest_count = holders().filter(|id| context.honest[id.index()]).count() as u32;
         let fields = Fields::new(&context.membership)
             .node("who", node)
-            .number("honest", count)
+            .number("honest", honest_count)
             .label(About::Number, label);
         context.breaks.push(Witness {
             at: context.now,

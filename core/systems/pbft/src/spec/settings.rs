@@ -236,14 +236,16 @@ pub(super) fn check(args: &Args, membership: &Membership) -> Result<(), Validati
 /// requests that only some replicas can verify.
 pub(super) fn answers_within(scenario: &Scenario) -> Option<Span> {
     let settings = read(&scenario.settings);
-    let synchronous = settings.view_timeout >= scenario.latency.p999().times(8);
-    let views = settings
+    // The bound applies only if the timeout covers eight message delays at the 99.9th percentile.
+    let is_synchronous = settings.view_timeout >= scenario.latency.p999().times(8);
+    // Allow 4 · 2ᶠ view-change timeouts. Limiting f keeps the shift from overflowing.
+    let view_change_time = settings
         .view_timeout
         .times(4u64 << scenario.votes().f.min(40));
     let is_unverifiable =
         |action: &FaultInjection| action.args.name("behaviour") == Some(UNVERIFIABLE.name);
-    let in_time = synchronous && !scenario.script.iter().any(is_unverifiable);
-    in_time.then(|| settings.client_timeout.times(4) + views.min(Span::MAX))
+    let is_bounded = is_synchronous && !scenario.script.iter().any(is_unverifiable);
+    is_bounded.then(|| settings.client_timeout.times(4) + view_change_time.min(Span::MAX))
 }
 
 /// Returns the quorum sizes for the number of replicas, unless the setting `quorum` overrides them.

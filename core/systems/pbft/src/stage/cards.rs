@@ -58,10 +58,12 @@ pub(crate) fn main_value(run: &Run<'_>, node: NodeId) -> MainValue {
             level,
         ))
     };
-    let last = replica.last_executed;
-    let checkpoint = || (last > 0).then(|| MainValue::new(checkpoint_name(last), Hue::SLATE, 1.0));
-    of_slot(last + 1)
-        .or_else(|| of_slot(last))
+    let last_executed = replica.last_executed;
+    let checkpoint = || {
+        (last_executed > 0).then(|| MainValue::new(checkpoint_name(last_executed), Hue::SLATE, 1.0))
+    };
+    of_slot(last_executed + 1)
+        .or_else(|| of_slot(last_executed))
         .or_else(checkpoint)
         .unwrap_or_default()
 }
@@ -90,23 +92,28 @@ fn role(replica: &Replica) -> Text {
 }
 
 fn replica_card(run: &Run<'_>, node: NodeId, replica: &Replica) -> Card {
-    let up = run.world.node_status(node).up;
+    let is_up = run.world.node_status(node).up;
     let phase = match run.world.summary(node).phase {
-        _ if !up => "",
+        _ if !is_up => "",
         "view-change" => t!("view change"),
         "idle" if replica.is_behind() => t!("catching up"),
         "idle" if !replica.pending.is_empty() => t!("waiting"),
         phase => t(phase),
     };
-    let level = run.timeout_left(node).filter(|_| up);
+    let time_left = run.timeout_left(node).filter(|_| is_up);
     let timer = Row::Meter {
         label: phase.into(),
-        level,
+        level: time_left,
         tone: Tone::Plain,
-        note: level.map_or("", |_| t!("timeout")).into(),
+        note: time_left.map_or("", |_| t!("timeout")).into(),
     };
     // While no votes are being counted, show a pending timeout, which would start a view change.
-    let status = match run.world.node_status(node).pending_timeout.filter(|_| up) {
+    let status = match run
+        .world
+        .node_status(node)
+        .pending_timeout
+        .filter(|_| is_up)
+    {
         Some((_, due)) => {
             let time = duration(due.since(run.now()));
             Text::from(t!("timeout in {time}", time)).or(time)
@@ -115,7 +122,7 @@ fn replica_card(run: &Run<'_>, node: NodeId, replica: &Replica) -> Card {
     };
     Card {
         tag: role(replica),
-        central: up && replica.active && replica.is_primary(),
+        central: is_up && replica.active && replica.is_primary(),
         rows: vec![
             completed_prepares(run, node, replica)
                 .unwrap_or_else(|| vote_gauge(run.world, node, status)),
@@ -131,18 +138,19 @@ fn replica_card(run: &Run<'_>, node: NodeId, replica: &Replica) -> Card {
 /// otherwise never be seen.
 fn completed_prepares(run: &Run<'_>, node: NodeId, replica: &Replica) -> Option<Row> {
     let world = run.world;
-    let working = replica.last_executed + 1;
-    let is_prepared = replica.active && replica.log.get(working)?.stage == Stage::Prepared;
+    let next_sequence = replica.last_executed + 1;
+    let is_prepared = replica.active && replica.log.get(next_sequence)?.stage == Stage::Prepared;
     if !is_prepared || !world.node_status(node).up {
         return None;
     }
+    // Return `None` unless the replica reported this slot as prepared at the present instant.
     let events = &world.event_log().events;
-    let later = &events[events.partition_point(|event| event.at < run.now())..];
-    let mut present = later.iter().take_while(|event| event.at == run.now());
-    present.find(|event| {
+    let from_now = &events[events.partition_point(|event| event.at < run.now())..];
+    let mut at_this_instant = from_now.iter().take_while(|event| event.at == run.now());
+    at_this_instant.find(|event| {
         event.node == node
             && matches!(event.kind, EventKind::Claimed(Claim::Reached { stage: PREPARED, label, .. })
-                if label.sequence == working)
+                if label.sequence == next_sequence)
     })?;
     let kind = KINDS
         .iter()
@@ -179,30 +187,43 @@ fn last_executed(run: &Run<'_>, replica: &Replica) -> Text {
 /// Returns a row of the replica's recent slots. Each cell shows its request, and is solid once
 /// committed. The row ends at most `ahead` slots after the last executed slot.
 pub(super) fn log(run: &Run<'_>, replica: &Replica, ahead: u64) -> Row {
-    let low = replica.log.low_watermark();
-    let hidden = replica.last_executed.saturating_sub(BEHIND).max(low);
+    let low_watermark = replica.log.low_watermark();
+    let last_hidden = replica
+        .last_executed
+        .saturating_sub(BEHIND)
+        .max(low_watermark);
     let mut cells = Vec::new();
-    if low > 0 && hidden == low {
-        let description = t!("stable checkpoint at {sequence}", sequence = low);
+    // If the row reaches back to the stable checkpoint, a first cell stands for that checkpoint.
+    if low_watermark > 0 && last_hidden == low_watermark {
+        let description = t!("stable checkpoint at {sequence}", sequence = low_watermark);
         cells.push(Cell {
-            key: Some(low),
-            ..Cell::new(checkpoint_name(low), Hue::SLATE, Fill::Solid, description)
+            key: Some(low_watermark),
+            ..Cell::new(
+                checkpoint_name(low_watermark),
+                Hue::SLATE,
+                Fill::Solid,
+                description,
+            )
         });
     }
-    let last = replica.last_executed.max(low) + ahead;
-    for (sequence, slot) in (hidden + 1..=last).zip(replica.log.after(hidden)) {
+    let last_shown = replica.last_executed.max(low_watermark) + ahead;
+    for (sequence, slot) in (last_hidden + 1..=last_shown).zip(replica.log.after(last_hidden)) {
         let mut cell = slot_cell(run, replica, sequence, slot);
         cell.key = Some(sequence);
         cells.push(cell);
     }
-    let note = match replica.log.after(last).len() {
+    let note = match replica.log.after(last_shown).len() {
         0 if cells.is_empty() => t!("empty log").into(),
         0 => String::new(),
-        more => t!("{more} more", more),
+        later_count => t!("{more} more", more = later_count),
     };
     Row::Cells(Cells {
         cells,
-        more: if hidden > low { hidden as usize } else { 0 },
+        more: if last_hidden > low_watermark {
+            last_hidden as usize
+        } else {
+            0
+        },
         note: note.into(),
         keep_last: true,
 

@@ -29,29 +29,31 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
             replicas.push(&**replica);
         }
     }
-    let Some(first) = replicas.first() else {
+    let Some(any_replica) = replicas.first() else {
         return run.world.default_headline();
     };
-    let quorums = first.context.quorums;
-    let settings = first.context.settings;
+    let quorums = any_replica.context.quorums;
+    let settings = any_replica.context.settings;
+    // Count the replicas that are leaving the view, and find the lowest view that they ask for.
     let mut leaving = 0;
     let mut staying = 0;
-    let mut next = u32::MAX;
+    let mut next_view = u32::MAX;
     for replica in replicas
         .iter()
         .filter(|replica| is_followed(replica.context.id()))
     {
         if !replica.active && replica.view > view {
             leaving += 1;
-            next = next.min(replica.view);
+            next_view = next_view.min(replica.view);
         } else {
             staying += 1;
         }
     }
     // Show a view change only once fewer than a quorum, or only traitors, remain in the view.
-    let next = (staying == 0 || leaving > quorums.n.saturating_sub(quorums.quorum)).then_some(next);
-    let shown = match next {
-        Some(next) => Text::from(format!("{view} → {next}")).toned(Tone::Warn),
+    let next_view =
+        (staying == 0 || leaving > quorums.n.saturating_sub(quorums.quorum)).then_some(next_view);
+    let view_text = match next_view {
+        Some(next_view) => Text::from(format!("{view} → {next_view}")).toned(Tone::Warn),
         None => view.to_string().into(),
     };
     let without = |phase: &str| t!("pBFT without {phase}", phase);
@@ -61,15 +63,22 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
         _ => t(run.world.scenario().spec.title).into(),
     };
     let needed = quorums.quorum;
-    let all = quorums.n;
+    let replica_count = quorums.n;
     Headline {
         title: Text::from(title).or("pBFT"),
         figures: vec![
-            HeadlineMetric::new(t!("view"), shown),
+            HeadlineMetric::new(t!("view"), view_text),
             HeadlineMetric::new(t!("executed"), executed.to_string()),
-            HeadlineMetric::new(t!("quorum"), t!("{needed} of {all}", needed, all)),
+            HeadlineMetric::new(
+                t!("quorum"),
+                t!("{needed} of {all}", needed, all = replica_count),
+            ),
         ],
-        alert: stall(run, replicas[primary(view, all).index()], next),
+        alert: stall(
+            run,
+            replicas[primary(view, replica_count).index()],
+            next_view,
+        ),
     }
 }
 
@@ -96,6 +105,7 @@ fn stall(run: &Run<'_>, primary: &Replica, next: Option<u32>) -> Option<Text> {
     if let Some(alert) = no_quorum(world, needed) {
         return Some(alert);
     }
+    // Count the clients that are waiting, and those among them that have already timed out.
     let mut waiting = 0;
     let mut retrying = 0;
     for client in membership.servers()..membership.total() {
@@ -108,7 +118,7 @@ fn stall(run: &Run<'_>, primary: &Replica, next: Option<u32>) -> Option<Text> {
         let statuses = replicas.iter().map(|node| world.node_status(*node));
         statuses.filter(NodeCondition::runs_program).count()
     };
-    let full = if waiting == 0 {
+    let reason = if waiting == 0 {
         return None;
     } else if next.is_some() && (world.ended() || correct() < needed) {
         t!("The view change has not ended").into()
@@ -118,6 +128,7 @@ fn stall(run: &Run<'_>, primary: &Replica, next: Option<u32>) -> Option<Text> {
         t!("Primary {name} has crashed", name)
     } else if Connectivity::of(world).reach(id, &replicas) < needed {
         t!("Primary {name} cannot reach a quorum", name)
+    // The remaining causes are blamed only once every waiting client has timed out.
     } else if retrying < waiting {
         return None;
     } else if primary.last_executed >= primary.log.high_watermark() {
@@ -127,5 +138,5 @@ fn stall(run: &Run<'_>, primary: &Replica, next: Option<u32>) -> Option<Text> {
     } else {
         return None;
     };
-    Some(Text::from(full).or(t!("Stalled")))
+    Some(Text::from(reason).or(t!("Stalled")))
 }

@@ -54,7 +54,7 @@ fn value(world: &dyn World, audit: &Audit<'_>, statement: &Statement) -> (u64, T
             .iter()
             .map(|certificate| certificate.label().digest)
             .collect(),
-        (_, Some(new)) => new
+        (_, Some(new_view)) => new_view
             .proposals
             .iter()
             .map(|proposal| proposal.digest)
@@ -68,8 +68,8 @@ fn value(world: &dyn World, audit: &Audit<'_>, statement: &Statement) -> (u64, T
         [first, between @ .., last] => {
             let (rank, first) = named(first);
             let last = named(last).1;
-            let gap = if between.is_empty() { ", " } else { "…" };
-            (rank, format!("{first}{gap}{last}"))
+            let separator = if between.is_empty() { ", " } else { "…" };
+            (rank, format!("{first}{separator}{last}"))
         }
     };
     (rank, name.into())

@@ -54,21 +54,22 @@ fn of_replica(run: &Run<'_>, replica: &Replica) -> Rings {
     if !replica.active && !has_caught_up(replica) {
         return of_view_change(replica);
     }
-    let last = replica.last_executed;
-    let mut later = replica.log.iter_after(last);
-    let unfinished = later.find(|(_, slot)| slot.accepted.is_some());
+    let last_executed = replica.last_executed;
+    let mut later_slots = replica.log.iter_after(last_executed);
+    let unfinished = later_slots.find(|(_, slot)| slot.accepted.is_some());
     if let Some((sequence, _)) = unfinished.filter(|_| replica.active) {
         return of_request(run, replica, sequence).unwrap_or_default();
     }
+    // Keep showing the closed ring of VIEW-CHANGEs until the new view has a request to show.
     let is_view_new = replica.active
         && replica.view_with_quorum == Some(replica.view)
-        && replica.log.witnessed(last).is_none();
+        && replica.log.witnessed(last_executed).is_none();
     if is_view_new {
         return of_view_change(replica);
     }
     // A replica that is waiting for the proposal of its next request no longer shows the previous
     // request.
-    let finished = of_request(run, replica, last).filter(|_| replica.pending.is_empty());
+    let finished = of_request(run, replica, last_executed).filter(|_| replica.pending.is_empty());
     finished.unwrap_or_default()
 }
 

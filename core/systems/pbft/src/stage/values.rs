@@ -110,10 +110,10 @@ fn prepared(log: &EventLog, witness: &Witness, index: usize) -> Option<u64> {
     let later = digest(1)?;
     let events = &log.events[log.events.partition_point(|event| event.at < witness.at)..];
     let mut events = events.iter().take_while(|event| event.at == witness.at);
-    let last = events.find(|event| {
+    let later_claim = events.find(|event| {
         matches!(event.kind, EventKind::Claimed(Claim::Reached { label, .. }) if label.digest == later)
             && witness.nodes.contains(&event.node)
     })?;
-    let is_last = last.node == witness.nodes[index];
-    Some(if is_last { later } else { earlier })
+    let prepared_later = later_claim.node == witness.nodes[index];
+    Some(if prepared_later { later } else { earlier })
 }

@@ -36,8 +36,11 @@ pub(super) fn has_only_traitors(world: &dyn World) -> bool {
 /// Counts the replicas that have this behaviour from the start.
 fn count_of(world: &dyn World, behaviour: &str) -> usize {
     let scenario = world.scenario();
-    let has_it = |node: &NodeId| scenario.behaviour_of(*node, Time::ZERO) == Some(behaviour);
-    (0..scenario.servers()).map(NodeId).filter(has_it).count()
+    let has_behaviour = |node: &NodeId| scenario.behaviour_of(*node, Time::ZERO) == Some(behaviour);
+    (0..scenario.servers())
+        .map(NodeId)
+        .filter(has_behaviour)
+        .count()
 }
 
 /// Returns whether there are at most f traitors.
@@ -53,7 +56,7 @@ fn agreement(world: &dyn World) -> Option<&PropertyStatus> {
 /// Builds the closing step: a sentence about the number of traitors tolerated, followed by the
 /// sentences in `templates`.
 fn point(world: &dyn World, at: Time, templates: &[&str], fields: Fields<'_>) -> AccountStep {
-    let bound = match (is_within(world), world.scenario().votes().f) {
+    let bound_sentence = match (is_within(world), world.scenario().votes().f) {
         (true, _) => {
             text!(
                 "{n} replicas tolerate {tolerated:one traitor|# traitors}, and there {f:is one|are #}."
@@ -72,7 +75,7 @@ fn point(world: &dyn World, at: Time, templates: &[&str], fields: Fields<'_>) ->
         .number("f", byzantine_count(world.scenario()))
         .number("tolerated", world.scenario().votes().f)
         .number("honest", honest(world).len() as u64);
-    let mut point = step(world, at, bound, &fields, &[]);
+    let mut point = step(world, at, bound_sentence, &fields, &[]);
     for template in templates {
         point.sentence.push(' ');
         point.sentence.push_str(&say(template, &fields).text);
@@ -114,9 +117,12 @@ fn stopped(world: &dyn World) -> Option<AccountStep> {
         && honest(world).len() < scenario.votes().quorum as usize
         && issued_requests(world).next().is_some()
         && issued_requests(world).all(|request| request.response.is_none());
-    let calls = sent(world, kinds::VIEW_CHANGE.name, &|_| true);
+    // Show the step when the first VIEW-CHANGE typically arrives.
+    let view_changes = sent(world, kinds::VIEW_CHANGE.name, &|_| true);
     let heard = |at| at + scenario.latency.sampled_mean();
-    let at = calls.first().map_or(world.now(), |call| heard(call.at));
+    let at = view_changes
+        .first()
+        .map_or(world.now(), |call| heard(call.at));
     let template = text!(
         "Silence stops all work: a quorum needs {quorum} votes, and only {honest:one replica is|# replicas are} honest."
     );
@@ -155,12 +161,12 @@ fn tolerated(world: &dyn World) -> Option<AccountStep> {
     if !(is_lie && is_within(world) && agreement(world)?.holds()) || has_losses(world) {
         return None;
     }
-    let all = issued_requests(world).count() as u64;
+    let issued = issued_requests(world).count() as u64;
     let answered = issued_requests(world).filter_map(latency).count() as u64;
     let mut fields = fields(world)
-        .number("all", all)
+        .number("all", issued)
         .number("answered", answered);
-    if answered < all {
+    if answered < issued {
         let template = text!(
             "The lie splits nobody, but only {answered} of {all} requests are answered within the time limit."
         );
@@ -177,12 +183,12 @@ fn tolerated(world: &dyn World) -> Option<AccountStep> {
     // faults.
     let slowest =
         issued_requests(world).max_by_key(|request| (latency(request), Reverse(request.at)))?;
-    let time = latency(slowest)?;
+    let slowest_latency = latency(slowest)?;
     let views = view_changes(world, slowest)?;
-    let (usual, usual_views) = without_faults(world, slowest.op)?;
-    let price = match (views, usual_views) {
-        _ if time <= usual && views == 0 => return None,
-        (0, _) if all > 2 => text!("But {request} takes {time} instead of {usual}."),
+    let (usual_latency, usual_views) = without_faults(world, slowest.op)?;
+    let cost = match (views, usual_views) {
+        _ if slowest_latency <= usual_latency && views == 0 => return None,
+        (0, _) if issued > 2 => text!("But {request} takes {time} instead of {usual}."),
         (0, _) => text!("The lie only delays {request}: {time} instead of {usual}."),
         (_, 0) => text!(
             "With {views:a view change|# view changes}, {request} takes {time} instead of {usual}."
@@ -194,9 +200,9 @@ fn tolerated(world: &dyn World) -> Option<AccountStep> {
     let fields = fields
         .text("request", name(world, slowest.op))
         .number("views", views)
-        .text("time", duration(time))
-        .text("usual", duration(usual));
-    Some(point(world, settled(world), &[result, price], fields))
+        .text("time", duration(slowest_latency))
+        .text("usual", duration(usual_latency));
+    Some(point(world, settled(world), &[result, cost], fields))
 }
 
 /// Returns the requests that the honest replicas have executed, if all of them have the same log.

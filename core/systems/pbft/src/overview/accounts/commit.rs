@@ -60,6 +60,7 @@ fn lone(world: &dyn World) -> Option<(NodeId, Label)> {
         }
         _ => None,
     });
+    // Take the first event, but only if there is no second.
     prepared.next().filter(|_| prepared.next().is_none())
 }
 
@@ -73,22 +74,23 @@ fn entry(world: &dyn World, node: NodeId, sequence: u64) -> Option<&Executed> {
 /// second view gives the sequence number to a different batch.
 fn about(world: &dyn World) -> Option<Fields<'_>> {
     let (node, label) = lone(world)?;
-    let next = sent(world, kinds::NEW_VIEW.name, &|_| true).first()?.from;
-    let other = entry(world, next, label.sequence).filter(|entry| entry.digest != label.digest)?;
+    let new_primary = sent(world, kinds::NEW_VIEW.name, &|_| true).first()?.from;
+    let rival_entry =
+        entry(world, new_primary, label.sequence).filter(|entry| entry.digest != label.digest)?;
     let fields = fields(world)
         .node("who", node)
-        .node("primary", next)
+        .node("primary", new_primary)
         .number("slot", label.sequence)
         .text("first", name(world, request_of(world, label)?))
-        .text("second", described(world, &other.ops));
+        .text("second", described(world, &rival_entry.ops));
     Some(fields)
 }
 
 /// Returns the step in which the primary proposes the request, and some votes are lost.
 fn proposal(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
-    let (_, own) = lone(world)?;
+    let (_, lone_label) = lone(world)?;
     let messages = [kinds::PRE_PREPARE.name, kinds::PREPARE.name]
-        .map(|kind| sent(world, kind, &|label| label == own));
+        .map(|kind| sent(world, kind, &|label| label == lone_label));
     let template = text!(
         "The primary proposes request {first} at sequence number {slot}, but the network loses some of the votes."
     );
@@ -96,14 +98,14 @@ fn proposal(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountSte
         matches!(event.kind, EventKind::Dropped(lost, _)
             if messages[1].iter().any(|vote| vote.message == lost.message))
     };
-    let is_true = world.event_log().events.iter().any(is_lost);
+    let has_lost_vote = world.event_log().events.iter().any(is_lost);
     let step = step(world, at, template, &about(world)?, &messages.concat());
-    is_true.then_some(step)
+    has_lost_vote.then_some(step)
 }
 
 /// Returns the step in which a single replica prepares the request.
 fn alone(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
-    let (_, own) = lone(world)?;
+    let (_, lone_label) = lone(world)?;
     let template = if has_commit(world) {
         text!(
             "Only {who} hears a quorum for {first}. It does not execute yet: it sends COMMIT, and waits for {quorum} of them."
@@ -113,20 +115,20 @@ fn alone(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> 
             "Only {who} hears a quorum for {first}. Without COMMIT it executes at once, although nobody else knows of that quorum."
         )
     };
-    let commits = sent(world, kinds::COMMIT.name, &|label| label == own);
+    let commits = sent(world, kinds::COMMIT.name, &|label| label == lone_label);
     Some(step(world, at, template, &about(world)?, &commits))
 }
 
 /// Returns the step in which the new primary opens its view without having heard from that replica.
 fn unheard(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
     let (node, _) = lone(world)?;
-    let opened = opening(world)?;
-    let reporters = Vec::from_iter(received(world)?.iter().map(|call| call.from));
+    let new_view = opening(world)?;
+    let reporters = Vec::from_iter(received(world)?.iter().map(|view_change| view_change.from));
     let template = text!(
         "{Primary} cannot wait for more than {quorum} reports. None is from {who}, the only one that has prepared {first}."
     );
-    let step = step(world, at, template, &about(world)?, &[opened]);
-    (!reporters.contains(&node) && node != opened.from).then(|| including(step, &reporters))
+    let step = step(world, at, template, &about(world)?, &[new_view]);
+    (!reporters.contains(&node) && node != new_view.from).then(|| including(step, &reporters))
 }
 
 /// Returns the step in which the new primary gives the sequence number to another request.
@@ -151,6 +153,8 @@ fn reused(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep>
 /// all agree, and without COMMIT the lone replica differs.
 pub(super) fn lost_number(world: &dyn World) -> Option<AccountStep> {
     let (node, label) = lone(world)?;
+    // Check that only the lone replica has executed the first request, and only if there is no
+    // COMMIT.
     for replica in servers(world, &|_| true) {
         let entry = entry(world, replica, label.sequence)?;
         let has_first = entry.digest == label.digest;
@@ -167,6 +171,6 @@ pub(super) fn lost_number(world: &dyn World) -> Option<AccountStep> {
             "At sequence number {slot}, {who} has executed {first}, but the others execute {second}. With COMMIT it would wait until {quorum} have prepared {first}, and any {quorum} reports include one of those."
         )
     };
-    let point = step(world, settled(world), template, &about(world)?, &[]);
-    Some(including(point, &servers(world, &|_| true)))
+    let conclusion = step(world, settled(world), template, &about(world)?, &[]);
+    Some(including(conclusion, &servers(world, &|_| true)))
 }

@@ -25,7 +25,7 @@ fn applied<'a>(
 ) -> impl Iterator<Item = (&'a Event, Label)> {
     let events = world.event_log().events.iter();
     events.filter_map(move |event| match event.kind {
-        EventKind::RuleApplied(own, label) if own.name == rule.name => {
+        EventKind::RuleApplied(applied_rule, label) if applied_rule.name == rule.name => {
             is_honest(world, event.node).then_some((event, label))
         }
         _ => None,
@@ -45,18 +45,18 @@ pub(super) fn split_read(world: &dyn World) -> Option<Vec<AccountStep>> {
     let mut nodes = servers(world, &|_| true);
     nodes.push(read.op.client);
     let told = |at, template| including(step(world, at, template, &fields, &[]), &nodes);
-    let asks = text!(
+    let request_template = text!(
         "{Client} sends {op} to all replicas as a read-only request, which they answer without ordering it."
     );
-    let counts = text!(
+    let replies_template = text!(
         "The replies differ, and no result has the {quorum} equal replies that {client} needs."
     );
-    let asks_again =
+    let retry_template =
         text!("Timeout. {Client} sends {op} again, and now the replicas order it like a write.");
     Some(vec![
-        told(read.sent_at, asks),
-        told(read.replied_at, counts),
-        told(read.given_up_at()?, asks_again),
+        told(read.sent_at, request_template),
+        told(read.replied_at, replies_template),
+        told(read.given_up_at()?, retry_template),
     ])
 }
 
@@ -73,9 +73,9 @@ pub(super) fn false_report(world: &dyn World) -> Option<AccountStep> {
     let template = text!(
         "{Who} ignores the VIEW-CHANGE of {traitor}: it reports sequence number {slot} as prepared, but has too few PREPAREs to prove that."
     );
-    let mut told = step(world, event.at, template, &fields, &[]);
-    told.messages.push(report.message);
-    Some(told)
+    let mut rejection = step(world, event.at, template, &fields, &[]);
+    rejection.messages.push(report.message);
+    Some(rejection)
 }
 
 /// Returns the steps for the first null request of an honest primary, and for what becomes of the
@@ -84,10 +84,11 @@ pub(super) fn gap(world: &dyn World) -> Option<Vec<AccountStep>> {
     let mut accepted = applied(world, rules::PRE_PREPARED);
     let (event, null) = accepted.find(|(_, label)| label.digest == NULL)?;
     // An honest primary proposes a null request only in its NEW-VIEW, below a prepared number.
-    let opener = primary(null.view, world.scenario().votes().n);
-    if !is_honest(world, opener) || removed(&world.scenario().settings).is_some() {
+    let new_primary = primary(null.view, world.scenario().votes().n);
+    if !is_honest(world, new_primary) || removed(&world.scenario().settings).is_some() {
         return None;
     }
+    // Find a real request that the same replica accepted from the same NEW-VIEW.
     let (_, kept) = accepted.find(|(other, label)| {
         (other.at, other.node, label.view) == (event.at, event.node, null.view)
             && label.digest != NULL

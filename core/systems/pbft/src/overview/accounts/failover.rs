@@ -116,9 +116,10 @@ pub(super) fn may_time_out(world: &dyn World) -> bool {
 /// change.
 fn late(world: &dyn World) -> Option<&RequestRecord> {
     let mut events = world.event_log().events.iter();
-    let complaint = events.find_map(|event| Sent::by(event, kinds::VIEW_CHANGE.name))?;
-    let open = issued_requests(world).filter(|request| request.is_open_at(complaint.at));
-    open.min_by_key(|request| request.at)
+    let first_view_change = events.find_map(|event| Sent::by(event, kinds::VIEW_CHANGE.name))?;
+    let unanswered =
+        issued_requests(world).filter(|request| request.is_open_at(first_view_change.at));
+    unanswered.min_by_key(|request| request.at)
 }
 
 fn is_for_late(world: &dyn World, label: Label) -> bool {
@@ -128,8 +129,8 @@ fn is_for_late(world: &dyn World, label: Label) -> bool {
 /// Returns the messages of this kind and view that propose or vote for the late request.
 fn for_late(world: &dyn World, kind: &str, view: u32) -> Option<Vec<Sent>> {
     let op = late(world)?.op;
-    let is_own = |label: Label| label.view == view && request_of(world, label) == Some(op);
-    Some(sent(world, kind, &is_own))
+    let is_for_request = |label: Label| label.view == view && request_of(world, label) == Some(op);
+    Some(sent(world, kind, &is_for_request))
 }
 
 /// Returns the template fields for a sentence about the late request.
@@ -145,10 +146,10 @@ fn unanswered(moment: StepContext<'_>) -> Option<AccountStep> {
     let (op, EventKind::Dropped(lost, _)) = (late(world)?.op, &event.kind) else {
         return None;
     };
-    let is_first = lost.sent == late(world)?.at && lost.from == op.client;
+    let is_first_attempt = lost.sent == late(world)?.at && lost.from == op.client;
     let template = text!("The client has no reply: it has sent {request} to the crashed primary.");
     let step = step(world, at, template, &about_late(world)?, &[]);
-    is_first.then(|| including(step, &[op.client, FIRST]))
+    is_first_attempt.then(|| including(step, &[op.client, FIRST]))
 }
 
 /// Returns the step in which the client times out and sends its request to all replicas.
@@ -172,9 +173,9 @@ fn complaints(
     StepContext { world, at, .. }: StepContext<'_>,
     template: &str,
 ) -> Option<AccountStep> {
-    let heard = at + world.scenario().latency.sampled_mean();
+    let first_arrival = at + world.scenario().latency.sampled_mean();
     let mut calls = sent(world, kinds::VIEW_CHANGE.name, &|label| label.view == 1);
-    calls.retain(|call| call.at == at || call.at < heard);
+    calls.retain(|call| call.at == at || call.at < first_arrival);
     let is_waiting = first_execution(world, late(world)?.op).is_none_or(|entry| entry.at >= at);
     let fields = about_late(world)?.nodes("who", &senders(world, &calls));
     is_waiting.then(|| step(world, at, template, &fields, &calls))
@@ -210,20 +211,20 @@ fn votes_again(StepContext { world, .. }: StepContext<'_>) -> Option<AccountStep
 /// request is lost.
 pub(super) fn late_reply(world: &dyn World) -> Option<AccountStep> {
     let request = late(world)?;
-    let (usual, usual_views) = without_faults(world, request.op)?;
-    let is_cause = !world.node_status(FIRST).up
+    let (usual_latency, usual_views) = without_faults(world, request.op)?;
+    let is_crash_the_cause = !world.node_status(FIRST).up
         && usual_views == 0
         && view_changes(world, request)? == 1
-        && latency(request)? > usual;
+        && latency(request)? > usual_latency;
     let fields = about_late(world)?
         .text("time", duration(latency(request)?))
-        .text("usual", duration(usual));
+        .text("usual", duration(usual_latency));
     let template = text!(
         "The primary's crash only costs time: after the view change, {request} is answered in {time} instead of {usual}."
     );
     let is_harmless = issued_requests(world).all(|request| request.response.is_some());
-    let point = step(world, request.response?.0, template, &fields, &[]);
-    (is_cause && is_harmless).then_some(point)
+    let conclusion = step(world, request.response?.0, template, &fields, &[]);
+    (is_crash_the_cause && is_harmless).then_some(conclusion)
 }
 
 /// Returns the closing step, if the first primary ignores a client whose request is then answered
@@ -231,12 +232,13 @@ pub(super) fn late_reply(world: &dyn World) -> Option<AccountStep> {
 pub(super) fn censored(world: &dyn World) -> Option<AccountStep> {
     let scenario = world.scenario();
     let censor = (scenario.script.iter()).find(|action| action.corrupts(FIRST).is_some())?;
+    // The behaviour names the ignored client, or else applies to the first client.
     let ignored = (censor.args.node("client"))
         .or_else(|| scenario.membership.matching(NodeFilter::Requesting).next())?;
     let request = late(world).filter(|request| request.op.client == ignored)?;
     let views = view_changes(world, request)?;
     let (_, usual_views) = without_faults(world, request.op)?;
-    let is_cause = censor.at <= request.at && views > 0 && usual_views == 0;
+    let is_censor_the_cause = censor.at <= request.at && views > 0 && usual_views == 0;
     let is_harmless = issued_requests(world).all(|request| request.response.is_some())
         && world.properties().iter().all(PropertyStatus::holds);
     let fields = about_late(world)?
@@ -246,8 +248,8 @@ pub(super) fn censored(world: &dyn World) -> Option<AccountStep> {
     let template = text!(
         "The primary ignores {client}, so the backups replace it. After {views:a view change|# view changes}, {request} is answered in {time}."
     );
-    let point = step(world, request.response?.0, template, &fields, &[]);
-    (is_cause && is_harmless).then(|| including(point, &servers(world, &|_| true)))
+    let conclusion = step(world, request.response?.0, template, &fields, &[]);
+    (is_censor_the_cause && is_harmless).then(|| including(conclusion, &servers(world, &|_| true)))
 }
 
 /// Returns the step in which the healthy primary proposes the late request.
@@ -276,10 +278,10 @@ fn timed_votes(StepContext { world, at, .. }: StepContext<'_>) -> Option<Account
 /// fails.
 pub(super) fn voted_out(world: &dyn World) -> Option<AccountStep> {
     let request = late(world).filter(|_| !has_losses(world))?;
-    let opened = *sent(world, kinds::NEW_VIEW.name, &|_| true).first()?;
+    let new_view = *sent(world, kinds::NEW_VIEW.name, &|_| true).first()?;
     let views = view_changes(world, request).unwrap_or(0);
     let mut fields = about_late(world)?;
-    let mut at = opened.at + world.scenario().latency.sampled_mean();
+    let mut at = new_view.at + world.scenario().latency.sampled_mean();
     // A request may also commit in the old view, while the replicas leave it.
     if let Some((answered, _)) = request.response.filter(|_| views > 0) {
         let time = duration(answered.since(request.at));
@@ -289,6 +291,6 @@ pub(super) fn voted_out(world: &dyn World) -> Option<AccountStep> {
     let template = text!(
         "The timeout is too short, and a healthy primary is voted out.[ After {views:a view change|# view changes}, {request} is answered in {time}.]"
     );
-    let is_replaced = primary(opened.label.view, world.scenario().votes().n) != FIRST;
+    let is_replaced = primary(new_view.label.view, world.scenario().votes().n) != FIRST;
     is_replaced.then(|| step(world, at.min(world.now()), template, &fields, &[]))
 }

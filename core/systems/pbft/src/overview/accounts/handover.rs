@@ -55,7 +55,9 @@ pub(super) fn has_traitor_and_crash(world: &dyn World, behaviour: &str) -> bool 
 fn applied<'a>(world: &'a dyn World, rule: &Rule, view: u32) -> Vec<(&'a Event, Label)> {
     let events = world.event_log().events.iter();
     Vec::from_iter(events.filter_map(|event| match event.kind {
-        EventKind::RuleApplied(own, label) if own.name == rule.name && label.view == view => {
+        EventKind::RuleApplied(applied_rule, label)
+            if applied_rule.name == rule.name && label.view == view =>
+        {
             Some((event, label))
         }
         _ => None,
@@ -75,16 +77,16 @@ pub(super) fn accepted(world: &dyn World) -> Option<Time> {
 
 /// Returns the VIEW-CHANGEs that the primary of view 1 has received when it opens its view.
 pub(super) fn received(world: &dyn World) -> Option<Vec<Transit>> {
-    let opened = opening(world)?;
+    let new_view = opening(world)?;
     let events = world.event_log().events.iter();
     let before = events.take_while(|event| Sent::by(event, kinds::NEW_VIEW.name).is_none());
     Some(Vec::from_iter(before.filter_map(
         |event| match event.kind {
-            EventKind::Delivered(call)
-                if world.kinds()[usize::from(call.kind)].name == kinds::VIEW_CHANGE.name
-                    && (call.to, call.label.view) == (opened.from, 1) =>
+            EventKind::Delivered(view_change)
+                if world.kinds()[usize::from(view_change.kind)].name == kinds::VIEW_CHANGE.name
+                    && (view_change.to, view_change.label.view) == (new_view.from, 1) =>
             {
-                Some(call)
+                Some(view_change)
             }
             _ => None,
         },
@@ -104,34 +106,40 @@ impl Stake {
     /// Finds the request at stake. Returns `None` if the first primary is still running, or if a
     /// checkpoint covers the request, because no VIEW-CHANGE then mentions it.
     fn of(world: &dyn World) -> Option<Self> {
-        let mut all = applied(world, rules::PREPARED, 0);
-        let label = all.iter().max_by_key(|(_, label)| label.sequence)?.1;
-        all.retain(|(_, own)| *own == label);
+        let mut preparations = applied(world, rules::PREPARED, 0);
+        let label = preparations
+            .iter()
+            .max_by_key(|(_, label)| label.sequence)?
+            .1;
+        preparations.retain(|(_, prepared_label)| *prepared_label == label);
         let holders = servers(world, &|node| {
-            all.iter().any(|(event, _)| event.node == node)
+            preparations.iter().any(|(event, _)| event.node == node)
         });
-        let at = all.last()?.0.at;
-        let opened = opening(world)?;
+        let at = preparations.last()?.0.at;
+        let new_view = opening(world)?;
         let covering = sent(world, kinds::CHECKPOINT.name, &|checkpoint| {
             checkpoint.sequence >= label.sequence
         });
-        let is_open = covering.iter().all(|checkpoint| checkpoint.at > opened.at);
+        let is_uncovered = covering
+            .iter()
+            .all(|checkpoint| checkpoint.at > new_view.at);
         let is_quorum = holders.len() >= world.scenario().votes().quorum as usize;
-        let is_left = at <= opened.at && !world.node_status(NodeId(0)).up;
-        (is_open && is_quorum && is_left).then_some(Self { label, holders, at })
+        let is_primary_gone = at <= new_view.at && !world.node_status(NodeId(0)).up;
+        (is_uncovered && is_quorum && is_primary_gone).then_some(Self { label, holders, at })
     }
 
     /// Returns the honest holders whose VIEW-CHANGEs the new primary has, or `None` if there are
     /// none.
     fn witnesses(&self, world: &dyn World) -> Option<Vec<NodeId>> {
-        let calls = received(world)?;
-        let next = opening(world)?.from;
-        let mut all = self.holders.clone();
-        all.retain(|node| {
-            let reports = *node == next || calls.iter().any(|call| call.from == *node);
-            reports && is_honest(world, *node)
+        let view_changes = received(world)?;
+        let new_primary = opening(world)?.from;
+        let mut witnesses = self.holders.clone();
+        witnesses.retain(|node| {
+            let has_reported =
+                *node == new_primary || view_changes.iter().any(|call| call.from == *node);
+            has_reported && is_honest(world, *node)
         });
-        (!all.is_empty()).then_some(all)
+        (!witnesses.is_empty()).then_some(witnesses)
     }
 }
 
@@ -159,9 +167,9 @@ fn prepared(StepContext { world, .. }: StepContext<'_>) -> Option<AccountStep> {
 /// Returns the step in which f + 1 replicas have called for view 1, which makes all others join.
 fn calls(StepContext { world, .. }: StepContext<'_>) -> Option<AccountStep> {
     let sizes = world.scenario().votes();
-    let opened = opening(world)?;
+    let new_view = opening(world)?;
     let mut calls = sent(world, kinds::VIEW_CHANGE.name, &|label| label.view == 1);
-    calls.retain(|call| call.at <= opened.at);
+    calls.retain(|call| call.at <= new_view.at);
     let is_enough = |last: &usize| senders(world, &calls[..=*last]).len() >= sizes.weak() as usize;
     let at = calls[(0..calls.len()).find(is_enough)?].at;
     let template = text!(
@@ -187,17 +195,21 @@ fn hidden(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep>
 /// number.
 pub(super) fn kept(world: &dyn World) -> Option<AccountStep> {
     let stake = Stake::of(world)?;
-    let again = Label {
+    let label_in_new_view = Label {
         view: 1,
         ..stake.label
     };
-    sent(world, kinds::PREPARE.name, &|label| label == again).first()?;
+    // Return `None` unless some backup really votes for the request again.
+    sent(world, kinds::PREPARE.name, &|label| {
+        label == label_in_new_view
+    })
+    .first()?;
     let fields = about(world)?.nodes("who", &stake.witnesses(world)?);
     let template = text!(
         "{count} replicas prepared {request}, and the new primary hears from {quorum}. Two quorums always share an honest replica, here {who}. So {request} keeps number {slot}."
     );
-    let point = step(world, accepted(world)?, template, &fields, &[]);
-    Some(including(point, &servers(world, &|_| true)))
+    let conclusion = step(world, accepted(world)?, template, &fields, &[]);
+    Some(including(conclusion, &servers(world, &|_| true)))
 }
 
 /// Returns the step that explains why the VIEW-CHANGEs oblige the new primary to keep the request.
@@ -215,14 +227,15 @@ pub(super) fn rejected(world: &dyn World) -> Option<AccountStep> {
     let rejections = applied(world, rules::REJECT_VIEW, 1);
     let mut backups = honest(world);
     backups.retain(|backup| world.node_status(*backup).up);
+    // The step is shown when the last of these backups has rejected the message.
     let mut at = Time::ZERO;
     for backup in &backups {
-        let (first, _) = rejections.iter().find(|(event, _)| event.node == *backup)?;
-        at = at.max(first.at);
+        let (rejection, _) = rejections.iter().find(|(event, _)| event.node == *backup)?;
+        at = at.max(rejection.at);
     }
     let template = text!(
         "{Primary}, a traitor, omits {request} from its NEW-VIEW. But it must enclose the signed reports, so every honest backup sees the lie, and rejects it."
     );
-    let point = step(world, at, template, &about(world)?, &[]);
-    Some(including(point, &backups))
+    let conclusion = step(world, at, template, &about(world)?, &[]);
+    Some(including(conclusion, &backups))
 }

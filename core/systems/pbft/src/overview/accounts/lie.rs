@@ -64,26 +64,26 @@ fn rivals(world: &dyn World) -> Option<[Rival; 2]> {
     let proposals = sent(world, kinds::PRE_PREPARE.name, &is_contested);
     let first = proposals.first()?.label;
     let second = proposals.iter().find(|sent| sent.label != first)?.label;
-    let rival = |own: Label| {
+    let rival = |rival_label: Label| {
         let [proposals, prepares, commits] = [
             kinds::PRE_PREPARE.name,
             kinds::PREPARE.name,
             kinds::COMMIT.name,
         ]
-        .map(|kind| sent(world, kind, &|label| label == own));
+        .map(|kind| sent(world, kind, &|label| label == rival_label));
         Some(Rival {
-            op: request_of(world, own)?,
+            op: request_of(world, rival_label)?,
             voters: senders(world, &[&proposals[..], &prepares[..]].concat()),
             proposals,
             prepares,
             commits,
         })
     };
-    let mut both = [rival(first)?, rival(second)?];
-    if both[1].op.client < both[0].op.client {
-        both.swap(0, 1);
+    let mut pair = [rival(first)?, rival(second)?];
+    if pair[1].op.client < pair[0].op.client {
+        pair.swap(0, 1);
     }
-    Some(both)
+    Some(pair)
 }
 
 /// Returns the template fields for a sentence about both rivals.
@@ -96,16 +96,17 @@ fn naming<'a>(world: &'a dyn World, first: &Rival, second: &Rival) -> Fields<'a>
 /// Returns the step in which the primary sends its conflicting proposals.
 fn lie(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
     let [first, second] = rivals(world)?;
-    let who = first.deceived(world);
-    let peer = second.deceived(world);
+    let told_first = first.deceived(world);
+    let told_second = second.deceived(world);
     let fields = naming(world, &first, &second)
-        .nodes("who", &who)
-        .nodes("peer", &peer);
+        .nodes("who", &told_first)
+        .nodes("peer", &told_second);
     let template = text!(
         "The primary lies: for sequence number 1, it proposes {first} to {who}, but {second} to {peer}."
     );
     let proposals = [first.proposals, second.proposals].concat();
-    (!who.is_empty() && !peer.is_empty()).then(|| step(world, at, template, &fields, &proposals))
+    (!told_first.is_empty() && !told_second.is_empty())
+        .then(|| step(world, at, template, &fields, &proposals))
 }
 
 /// Returns the step that counts the votes for each rival.
@@ -120,10 +121,10 @@ fn votes(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> 
     let template = text!(
         "Honest replicas vote for what they heard, and {f:the traitor's proposals count too|the # traitors for both}: {one} votes for {first}, {other} for {second}."
     );
-    let is_true = traitors.iter().all(backs_both);
+    let all_traitors_back_both = traitors.iter().all(backs_both);
     let prepares = [first.prepares, second.prepares].concat();
     let step = step(world, at, template, &fields, &prepares);
-    is_true.then(|| including(step, &traitors))
+    all_traitors_back_both.then(|| including(step, &traitors))
 }
 
 fn is_vote_heard(event: &Event, _: &dyn World) -> bool {
@@ -134,6 +135,7 @@ fn is_vote_heard(event: &Event, _: &dyn World) -> bool {
 /// Returns the step that says whether neither rival, one or both reach a quorum.
 fn quorum(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
     let [mut first, mut second] = rivals(world)?;
+    // If only one rival has a quorum, make that rival the first.
     if !first.has_quorum(world) && second.has_quorum(world) {
         std::mem::swap(&mut first, &mut second);
     }
@@ -178,36 +180,40 @@ fn is_complaint(event: &Event, world: &dyn World) -> bool {
 /// Returns the step for the first timeout. Either a view change follows, or the deceived replicas
 /// catch up with the others.
 fn complaint(StepContext { world, at, .. }: StepContext<'_>) -> Option<AccountStep> {
-    let [mut won, mut lost] = rivals(world)?;
-    if lost.has_quorum(world) {
-        std::mem::swap(&mut won, &mut lost);
+    let [mut winner, mut loser] = rivals(world)?;
+    if loser.has_quorum(world) {
+        std::mem::swap(&mut winner, &mut loser);
     }
-    let [one, other] = [&won, &lost].map(|rival| first_execution(world, rival.op));
+    let [winner_execution, loser_execution] =
+        [&winner, &loser].map(|rival| first_execution(world, rival.op));
     let mut calls = sent(world, kinds::VIEW_CHANGE.name, &|label| label.view == 1);
     calls.retain(|call| is_honest(world, call.from));
-    if one?.view > 0 || other?.view > 0 {
-        let opened = *sent(world, kinds::NEW_VIEW.name, &|_| true).first()?;
-        calls.retain(|call| call.at <= opened.at);
-        calls.push(opened);
-        let fields = fields(world).node("who", opened.from);
+    // A rival was executed in a later view, so the view change took place.
+    if winner_execution?.view > 0 || loser_execution?.view > 0 {
+        let new_view = *sent(world, kinds::NEW_VIEW.name, &|_| true).first()?;
+        calls.retain(|call| call.at <= new_view.at);
+        calls.push(new_view);
+        let fields = fields(world).node("who", new_view.from);
         let template = text!(
             "Replicas time out, and call for a new primary. Once {quorum} have called, this view change makes {who} the primary."
         );
         return Some(step(world, at, template, &fields, &calls));
     }
     // Both rivals were executed in the first view, so the deceived replicas' call had no effect.
-    let stuck = lost.deceived(world);
+    let stuck = loser.deceived(world);
     let has_copied = |node: &NodeId| {
         let first = world.executed(*node).first().map(|entry| entry.ops.clone());
-        first.is_some_and(|ops| *ops == [won.op])
+        first.is_some_and(|ops| *ops == [winner.op])
     };
-    let is_true = !lost.has_quorum(world) && stuck.iter().all(has_copied);
-    let fields = naming(world, &won, &lost).nodes("who", &stuck);
+    let fits_sentence = !loser.has_quorum(world) && stuck.iter().all(has_copied);
+    let fields = naming(world, &winner, &loser).nodes("who", &stuck);
     let template = text!(
         "{Who} {who:is|are} stuck with {second}. {who:It calls|They call} for a new primary in vain, and {who:copies|copy} {first} from the others."
     );
-    calls.retain(|call| stuck.contains(&call.from) && call.at < other.map_or(at, |entry| entry.at));
-    is_true.then(|| step(world, at, template, &fields, &calls))
+    calls.retain(|call| {
+        stuck.contains(&call.from) && call.at < loser_execution.map_or(at, |entry| entry.at)
+    });
+    fits_sentence.then(|| step(world, at, template, &fields, &calls))
 }
 
 /// Returns the step in which the rival at `index` is proposed again, if it had no quorum at first.
@@ -239,10 +245,11 @@ fn next_turn(StepContext { world, at, .. }: StepContext<'_>, index: usize) -> Op
 /// Returns the step in which a later view change replaces an honest primary, which the run's
 /// verdict then mentions.
 fn honest_replaced(StepContext { world, .. }: StepContext<'_>) -> Option<AccountStep> {
-    let openings = sent(world, kinds::NEW_VIEW.name, &|_| true);
-    let (old, new) = openings.iter().find_map(|old| {
+    let new_views = sent(world, kinds::NEW_VIEW.name, &|_| true);
+    // Find a NEW-VIEW of an honest primary that a later NEW-VIEW supersedes.
+    let (old, new) = new_views.iter().find_map(|old| {
         let is_later = |new: &&Sent| new.label.view > old.label.view;
-        let new = openings.iter().find(is_later)?;
+        let new = new_views.iter().find(is_later)?;
         is_honest(world, old.from).then_some((old, *new))
     })?;
     let mut calls = sent(world, kinds::VIEW_CHANGE.name, &|label| {
@@ -270,10 +277,10 @@ fn others(StepContext { world, .. }: StepContext<'_>) -> Option<AccountStep> {
             .response
     };
     let at = answer(first.op)?.0.max(answer(second.op)?.0);
-    let goes_on = issued_requests(world).any(|request| request.end() > Some(at));
+    let has_more_requests = issued_requests(world).any(|request| request.end() > Some(at));
     let template = text!(
         "Both {first} and {second} are answered. The clients go on with their other requests."
     );
     let fields = naming(world, &first, &second);
-    goes_on.then(|| step(world, at, template, &fields, &[]))
+    has_more_requests.then(|| step(world, at, template, &fields, &[]))
 }

@@ -83,8 +83,8 @@ fn phase(
     kind: &str,
     template: &str,
 ) -> Option<AccountStep> {
-    let proposals = sent(world, kinds::PRE_PREPARE.name, &|_| true);
-    let &[Sent { from, label, .. }] = &proposals[..] else {
+    let pre_prepares = sent(world, kinds::PRE_PREPARE.name, &|_| true);
+    let &[Sent { from, label, .. }] = &pre_prepares[..] else {
         return None;
     };
     let op = request_of(world, label)?;
@@ -106,10 +106,10 @@ fn phase(
 /// timeout, which adds messages that agreement does not need.
 pub(super) fn cost(world: &dyn World) -> Option<AccountStep> {
     let mut requests = 0_u64;
-    let mut end = None;
+    let mut last_reply_at = None;
     for request in issued_requests(world) {
         requests += 1;
-        end = end.max(Some(request.response?.0));
+        last_reply_at = last_reply_at.max(Some(request.response?.0));
     }
     // A read-only request goes to all replicas at once, and they agree on nothing.
     let is_read_only = world.scenario().settings.flag(settings::READ_ONLY.name);
@@ -125,7 +125,7 @@ pub(super) fn cost(world: &dyn World) -> Option<AccountStep> {
         requests
     );
     (is_normal && count(world, kinds::REQUEST.name) == requests)
-        .then_some(AccountStep::new(end?, sentence))
+        .then_some(AccountStep::new(last_reply_at?, sentence))
 }
 
 /// Returns a closing step that counts the rounds of agreement, if some requests share a proposal.
@@ -133,6 +133,8 @@ pub(super) fn batched(world: &dyn World) -> Option<AccountStep> {
     let end = cost(world)?.at;
     let requests = issued_requests(world).count() as u64;
     let backups = u64::from(world.scenario().servers()) - 1;
+    // Each round sends one PRE-PREPARE to every backup. Without backups, the rounds cannot be
+    // counted.
     let rounds = count(world, kinds::PRE_PREPARE.name).checked_div(backups)?;
     let sentence = t!(
         "Requests that wait share one sequence number. So {requests} requests cost only {rounds:one round|# rounds} of agreement.",

@@ -118,35 +118,48 @@ struct Reading<'a> {
 impl<'a> Reading<'a> {
     /// Extracts the facts from a run, or returns `None` if the run does not have this shape.
     fn of(world: &'a dyn World) -> Option<Self> {
-        let [old, new, read] = Vec::from_iter(issued_requests(world).take(4))[..] else {
+        // Taking four requests makes the pattern fail unless there are exactly three.
+        let [first_write, second_write, read] = Vec::from_iter(issued_requests(world).take(4))[..]
+        else {
             return None;
         };
-        let overwritten_at = new.response?.0;
-        let has_shape = [old, new].iter().all(|write| {
+        let overwritten_at = second_write.response?.0;
+        let has_shape = [first_write, second_write].iter().all(|write| {
             !write.op.read && (write.op.client, write.op.key) == (read.op.client, read.op.key)
         });
-        if !(has_shape && read.op.read && old.end()? <= new.at && overwritten_at <= read.at) {
+        if !(has_shape
+            && read.op.read
+            && first_write.end()? <= second_write.at
+            && overwritten_at <= read.at)
+        {
             return None;
         }
+        // Collect the replies to the read, up to the event in which the client accepts a result.
         let mut replies = Vec::new();
-        let (accepted_at, accepted, by) = world.event_log().events.iter().find_map(|event| {
-            match event.kind {
-                EventKind::Claimed(Claim::Answered { op, result, by, .. }) if op == read.op => {
-                    return Some((event.at, result, by));
+        let (accepted_at, accepted, reply_count) =
+            world.event_log().events.iter().find_map(|event| {
+                match event.kind {
+                    EventKind::Claimed(Claim::Answered {
+                        op,
+                        result,
+                        by: reply_count,
+                        ..
+                    }) if op == read.op => {
+                        return Some((event.at, result, reply_count));
+                    }
+                    EventKind::Delivered(transit)
+                        if world.kinds()[usize::from(transit.kind)].name == kinds::REPLY.name
+                            && transit.label.sequence == READ =>
+                    {
+                        replies.push(Reply {
+                            at: event.at,
+                            transit,
+                        });
+                    }
+                    _ => {}
                 }
-                EventKind::Delivered(transit)
-                    if world.kinds()[usize::from(transit.kind)].name == kinds::REPLY.name
-                        && transit.label.sequence == READ =>
-                {
-                    replies.push(Reply {
-                        at: event.at,
-                        transit,
-                    });
-                }
-                _ => {}
-            }
-            None
-        })?;
+                None
+            })?;
         // The lie may arrive at the same instant as the deciding reply but just after it, so search
         // all messages rather than `replies`.
         let mut arrows = world.event_log().events.iter().filter_map(MessageArrow::of);
@@ -156,24 +169,24 @@ impl<'a> Reading<'a> {
             is_reply && arrow.transit.forged && arrow.lost.is_none() && arrow.ended <= accepted_at
         })?;
         let lie = Reply { at: ended, transit };
-        (lie.transit.label.digest == result_of(old.op)).then_some(Self {
+        (lie.transit.label.digest == result_of(first_write.op)).then_some(Self {
             world,
-            writes: [old.op, new.op],
+            writes: [first_write.op, second_write.op],
             read: read.op,
             overwritten_at,
             replies,
             lie,
             accepted_at,
             accepted,
-            by,
+            by: reply_count,
         })
     }
 
     /// Returns the replicas that have answered with the value of this write.
     fn answerers(&self, write: Op) -> Vec<NodeId> {
         servers(self.world, &|node| {
-            let mut all = self.replies.iter().map(|reply| reply.transit);
-            all.any(|reply| reply.from == node && reply.label.digest == result_of(write))
+            let mut replies = self.replies.iter().map(|reply| reply.transit);
+            replies.any(|reply| reply.from == node && reply.label.digest == result_of(write))
         })
     }
 
@@ -252,16 +265,19 @@ impl<'a> Reading<'a> {
         let scenario = self.world.scenario();
         let sizes = scenario.votes();
         let behind = self.behind();
-        let waits = scenario.settings.flag(settings::REPLY_QUORUM.name) && self.by == sizes.quorum;
-        let is_plain = waits
+        let waited_for_quorum =
+            scenario.settings.flag(settings::REPLY_QUORUM.name) && self.by == sizes.quorum;
+        let fits_argument = waited_for_quorum
             && is_read_only(self.world)
             && removed(&scenario.settings).is_none()
             && self.traitors().len() == 1
             && behind.len() == 1
             && behind == lacking(self.world, self.writes[1], self.lie.transit.sent);
         let shares_honest = sizes.safe_with(1);
+        // The read should return the second write if the quorums share an honest replica, and
+        // otherwise the first.
         let expected = result_of(self.writes[usize::from(shares_honest)]);
-        (is_plain && self.accepted == expected).then_some(shares_honest)
+        (fits_argument && self.accepted == expected).then_some(shares_honest)
     }
 }
 
@@ -317,30 +333,31 @@ fn overlap(world: &dyn World) -> Option<AccountStep> {
 /// Compares the same script among three and four replicas. Returns `None` unless the old value wins
 /// among three and loses among four.
 fn three_and_four(worlds: [&dyn World; 2]) -> Option<Twins> {
-    let few = Reading::of(worlds[0])?;
-    let enough = Reading::of(worlds[1])?;
+    let three = Reading::of(worlds[0])?;
+    let four = Reading::of(worlds[1])?;
     let sizes = worlds.map(|world| world.scenario().votes());
     let is_pair = sizes.map(|sizes| (sizes.n, sizes.quorum)) == [(3, 2), (4, 3)]
-        && !few.shares_honest()?
-        && enough.shares_honest()?
+        && !three.shares_honest()?
+        && four.shares_honest()?
         && worlds[0].scenario().script == worlds[1].scenario().script;
     if !is_pair {
         return None;
     }
-    let mut overwriting = few.overwriting();
-    overwriting.at = few.overwritten_at.max(enough.overwritten_at);
-    let sent = few.lie.transit.sent;
-    let arrived = few.lie.at;
-    let mut answering = few.step(sent, few.answering()?);
+    let mut overwriting = three.overwriting();
+    overwriting.at = three.overwritten_at.max(four.overwritten_at);
+    let sent = three.lie.transit.sent;
+    let arrived = three.lie.at;
+    let mut answering = three.step(sent, three.answering()?);
+    // The step is clearest when the false reply is halfway to the client.
     answering.clearest = Some(sent + Span(arrived.since(sent).0 / 2));
     let counting = text!(
         "Among three, those two are a quorum. Among four, the client needs three equal replies, so it waits and asks again."
     );
-    let point = text!(
+    let conclusion = text!(
         "Quorums of 2 among 3 share only the traitor, who hides {new}. Quorums of 3 among 4 also share an honest replica, which has {new}."
     );
     // The two writes take one REQUEST each, so a third REQUEST repeats the read.
-    let has_asked_again = (enough.replies.iter()).any(|reply| reply.at > few.accepted_at)
+    let has_asked_again = (four.replies.iter()).any(|reply| reply.at > three.accepted_at)
         && count(worlds[1], kinds::REQUEST.name) > 2;
     let side = |run: &Reading<'_>, verdict| {
         let sizes = run.world.scenario().votes();
@@ -352,9 +369,13 @@ fn three_and_four(worlds: [&dyn World; 2]) -> Option<Twins> {
         Side::new(title, run.has_new_value(), say(verdict, &run.fields()).text)
     };
     let sides = [
-        side(&few, text!("The client reads the old value {old}")),
-        side(&enough, text!("The client reads {new}")),
+        side(&three, text!("The client reads the old value {old}")),
+        side(&four, text!("The client reads {new}")),
     ];
-    let lead = vec![overwriting, answering, few.step(few.accepted_at, counting)];
-    has_asked_again.then(|| Twins::new(lead, few.step(enough.accepted_at, point), sides))
+    let lead = vec![
+        overwriting,
+        answering,
+        three.step(three.accepted_at, counting),
+    ];
+    has_asked_again.then(|| Twins::new(lead, three.step(four.accepted_at, conclusion), sides))
 }

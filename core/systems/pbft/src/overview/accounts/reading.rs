@@ -60,8 +60,8 @@ impl Sent {
 /// Returns the messages of a kind whose label passes `test`, in the order of sending.
 pub(super) fn sent(world: &dyn World, kind: &str, test: &dyn Fn(Label) -> bool) -> Vec<Sent> {
     let events = world.event_log().events.iter();
-    let all = events.filter_map(|event| Sent::by(event, kind));
-    Vec::from_iter(all.filter(|sent| test(sent.label)))
+    let messages = events.filter_map(|event| Sent::by(event, kind));
+    Vec::from_iter(messages.filter(|sent| test(sent.label)))
 }
 
 /// Returns the servers that have sent any of these messages.
@@ -71,8 +71,8 @@ pub(super) fn senders(world: &dyn World, messages: &[Sent]) -> Vec<NodeId> {
 
 /// Returns the servers that pass `test`.
 pub(super) fn servers(world: &dyn World, test: &dyn Fn(NodeId) -> bool) -> Vec<NodeId> {
-    let all = (0..world.scenario().servers()).map(NodeId);
-    Vec::from_iter(all.filter(|node| test(*node)))
+    let ids = (0..world.scenario().servers()).map(NodeId);
+    Vec::from_iter(ids.filter(|node| test(*node)))
 }
 
 pub(super) fn is_honest(world: &dyn World, node: NodeId) -> bool {
@@ -110,8 +110,8 @@ pub(super) fn is_textbook_up_to_commit(scenario: &Scenario) -> bool {
 /// Returns the first execution of a request by an honest replica.
 pub(super) fn first_execution(world: &dyn World, op: Op) -> Option<&Executed> {
     let logs = honest(world).into_iter().map(|node| world.executed(node));
-    let own = logs.flatten().filter(|entry| entry.ops.contains(&op));
-    own.min_by_key(|entry| entry.at)
+    let executions = logs.flatten().filter(|entry| entry.ops.contains(&op));
+    executions.min_by_key(|entry| entry.at)
 }
 
 /// Returns how long the client waited for its reply, or `None` if no reply came.
@@ -123,29 +123,32 @@ pub(super) fn latency(request: &RequestRecord) -> Option<Span> {
 /// came, or if the run has not kept the necessary events.
 pub(super) fn view_changes(world: &dyn World, request: &RequestRecord) -> Option<u32> {
     let wait = request.at..request.response?.0;
-    let mut opened = sent(world, kinds::NEW_VIEW.name, &|_| true);
+    let mut new_views = sent(world, kinds::NEW_VIEW.name, &|_| true);
     // A primary repeats its NEW-VIEW for a replica that has missed it, so count each view only
     // once.
     let mut newest = 0;
-    opened.retain(|sent| {
+    new_views.retain(|sent| {
         let is_new = sent.label.view > newest;
         newest = newest.max(sent.label.view);
         is_new && wait.contains(&sent.at)
     });
-    let is_whole = (world.event_log().events.first()).is_some_and(|event| event.id == 0);
-    (is_whole || count(world, kinds::NEW_VIEW.name) == 0).then_some(opened.len() as u32)
+    let has_all_events = (world.event_log().events.first()).is_some_and(|event| event.id == 0);
+    (has_all_events || count(world, kinds::NEW_VIEW.name) == 0).then_some(new_views.len() as u32)
 }
 
 /// Simulates the same scenario without faults, and returns the request's latency and number of view
 /// changes there. Returns `None` if the request is not answered within `MAX_BASELINE_STEPS`.
 pub(super) fn without_faults(world: &dyn World, op: Op) -> Option<(Span, u32)> {
-    let mut calm = open(&world.scenario().baseline());
-    calm.record(true);
+    let mut baseline = open(&world.scenario().baseline());
+    baseline.record(true);
+    // Run 100 steps at a time, and stop as soon as the request is answered.
     for _ in 0..MAX_BASELINE_STEPS / 100 {
-        calm.run_until(Time::NEVER, 100);
-        let mut requests = issued_requests(&*calm);
-        if let Some(same) = requests.find(|same| same.op == op && same.response.is_some()) {
-            return latency(same).zip(view_changes(&*calm, same));
+        baseline.run_until(Time::NEVER, 100);
+        let mut requests = issued_requests(&*baseline);
+        if let Some(request) =
+            requests.find(|request| request.op == op && request.response.is_some())
+        {
+            return latency(request).zip(view_changes(&*baseline, request));
         }
     }
     None
@@ -162,6 +165,7 @@ pub(super) fn settled(world: &dyn World) -> Time {
     let done = executions.map(|entry| entry.at).chain(answers).max();
     let done = done.unwrap_or(world.now());
     let limit = done + world.scenario().latency.sampled_mean().times(MAX_DELAYS);
+    // Look for the first instant within the limit at whose end no message is in flight.
     let events = &world.event_log().events;
     let mut in_flight = 0;
     for instant in events.chunk_by(|one, other| one.at == other.at) {

@@ -49,21 +49,21 @@ pub(super) const READS: Declared<Property> = Property::builder(text!("reads"))
 fn given(assumptions: &FaultAssumptions) -> Guarantee {
     let quorums = assumptions.quorums;
     let settings = &assumptions.settings;
-    let safe = match assumptions.agreement() {
+    let base_guarantee = match assumptions.agreement() {
         // Traitors that can convince a client by themselves can give it an old value.
         Guarantee::Promised => assumptions.reply_guarantee(),
         other => other,
     };
-    if !safe.is_guaranteed()
+    if !base_guarantee.is_guaranteed()
         || !settings.flag(settings::READ_ONLY.name)
         || settings.flag(settings::REPLY_QUORUM.name)
     {
-        return safe;
+        return base_guarantee;
     }
     let replies = quorums.weak();
     // The smallest possible overlap between the f + 1 replies to a write and a read quorum.
-    let shared = i64::from(replies + quorums.quorum) - i64::from(quorums.n);
-    if shared > i64::from(assumptions.unreliable()) {
+    let overlap = i64::from(replies + quorums.quorum) - i64::from(quorums.n);
+    if overlap > i64::from(assumptions.unreliable()) {
         return Guarantee::Promised;
     }
     let why = t!(
@@ -71,7 +71,8 @@ fn given(assumptions: &FaultAssumptions) -> Guarantee {
             intersect those only in Byzantine replicas. Waiting for a quorum of replies prevents this.",
         replies
     );
-    match shared {
+    // If the two sets need not overlap at all, reads can be stale even without a traitor.
+    match overlap {
         ..=0 => Guarantee::Never(why),
         _ => Guarantee::NotNow(why),
     }
@@ -172,33 +173,47 @@ impl Reads {
 
     /// Records the position of a new state, and runs the checks that waited for it.
     fn place(&mut self, place: Position, result: u64, context: &mut CheckContext<'_>) {
-        let last = self.states.back().copied().unwrap_or_default();
-        if place <= last.1 || result == last.0 {
+        let newest = self.states.back().copied().unwrap_or_default();
+        // Ignore a position that another replica has already reported, and an operation that left
+        // the state unchanged.
+        if place <= newest.1 || result == newest.0 {
             return;
         }
         if self.states.len() == MAX_STATES {
             self.states.pop_front();
         }
         self.states.push_back((result, place));
+        // Responses that returned this state now have a position, and raise the floor.
         for index in (0..self.unordered.len()).rev() {
             if self.unordered[index].result == result {
                 let response = self.unordered.remove(index);
                 raise_floor(&mut self.floor, place, response);
             }
         }
+        // The same holds for the floors of outstanding reads.
         for open in &mut self.open {
-            if let Some(response) = open.unordered.iter().find(|a| a.result == result) {
+            if let Some(response) = open
+                .unordered
+                .iter()
+                .find(|earlier| earlier.result == result)
+            {
                 raise_floor(&mut open.floor, place, *response);
             }
         }
+        // Run the checks that waited for this state, and keep the others.
         let deferred_checks = std::mem::take(&mut self.deferred_checks);
-        for (read, observed, before) in deferred_checks {
-            if before.result != result {
-                self.deferred_checks.push((read, observed, before));
+        for (read, observed, earlier_response) in deferred_checks {
+            if earlier_response.result != result {
+                self.deferred_checks
+                    .push((read, observed, earlier_response));
             } else if observed < place {
-                context
-                    .breaks
-                    .push(stale(read, before, place, context.now, &context.membership));
+                context.breaks.push(stale(
+                    read,
+                    earlier_response,
+                    place,
+                    context.now,
+                    &context.membership,
+                ));
             }
         }
     }
@@ -218,15 +233,19 @@ impl Reads {
                     &context.membership,
                 ));
             }
-            let later = open
+            // Defer the comparison with earlier responses whose position is still unknown.
+            let deferred = open
                 .unordered
                 .iter()
-                .filter(|a| self.position_of(a.result).is_none());
-            let later: Vec<_> = later.map(|before| (response, observed, *before)).collect();
-            self.deferred_checks.extend(later);
+                .filter(|earlier| self.position_of(earlier.result).is_none());
+            let deferred: Vec<_> = deferred
+                .map(|before| (response, observed, *before))
+                .collect();
+            self.deferred_checks.extend(deferred);
             let excess = self.deferred_checks.len().saturating_sub(MAX_UNORDERED);
             self.deferred_checks.drain(..excess);
         }
+        // The response raises the floor for later reads, or else waits for its position.
         match place {
             Some(place) => raise_floor(&mut self.floor, place, response),
             None => {
@@ -280,7 +299,7 @@ fn stale(
         .text("op", before.op.to_string())
         .node("other", before.op.client)
         .text("at", before.at.to_string());
-    let says = say(
+    let sentence = say(
         "{who} read a state from before {op}, which {other} had completed at {at}",
         &fields,
     );
@@ -289,6 +308,6 @@ fn stale(
         nodes: vec![before.op.client, read.op.client],
         sequence: place.0,
         values,
-        says: says.text,
+        says: sentence.text,
     }
 }

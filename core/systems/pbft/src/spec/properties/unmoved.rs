@@ -28,13 +28,13 @@ pub(super) const UNMOVED: Declared<Property> = Property::builder(text!("unmoved"
 /// Returns whether the property is guaranteed. Joining a view change takes f + 1 VIEW-CHANGEs, and
 /// starting the new view takes a quorum. Each of these sets must include an honest replica.
 fn given(assumptions: &FaultAssumptions) -> Guarantee {
-    let enough = assumptions.quorums.weak().min(assumptions.quorums.quorum);
-    if assumptions.active_byzantine < enough {
+    let needed_to_force = assumptions.quorums.weak().min(assumptions.quorums.quorum);
+    if assumptions.active_byzantine < needed_to_force {
         return Guarantee::Promised;
     }
     Guarantee::NotNow(t!(
         "It takes {enough:# replica|# replicas} to force a view change, and at least that many are Byzantine.",
-        enough
+        enough = needed_to_force
     ))
 }
 
