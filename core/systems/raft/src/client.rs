@@ -3,6 +3,8 @@
 //! The client does not know which server leads, so it guesses. A server that is not the leader
 //! redirects the client to the leader that it knows. If no answer comes in time, the client tries
 //! the next server.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/raft.md`.
 
 use super::message::Msg;
 use super::spec::Reads;
@@ -160,10 +162,10 @@ impl Identity for Client {
     }
 
     fn details(&self) -> NodeDetails {
-        let all = self.current.iter().chain(&self.queue);
+        let requests = self.current.iter().chain(&self.queue);
         NodeDetails {
             summary: self.summary(),
-            waiting: all.map(ToString::to_string).collect(),
+            waiting: requests.map(ToString::to_string).collect(),
             facts: vec![
                 counted(text!("answered"), self.answered),
                 counted("requests sent", self.requests_sent),

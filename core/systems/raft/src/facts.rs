@@ -69,9 +69,12 @@ fn of_election(violation: &Violation<'_>) -> Option<Facts> {
         properties::name::ONE_LEADER => led(first).and(led(second)),
         properties::name::ONE_VOTE => voted(first).but(voted(second)),
         _ => {
-            let mut own = violation.claims().filter(|claim| claim.0.node == node);
+            // The term went backwards. Contrast the term of another of the server's claims with
+            // this one.
+            let mut own_claims = violation.claims().filter(|claim| claim.0.node == node);
             let back = fact(node, t!("back in term {round}", round));
-            reached(own.find_map(|entry| term_of(entry.1))?).and(back.or(reached(round).text.full))
+            reached(own_claims.find_map(|entry| term_of(entry.1))?)
+                .and(back.or(reached(round).text.full))
         }
     })
 }
@@ -84,14 +87,14 @@ fn mismatch(violation: &Violation<'_>) -> Option<Facts> {
         fact(node, t!("entry {slot} of term {round}", slot, round)).or(t!("entry {slot}", slot))
     };
     let written = || violation.reached(WRITTEN);
-    let before =
+    let previous =
         written().find(|write| write.0.node == node && write.1.sequence + 1 == label.sequence);
-    if let Some((_, before)) = before.filter(|write| write.1.view > label.view) {
+    if let Some((_, previous)) = previous.filter(|write| write.1.view > label.view) {
         let later = entry(node, label.sequence, label.view);
-        return Some(entry(node, before.sequence, before.view).and(later));
+        return Some(entry(node, previous.sequence, previous.view).and(later));
     }
-    let same =
+    let same_entry =
         written().filter(|write| (write.1.sequence, write.1.view) == (label.sequence, label.view));
     let other = fact(node, t!("has it in a different log")).or(t!("other log"));
-    Some(entry(same.last()?.0.node, label.sequence, label.view).but(other))
+    Some(entry(same_entry.last()?.0.node, label.sequence, label.view).but(other))
 }

@@ -6,6 +6,8 @@
 //! of a run share a node until that node changes.
 //!
 //! This module also lists the protocol's timers.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/raft.md`.
 
 use crate::client::Client;
 use crate::message::Msg;

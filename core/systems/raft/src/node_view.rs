@@ -3,6 +3,8 @@
 //! `summary` gives the few values that overviews show, such as the role, the term and the commit
 //! index. `details` adds the end of the log and, for a leader, each follower's progress. Both only
 //! read the server, and play no part in the protocol.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/raft.md`.
 
 use super::server::{Role, Server};
 use crate::spec::stages::index::{APPLIED, WRITTEN};
@@ -69,8 +71,10 @@ impl Server {
             facts.push(counted("snapshot up to", self.log.snapshot_index()));
         }
         if self.configurations.len() > 1 {
-            let all = self.members().all();
-            let names = all.iter().map(|node| self.context.membership.short(*node));
+            let members = self.members().all();
+            let names = members
+                .iter()
+                .map(|node| self.context.membership.short(*node));
             facts.push((text!("members"), names.collect::<Vec<_>>().join(" ")));
         }
         NodeDetails {

@@ -58,18 +58,18 @@ pub(crate) fn electorates(world: &dyn World) -> Vec<Electorate> {
 /// prevent an election. Returns `None` if a correct server leads.
 fn awaited(world: &dyn World) -> Option<String> {
     let scenario = world.scenario();
-    let working = (0..scenario.servers()).map(NodeId);
-    let working = working.filter(|node| NodeCondition::of(world, *node).is_correct());
-    let term = working
+    let correct = (0..scenario.servers()).map(NodeId);
+    let correct = correct.filter(|node| NodeCondition::of(world, *node).is_correct());
+    let term = correct
         .clone()
         .map(|node| world.summary(node).round)
         .max()?;
     let mut servers = (0..scenario.servers()).map(NodeId);
     let leader = servers.find(|node| {
         let status = world.node_status(*node);
-        let sketch = world.summary(*node);
+        let summary = world.summary(*node);
         // A traitor that leads an earlier term has not prevented any election.
-        status.up && sketch.leads && (status.honest || sketch.round >= term)
+        status.up && summary.leads && (status.honest || summary.round >= term)
     });
     if let Some(leader) = leader {
         let template = "The leader, {who}, is a traitor, and its heartbeats prevent an election.";
@@ -135,16 +135,18 @@ async fn two_leaders(
         EventKind::Claimed(Claim::Voted { round, candidate }) if leaders.contains(&candidate) => {
             granted.insert((round, event.node, candidate));
         }
+        // A reply's label does not say whether it grants the vote. Count it if its sender really
+        // voted so, or if it is forged.
         EventKind::Delivered(reply) if usize::from(reply.kind) == kinds::index::VOTE => {
             let vote = (reply.label.view, reply.from, reply.to);
             counted.extend((reply.forged || granted.contains(&vote)).then_some(vote));
         }
         EventKind::Claimed(Claim::Entered { round, leader }) if leader == Some(event.node) => {
             if let Some(side) = leaders.iter().position(|leader| *leader == event.node) {
-                let own = counted
+                let own_votes = counted
                     .iter()
                     .filter(|vote| (vote.0, vote.2) == (round, event.node));
-                quorums[side] = Some(distinct(own.map(|vote| vote.1).chain([event.node])));
+                quorums[side] = Some(distinct(own_votes.map(|vote| vote.1).chain([event.node])));
                 term = round;
             }
         }
@@ -174,6 +176,8 @@ async fn two_entries(
     appliers: [NodeId; 2],
     index: u64,
 ) -> Option<VoteCounts> {
+    // `stored` pairs each entry's digest with a server that has the entry. `applied` records each
+    // application, with the entry's name and its holders at that time.
     let mut stored: Vec<(u64, NodeId)> = Vec::new();
     let mut applied: Vec<(NodeId, Label, String, Vec<NodeId>)> = Vec::new();
     read_until_violated(world, property, |event| match &event.kind {
@@ -188,8 +192,8 @@ async fn two_entries(
         }
         // An acknowledgement counts for the entry that the leader has, whatever its sender stores.
         EventKind::Delivered(reply) if usize::from(reply.kind) == kinds::index::APPENDED => {
-            let own = stored.iter().rfind(|(_, node)| *node == reply.to);
-            let vote = own.map(|(digest, _)| (*digest, reply.from));
+            let leader_entry = stored.iter().rfind(|(_, node)| *node == reply.to);
+            let vote = leader_entry.map(|(digest, _)| (*digest, reply.from));
             let vote = vote.filter(|vote| reply.label.sequence >= index && !stored.contains(vote));
             stored.extend(vote);
         }
@@ -216,9 +220,9 @@ async fn two_entries(
     let first = applied
         .into_iter()
         .rfind(|application| application.1.digest != second.1.digest)?;
-    let both = [first, second];
+    let pair = [first, second];
     let row = |side: usize| {
-        let (applier, label, _, holders) = &both[side];
+        let (applier, label, _, holders) = &pair[side];
         let node = world.scenario().membership.short(*applier);
         let heading = t!("entry of term {term}", term = label.view);
         let count = holders.len();
@@ -230,7 +234,7 @@ async fn two_entries(
     Some(VoteCounts::new(
         world,
         heading,
-        both.map(|application| application.2).into(),
+        pair.map(|application| application.2).into(),
         rows,
     ))
 }

@@ -74,8 +74,8 @@ fn has_unharmed_leader(world: &dyn World) -> bool {
                 && action.at >= world.now()
                 && action.args.node("node") == Some(node)
         });
-        let reached = (0..scenario.servers()).filter(|to| !world.severed(node, NodeId(*to)));
-        let is_cut_off = 2 * reached.count() <= scenario.servers().into();
+        let reachable = (0..scenario.servers()).filter(|to| !world.severed(node, NodeId(*to)));
+        let is_cut_off = 2 * reachable.count() <= scenario.servers().into();
         world.node_status(node).up && !is_doomed && !is_cut_off
     })
 }

@@ -218,6 +218,8 @@ impl Server {
     /// Until the removal commits, this may be the only server that can be elected. The other
     /// servers may need its vote, which it denies to any log that is less up to date than its own.
     pub(super) fn can_campaign(&self) -> bool {
+        // The second case holds if the latest configuration is uncommitted, and the one before it
+        // included this server.
         self.is_member()
             || matches!(&self.configurations[..], [.., (_, before), (since, _)]
                 if *since > self.commit_index && before.contains(self.context.id()))

@@ -23,7 +23,7 @@ fn plot(world: &dyn World) -> Plot {
     let servers = Vec::from_iter(servers.take(LogGrid::MAX_ROWS));
     let LogGrid { first, rows, .. } = grid(world, &servers);
     let last = rows.iter().map(|row| row.last_index).max().unwrap_or(0);
-    let count = ((last + 1 - first) as usize).max(MIN_COLUMNS);
+    let columns = ((last + 1 - first) as usize).max(MIN_COLUMNS);
     // If several servers believe that they lead, use the leader with the highest term.
     let leaders = rows.iter().filter(|row| world.summary(row.node).leads);
     let leader = leaders.max_by_key(|row| row.round);
@@ -35,9 +35,12 @@ fn plot(world: &dyn World) -> Plot {
             note: note(world, &row),
             ..Head::default()
         };
-        let known = progress.iter().flatten().find(|own| own.node == row.node);
-        row.log.known = known.map(|own| (own.match_index, own.next));
-        row.log.records.resize(count, None);
+        let follower_progress = progress
+            .iter()
+            .flatten()
+            .find(|follower| follower.node == row.node);
+        row.log.known = follower_progress.map(|follower| (follower.match_index, follower.next));
+        row.log.records.resize(columns, None);
         (head, row.log)
     }));
     let commit_index = servers.iter().map(|node| world.summary(*node).done).max();
@@ -55,7 +58,7 @@ fn plot(world: &dyn World) -> Plot {
         shape: ChartShape::Logs(Logs {
             of: (text!("index"), text!("term")),
             first,
-            count,
+            count: columns,
             rows,
         }),
     }
@@ -65,23 +68,26 @@ fn plot(world: &dyn World) -> Plot {
 /// entry, or may not have learned of the commit.
 fn committed(last: u64, rows: &[(Head, Log)]) -> String {
     let records = |log: &'_ Log| -> Vec<(usize, u32, bool)> {
-        let all = log.records.iter().enumerate();
-        all.filter_map(|(position, one)| {
-            one.as_ref().map(|one| (position, one.round, one.committed))
-        })
-        .collect()
+        let entries = log.records.iter().enumerate();
+        entries
+            .filter_map(|(position, entry)| {
+                entry
+                    .as_ref()
+                    .map(|entry| (position, entry.round, entry.committed))
+            })
+            .collect()
     };
     let logs: Vec<_> = rows.iter().map(|(_, log)| records(log)).collect();
     // An uncommitted entry conflicts if some server has committed another term's entry at its
     // index.
     let conflicts = |(position, term, is_committed): &(usize, u32, bool)| {
-        let mut all = logs.iter().flatten();
-        !is_committed && all.any(|other| other.0 == *position && other.1 != *term && other.2)
+        let mut entries = logs.iter().flatten();
+        !is_committed && entries.any(|other| other.0 == *position && other.1 != *term && other.2)
     };
     let conflicting = logs.iter().filter(|log| log.iter().any(conflicts)).count();
     let unaware = logs
         .iter()
-        .filter(|log| log.iter().any(|one| !one.2))
+        .filter(|log| log.iter().any(|entry| !entry.2))
         .count();
     match (conflicting, unaware) {
         (0, 0) => t!(

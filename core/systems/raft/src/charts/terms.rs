@@ -60,21 +60,21 @@ fn plot(world: &dyn World) -> Plot {
         };
         rows.push((head, lane(world, server)));
     }
-    let led = terms
+    let terms_with_leader = terms
         .iter()
         .filter(|term| term.elected_at.is_some())
         .count();
     Plot {
-        caption: match (terms.len(), terms.len() - led) {
+        caption: match (terms.len(), terms.len() - terms_with_leader) {
             (0, _) => t!("No term has begun.").into(),
-            (all, 0) => t!(
+            (total, 0) => t!(
                 "{all:# term so far, with a leader|# terms so far, each with a leader}.",
-                all
+                all = total
             ),
-            (all, none) => t!(
+            (total, leaderless) => t!(
                 "{all:# term|# terms} so far, {none} without a leader.",
-                all,
-                none
+                all = total,
+                none = leaderless
             ),
         },
         shape: ChartShape::Lanes(Lanes {
@@ -88,8 +88,8 @@ fn plot(world: &dyn World) -> Plot {
 /// Returns all terms that had a candidate, in ascending order.
 fn terms(world: &dyn World) -> Vec<Term> {
     let mut terms: Vec<Term> = Vec::new();
-    for past in world.history() {
-        let (number, is_leader) = match ElectionEvent::decode(past.annotation) {
+    for record in world.history() {
+        let (number, is_leader) = match ElectionEvent::decode(record.annotation) {
             Some(ElectionEvent::BecameCandidate { term }) => (term, false),
             Some(ElectionEvent::BecameLeader { term }) => (term, true),
             _ => continue,
@@ -100,14 +100,14 @@ fn terms(world: &dyn World) -> Vec<Term> {
                 position,
                 Term {
                     number,
-                    began: past.at,
+                    began: record.at,
                     elected_at: None,
                 },
             );
         }
         if is_leader {
-            let led = &mut terms[position].elected_at;
-            *led = led.or(Some(past.at));
+            let elected_at = &mut terms[position].elected_at;
+            *elected_at = elected_at.or(Some(record.at));
         }
     }
     terms
@@ -134,22 +134,27 @@ fn term_lane(terms: &[Term], now: Time) -> Vec<Piece> {
 /// Returns the periods in which a server was a leader, a candidate or down.
 fn lane(world: &dyn World, server: NodeId) -> Vec<Piece> {
     let mut segments: Vec<Piece> = Vec::new();
-    let mut open: Option<Piece> = None;
-    for past in world.history().iter().filter(|past| past.node == server) {
-        let state = match ElectionEvent::decode(past.annotation) {
+    let mut current: Option<Piece> = None;
+    for record in world
+        .history()
+        .iter()
+        .filter(|record| record.node == server)
+    {
+        let state = match ElectionEvent::decode(record.annotation) {
             Some(ElectionEvent::BecameLeader { term }) => Some((LEADER, term)),
             Some(ElectionEvent::BecameCandidate { term }) => Some((CANDIDATE, term)),
             Some(ElectionEvent::CandidacyEnded { .. } | ElectionEvent::SteppedDown { .. }) => None,
-            None if past.annotation == Annotation::Down => Some((DOWN, 0)),
-            None if past.annotation == Annotation::Up => None,
+            None if record.annotation == Annotation::Down => Some((DOWN, 0)),
+            None if record.annotation == Annotation::Up => None,
             _ => continue,
         };
-        if let Some(mut segment) = open.take() {
-            segment.to = past.at;
+        // Each change of state ends the current period, and may begin another.
+        if let Some(mut segment) = current.take() {
+            segment.to = record.at;
             segments.push(segment);
         }
-        open = state.map(|(state, term)| Piece {
-            from: past.at,
+        current = state.map(|(state, term)| Piece {
+            from: record.at,
             to: world.now(),
             state,
             name: match state {
@@ -159,6 +164,6 @@ fn lane(world: &dyn World, server: NodeId) -> Vec<Piece> {
             ticks: Vec::new(),
         });
     }
-    segments.extend(open);
+    segments.extend(current);
     segments
 }

@@ -34,34 +34,34 @@ fn plot(world: &dyn World) -> Plot {
     // Collect the candidacies, and each answer with its candidacy's column and its voter.
     let mut candidacies: Vec<(u32, NodeId)> = Vec::new();
     let mut replies: Vec<(usize, NodeId, VoteOutcome)> = Vec::new();
-    for past in world.history() {
+    for record in world.history() {
         let Some(ElectionEvent::Voted {
             term,
             candidate,
             outcome,
-        }) = ElectionEvent::decode(past.annotation)
+        }) = ElectionEvent::decode(record.annotation)
         else {
             continue;
         };
         let candidate = (term, candidate);
-        let known = candidacies.iter().rposition(|other| *other == candidate);
-        let column = known.unwrap_or_else(|| {
+        let existing_column = candidacies.iter().rposition(|other| *other == candidate);
+        let column = existing_column.unwrap_or_else(|| {
             candidacies.push(candidate);
             candidacies.len() - 1
         });
-        replies.push((column, past.node, outcome));
+        replies.push((column, record.node, outcome));
     }
-    let first = candidacies.len().saturating_sub(COLUMNS);
+    let first_shown = candidacies.len().saturating_sub(COLUMNS);
     let head = |server: NodeId| Head {
         name: membership.short(server),
         node: Some(server),
         ..Head::default()
     };
     let row = |server: NodeId| {
-        let mut states = vec![None; candidacies.len() - first];
-        let own = replies.iter().filter(|(_, node, _)| *node == server);
-        for (column, _, state) in own.filter(|(column, ..)| *column >= first) {
-            states[column - first] = Some(*state as u8);
+        let mut states = vec![None; candidacies.len() - first_shown];
+        let own_replies = replies.iter().filter(|(_, node, _)| *node == server);
+        for (column, _, state) in own_replies.filter(|(column, ..)| *column >= first_shown) {
+            states[column - first_shown] = Some(*state as u8);
         }
         (head(server), states)
     };
@@ -69,24 +69,24 @@ fn plot(world: &dyn World) -> Plot {
         name: format!("{} T{term}", membership.short(*candidate)),
         ..Head::default()
     };
-    let yes = replies
+    let granted = replies
         .iter()
         .filter(|(.., state)| *state == VoteOutcome::Granted)
         .count();
-    let no = replies.len() - yes;
+    let denied = replies.len() - granted;
     Plot {
         caption: match candidacies.len() {
             0 => t!("No candidate has requested votes yet.").into(),
             1 => t!(
                 "One candidacy: {yes:# vote|# votes} granted, {no} denied.",
-                yes,
-                no
+                yes = granted,
+                no = denied
             ),
-            all => t!(
+            total => t!(
                 "{all} candidacies: {yes:# vote|# votes} granted, {no} denied.",
-                all,
-                yes,
-                no
+                all = total,
+                yes = granted,
+                no = denied
             ),
         },
         shape: ChartShape::Matrix(Matrix {
@@ -96,7 +96,7 @@ fn plot(world: &dyn World) -> Plot {
                 .map(NodeId)
                 .map(row)
                 .collect(),
-            columns: candidacies[first..].iter().map(column).collect(),
+            columns: candidacies[first_shown..].iter().map(column).collect(),
         }),
     }
 }

@@ -75,7 +75,9 @@ fn outage(world: &dyn World) -> Option<[&FaultInjection; 2]> {
 /// Returns the event's label, if the event is an application of `rule`.
 fn applied(event: &Event, rule: &Rule) -> Option<Label> {
     match event.kind {
-        EventKind::RuleApplied(own, label) if own.name == rule.name => Some(label),
+        EventKind::RuleApplied(applied_rule, label) if applied_rule.name == rule.name => {
+            Some(label)
+        }
         _ => None,
     }
 }
@@ -129,17 +131,17 @@ fn leader_crashes(StepContext { world, at, .. }: StepContext<'_>) -> Option<Acco
 /// Returns the closing step, if the first leader ends with the same committed log as its successor,
 /// and every request is answered.
 fn caught_up(world: &dyn World) -> Option<AccountStep> {
-    let [(old, _), (new, _)] = leaders(world)?;
+    let [(old_leader, _), (new_leader, _)] = leaders(world)?;
     let [_, restart] = outage(world)?;
     let log = |node| world.executed(node).into_iter().map(|entry| entry.digest);
-    let at = world.executed(old).last()?.at;
-    let is_whole = old != new
+    let at = world.executed(old_leader).last()?.at;
+    let has_recovered = old_leader != new_leader
         && at > restart.at
-        && log(old).eq(log(new))
+        && log(old_leader).eq(log(new_leader))
         && issued_requests(world).all(|request| request.response.is_some());
-    let fields = Fields::new(&world.scenario().membership).node("node", old);
+    let fields = Fields::new(&world.scenario().membership).node("node", old_leader);
     let template = text!(
         "{Node} is back as a follower, and has caught up. No committed entry is lost: the majority that stores it overlaps any majority of voters."
     );
-    is_whole.then(|| AccountStep::new(at, say(template, &fields).text))
+    has_recovered.then(|| AccountStep::new(at, say(template, &fields).text))
 }

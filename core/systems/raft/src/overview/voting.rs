@@ -43,14 +43,17 @@ pub(crate) const ALL: &[Voting] = &[
 /// Returns the voters and their quorum size. Returns `None` during a membership change, which has
 /// two quorums and so no single count.
 fn electorate(world: &dyn World) -> Option<(Vec<NodeId>, usize)> {
-    let mut all = electorates(world);
-    all.pop().filter(|_| all.is_empty())
+    let mut groups = electorates(world);
+    // Take the group only if it is the only one.
+    groups.pop().filter(|_| groups.is_empty())
 }
 
 /// Corrects a vote that stands for a stored entry. An AppendEntries counts as the leader's own
 /// copy. A refusal names no entry, and is discarded.
 fn stored(_: &dyn World, _: &Event, vote: Option<Vote>) -> Option<Vote> {
     let mut vote = vote.filter(|vote| vote.label.sequence > 0)?;
+    // An acknowledgement carries no digest, so clear the leader's too, to make the two count
+    // together.
     vote.label.digest = 0;
     Some(vote)
 }
@@ -71,12 +74,14 @@ fn granted(world: &dyn World, event: &Event, _: Option<Vote>) -> Option<Vote> {
     };
     match event.kind {
         EventKind::Delivered(reply) if usize::from(reply.kind) == kinds::index::VOTE => {
+            // Search backwards for the last vote that the sender cast before it replied.
             let events = &world.event_log().events;
             let earlier = events[..event_index(events, event.id)].iter().rev();
-            let mut own =
+            let mut voter_events =
                 earlier.filter(|event| event.node == reply.from && event.at <= reply.sent);
             let wanted = (reply.label.view, u64::from(reply.to.0));
-            own.find_map(claimed)
+            voter_events
+                .find_map(claimed)
                 .filter(|vote| (vote.label.view, vote.label.digest) == wanted)
         }
         _ => claimed(event),

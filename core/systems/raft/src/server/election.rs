@@ -11,6 +11,8 @@
 //! In the code, `on_election_timeout` calls `start_election`, after PreVote if that is on. Voters
 //! answer in `on_request_vote`. `on_vote_reply` counts the votes, and calls `become_leader` in
 //! `leader.rs` once it has a quorum.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/raft.md`.
 
 use super::{Role, Server};
 use crate::history::{ElectionEvent, VoteOutcome};
@@ -25,9 +27,9 @@ impl Server {
     /// Starts PreVote or an election, because no leader has been heard from in time.
     pub(crate) fn on_election_timeout(&mut self, moment: &Moment, out: &mut Out<Raft>) {
         if self.context.settings.pre_vote && !self.is_leader() {
-            self.start_pre_vote(moment, out)
+            self.start_pre_vote(moment, out);
         } else {
-            self.start_election(false, moment, out)
+            self.start_election(false, moment, out);
         }
     }
 
@@ -146,8 +148,8 @@ impl Server {
         let settings = &self.context.settings;
         let now = moment.monotonic();
         // A leader counts as alive if it was heard from within the minimum election timeout.
-        let recent = |at: i64| now < at.saturating_add_unsigned(settings.election.0.0);
-        let has_live_leader = self.is_leader() || self.last_leader_contact.is_some_and(recent);
+        let is_recent = |at: i64| now < at.saturating_add_unsigned(settings.election.0.0);
+        let has_live_leader = self.is_leader() || self.last_leader_contact.is_some_and(is_recent);
         if request.pre_vote {
             let granted =
                 request.term > self.term && !has_live_leader && self.is_up_to_date(from, request);
@@ -161,6 +163,8 @@ impl Server {
             };
             return out.send(from, Msg::RequestVoteReply(vote));
         }
+        // The rest handles a real RequestVote. An ignored request must not even raise this server's
+        // term.
         if settings.check_quorum && has_live_leader && !request.is_transfer {
             out.record_rule(rules::LEADER_ALIVE, term_label(request.term));
             return self.annotate_vote(from, VoteOutcome::LeaderAlive, out);
@@ -229,9 +233,9 @@ impl Server {
     ) {
         // A granted PreVote carries the proposed term, which must not be adopted yet.
         if vote.pre_vote && vote.granted {
-            let next = self.term.saturating_add(1);
+            let next_term = self.term.saturating_add(1);
             if let Role::PreCandidate(voters) = &mut self.role
-                && vote.term == next
+                && vote.term == next_term
             {
                 voters.insert(from);
                 let voters = voters.clone();
@@ -246,7 +250,7 @@ impl Server {
         let Role::Candidate(voters) = &mut self.role else {
             return;
         };
-        let counts = vote.term == self.term
+        let is_for_this_term = vote.term == self.term
             || skips!(
                 self.context,
                 flaw::STALE_VOTES,
@@ -258,7 +262,7 @@ impl Server {
                     count = voters.count() + 1
                 ]
             );
-        if !counts || !vote.granted {
+        if !is_for_this_term || !vote.granted {
             return;
         }
         let is_new = voters.insert(from);

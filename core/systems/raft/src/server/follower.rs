@@ -8,6 +8,8 @@
 //! A leader may *pipeline* messages, which means sending new entries before the earlier entries are
 //! acknowledged. Such messages can overtake each other, so the follower holds an early message
 //! briefly instead of rejecting it [16].
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/raft.md`.
 
 use super::{Role, Server};
 use crate::message::{AppendEntries, AppendEntriesReply, Msg};
@@ -92,21 +94,22 @@ impl Server {
     /// Holds a pipelined message until its predecessors arrive [16]. Returns false if they are
     /// overdue, in which case the caller must tell the leader.
     fn hold(&mut self, append: &AppendEntries, now: i64) -> bool {
-        let place = self
+        let position = self
             .held
             .partition_point(|(_, held)| held.prev_log_index <= append.prev_log_index);
         // Measure the wait from the arrival of the first held message, unless the new message goes
         // before it.
-        let since = self
+        let waiting_since = self
             .held
             .front()
-            .filter(|_| place > 0)
+            .filter(|_| position > 0)
             .map_or(now, |oldest| oldest.0);
-        let waits = now.abs_diff(since) < self.context.settings.rpc_timeout.0 / 2;
-        if waits || append.log.last_index() > append.prev_log_index {
-            self.held.insert(place, (now, append.clone()));
+        let may_wait = now.abs_diff(waiting_since) < self.context.settings.rpc_timeout.0 / 2;
+        // An overdue message is still kept if it has entries.
+        if may_wait || append.log.last_index() > append.prev_log_index {
+            self.held.insert(position, (now, append.clone()));
         }
-        waits
+        may_wait
     }
 
     /// Accepts the held messages that continue the log from `upto`, and sends one reply for all of
@@ -160,13 +163,13 @@ impl Server {
             );
             if is_skipped { length } else { covered }
         };
-        let upto = matched(flaw::REPORTS_LENGTH, true);
+        let acknowledged = matched(flaw::REPORTS_LENGTH, true);
         let commit_limit = matched(
             flaw::COMMITS_BEYOND,
             commit > covered.max(self.commit_index),
         );
         self.commit_and_apply(commit.min(commit_limit), out);
-        upto
+        acknowledged
     }
 
     /// Truncates the log at the first conflict, and appends the missing entries.
@@ -276,6 +279,8 @@ impl Server {
                 ops: executed,
                 results,
             });
+            // The leader replies only for entries of its own term. A client with an older entry
+            // gets its reply when it retries.
             if self.is_leader() && term == self.term {
                 for op in ops.iter() {
                     if let Some(result) = self.machine.cached_result(*op) {

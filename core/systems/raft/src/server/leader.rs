@@ -8,6 +8,8 @@
 //!
 //! A single timer drives both heartbeats and retransmissions. `progress.rs` decides which entries
 //! each message carries.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/raft.md`.
 
 use super::members::Configuration;
 use super::progress::{CHEAP_REPEATS, Extent, FollowerProgress, Occasion, Payload, SMALL_BACKLOG};
@@ -68,8 +70,8 @@ impl Server {
 
     pub(crate) fn other_members(&self) -> Rc<[NodeId]> {
         let me = self.context.id();
-        let all = self.members().all().into_iter();
-        all.filter(|node| *node != me).collect()
+        let members = self.members().all().into_iter();
+        members.filter(|node| *node != me).collect()
     }
 
     /// Takes over as leader after winning an election [4].
@@ -213,6 +215,8 @@ impl Server {
     /// Returns the sizes of the log and snapshot, from which `FollowerProgress` decides what to
     /// send.
     fn extent(&self) -> Extent {
+        // Compute the bytes needed to repeat a small backlog to every follower `CHEAP_REPEATS`
+        // times.
         let repeats =
             CHEAP_REPEATS * SMALL_BACKLOG * u64::from(self.context.membership.servers() - 1);
         Extent {
@@ -234,7 +238,7 @@ impl Server {
         moment: &Moment,
         out: &mut Out<Raft>,
     ) {
-        let all = self.broadcast_target();
+        let all_followers = self.broadcast_target();
         let extent = self.extent();
         let Role::Leader(leader_state) = &mut self.role else {
             return;
@@ -273,7 +277,7 @@ impl Server {
             && rest.iter().all(|payload| payload == first)
         {
             let recipients = if to.len() == leader_state.others.len() {
-                all
+                all_followers
             } else {
                 To::These(to)
             };
@@ -326,9 +330,9 @@ impl Server {
                 .min(peer.heartbeat_at(settings))
         });
         // Cap the delay, because entries sent in the meantime may need an earlier retransmission.
-        let max = settings.tick_interval().0;
-        let next = due.min().map_or(max, |due| due.abs_diff(now));
-        Span(next.min(max).max(MIN_TIMER.0))
+        let longest_delay = settings.tick_interval().0;
+        let delay = due.min().map_or(longest_delay, |due| due.abs_diff(now));
+        Span(delay.min(longest_delay).max(MIN_TIMER.0))
     }
 
     /// Handles a reply to AppendEntries or InstallSnapshot: records the match, or backtracks [12].
@@ -362,18 +366,20 @@ impl Server {
         let is_current = reply.number > peer.outdated_rpc && !reply.rejects_sender();
         match reply.match_index {
             Some(upto) => {
+                // A Byzantine follower may claim more entries than the leader has.
                 let upto = upto.min(extent.last_index);
-                let advanced = upto > peer.match_index;
+                let has_advanced = upto > peer.match_index;
                 // nextIndex falls to matchIndex or below only if the follower lost acknowledged
                 // entries from its disk. Replication then resumes from the index in its reply.
-                let rewound = peer.next_index <= peer.match_index && is_current;
+                let has_lost_entries = peer.next_index <= peer.match_index && is_current;
                 peer.match_index = peer.match_index.max(upto);
-                if upto == peer.match_index || rewound {
+                if upto == peer.match_index || has_lost_entries {
                     peer.advance(upto, extent.last_index, leader_state.last_rpc);
                 }
                 peer.end_batch(reply.number, moment.monotonic(), settings);
-                let waits = !leader_state.reads.is_empty() || leader_state.transferee.is_some();
-                if advanced || waits {
+                let has_waiting_work =
+                    !leader_state.reads.is_empty() || leader_state.transferee.is_some();
+                if has_advanced || has_waiting_work {
                     self.advance_commit_index(moment, out);
                 }
                 // Send the next batch after committing, so that the batch carries the new commit
@@ -397,6 +403,8 @@ impl Server {
                 let last_of_term = settings
                     .fast_backtracking
                     .then(|| self.log.last_of_term(term));
+                // With fast backtracking, resume after the leader's own last entry of the
+                // conflicting term, or at the follower's hint if the leader has none.
                 let next = match last_of_term {
                     Some(last_of_term) => last_of_term.map_or(index, |last| last + 1),
                     None => peer.next_index - 1,
@@ -423,17 +431,18 @@ impl Server {
             return;
         };
         let me = self.context.id();
-        let last = self.log.last_index();
+        let last_index = self.log.last_index();
         let match_index = |node: NodeId| {
             if node == me {
-                last
+                last_index
             } else {
                 leader_state.peers[node.index()].match_index
             }
         };
         let half_is_enough = self.context.flawed(flaw::HALF_IS_ENOUGH);
         let is_past_commit = |node| match_index(node) > self.commit_index;
-        if last == self.commit_index
+        // Stop early unless a quorum stores some entry beyond the commit index.
+        if last_index == self.commit_index
             || !half_is_enough && !self.members().has_quorum(is_past_commit)
         {
             return self.resume_reads_and_transfer(moment, out);
@@ -456,6 +465,7 @@ impl Server {
                 ]
             )
         };
+        // Find the highest index that a quorum stores.
         let is_current_term = |index| self.log.term(index) == Some(leader_state.term);
         let mut quorum_index = self.members().quorum_value(match_index);
         if half_is_enough {
@@ -466,13 +476,15 @@ impl Server {
                 quorum_index = by_half;
             }
         }
+        // In correct Raft, this commits exactly if that index is new and its entry is of the
+        // current term.
         if quorum_index > self.commit_index
             && (is_current_term(quorum_index) || skips_rule(flaw::OLD_BY_COUNT, quorum_index))
             && (is_current_term(self.commit_index + 1)
                 || !skips_rule(flaw::STOPS_AT_OLD, quorum_index))
         {
             debug_assert!(
-                quorum_index <= last,
+                quorum_index <= last_index,
                 "a leader commits only entries that it stores"
             );
             out.record_rule(rules::COMMIT, self.log.label(quorum_index));
@@ -486,9 +498,9 @@ impl Server {
     }
 
     fn resume_reads_and_transfer(&mut self, moment: &Moment, out: &mut Out<Raft>) {
-        let waits =
+        let has_pending_reads =
             matches!(&self.role, Role::Leader(leader_state) if !leader_state.reads.is_empty());
-        if waits {
+        if has_pending_reads {
             self.serve_reads(moment, out);
         }
         self.maybe_send_timeout_now(out);

@@ -60,6 +60,7 @@ pub(crate) fn lie(name: &str, msg: &Msg, to: NodeId, bits: u64) -> Option<Msg> {
                 ..*appended
             })
         }
+        // The mask is between 1 and 255, so the result always changes.
         ("false-answer", Msg::Reply(op, result)) => Msg::Reply(*op, *result ^ (bits % 255 + 1)),
         _ => return None,
     })
@@ -69,10 +70,10 @@ pub(crate) fn lie(name: &str, msg: &Msg, to: NodeId, bits: u64) -> Option<Msg> {
 /// of the last entry. All recipients are told that their version is committed.
 fn equivocate(append: &AppendEntries, to: NodeId) -> AppendEntries {
     let last = append.log.last_index();
-    let other = to.0 % 2 == 1 && last > append.prev_log_index;
+    let gets_forgery = to.0 % 2 == 1 && last > append.prev_log_index;
     let term = append.log.get(last).map_or(0, |entry| entry.term);
     AppendEntries {
-        log: if other {
+        log: if gets_forgery {
             append.log.forged(last - 1, term, Rc::new([]))
         } else {
             append.log.clone()

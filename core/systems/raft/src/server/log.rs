@@ -6,6 +6,8 @@
 //!
 //! Each entry also carries a digest of the log up to that entry, so that observers can compare
 //! prefixes in constant time. Servers compare only indexes and terms, as in the paper.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/raft.md`.
 
 use super::members::Configuration;
 use quorumscope_engine::base::rng::mix;
@@ -111,9 +113,9 @@ impl Log {
     /// Appends an entry, whose digest is computed from its contents and the previous entry's
     /// digest.
     pub(crate) fn push(&mut self, term: u32, ops: Rc<[Op]>, members: Option<Rc<Configuration>>) {
-        let before = self.entries.last().map_or(0, |entry| entry.digest);
-        let of_members = members.as_ref().map_or(0, |members| members.digest());
-        let mut digest = mix(before ^ mix(u64::from(term) ^ of_members));
+        let previous_digest = self.entries.last().map_or(0, |entry| entry.digest);
+        let members_digest = members.as_ref().map_or(0, |members| members.digest());
+        let mut digest = mix(previous_digest ^ mix(u64::from(term) ^ members_digest));
         for op in ops.iter() {
             digest = mix(digest ^ write_id(op.client, op.number));
         }
@@ -128,7 +130,7 @@ impl Log {
 
     /// Appends the leader's entry at `index`, which must be the next index.
     pub(crate) fn copy_entry(&mut self, from: &SharedLog, index: u64) {
-        let theirs = from.0.upto(index);
+        let leader_prefix = from.0.upto(index);
         let prev_digest = from
             .0
             .upto(index - 1)
@@ -136,8 +138,8 @@ impl Log {
             .map_or(0, |entry| entry.digest);
         if self.digest(index - 1) == prev_digest {
             // Identical prefixes share memory.
-            self.entries = theirs.clone();
-        } else if let Some(entry) = theirs.last() {
+            self.entries = leader_prefix.clone();
+        } else if let Some(entry) = leader_prefix.last() {
             self.push(entry.term, Rc::clone(&entry.ops), entry.members.clone());
         }
     }

@@ -5,6 +5,8 @@
 //! command a second time.
 //!
 //! A write stores its own ID as the value, so the result of a read shows which write it has seen.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/raft.md`.
 
 use litemap::LiteMap;
 use quorumscope_engine::check::consistency::write_id;

@@ -4,6 +4,8 @@
 //! set. While the membership changes by *joint consensus*, the old and the new set are both in
 //! force. Every decision then needs a majority of each, so the two sets can never decide
 //! separately.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/raft.md`.
 
 use quorumscope_engine::base::rng::mix;
 use quorumscope_engine::base::sorted::ascending;
@@ -68,8 +70,11 @@ impl Configuration {
     /// consensus, a quorum of both configurations must have reached it.
     pub(crate) fn quorum_value(&self, number: impl Fn(NodeId) -> u64) -> u64 {
         let of = |group: &Rc<[NodeId]>| {
-            let all = ascending(group.iter().map(|node| number(*node)));
-            all.get(all.len().checked_sub(self.quorum_size(group))?)
+            let values = ascending(group.iter().map(|node| number(*node)));
+            // With a quorum size of q, the q-th highest value is the highest that a quorum has
+            // reached.
+            values
+                .get(values.len().checked_sub(self.quorum_size(group))?)
                 .copied()
         };
         self.groups().filter_map(of).min().unwrap_or(0)

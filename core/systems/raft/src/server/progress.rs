@@ -10,6 +10,8 @@
 //!   their round-trip time [17].
 //!
 //! Times are readings of the leader's monotonic clock.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/raft.md`.
 
 use crate::Settings;
 
@@ -133,8 +135,10 @@ impl FollowerProgress {
         if occasion != Occasion::Heartbeat && self.next_index <= log.last_index {
             self.unacked_since = Some(now);
         }
-        let is_small = self.has_small_backlog(log);
-        let before = if is_small {
+        let is_backlog_small = self.has_small_backlog(log);
+        // A small backlog is repeated from nextIndex. A larger one continues after the last entry
+        // sent.
+        let before = if is_backlog_small {
             self.next_index - 1
         } else {
             self.sent_index
@@ -147,9 +151,10 @@ impl FollowerProgress {
         let is_paused = is_silent || self.is_backtracking && !is_compacted;
         // Decide how many entries to send. A snapshot counts as one entry.
         let entries = match occasion {
-            Occasion::Heartbeat if is_small && !is_compacted => 0,
-            _ if is_small => unsent,
+            Occasion::Heartbeat if is_backlog_small && !is_compacted => 0,
+            _ if is_backlog_small => unsent,
             _ if is_paused => 0,
+            // The follower is behind, and no batch is on its way, so start one.
             _ if self.batch.is_none() && (unsent > 1 || is_compacted) => {
                 let entries = if is_compacted {
                     1
@@ -163,7 +168,10 @@ impl FollowerProgress {
                 });
                 entries
             }
+            // The follower needs the snapshot, but a batch is still in flight.
             _ if is_compacted => 0,
+            // Pipeline a single entry, if a command has just been appended or only one entry is
+            // unsent.
             _ => u64::from(occasion == Occasion::Command || unsent == 1),
         };
         if is_compacted && entries > 0 {
@@ -217,6 +225,8 @@ impl FollowerProgress {
         };
         let round_trip = now.abs_diff(batch.sent_at);
         self.fastest_batch = self.fastest_batch.min(round_trip);
+        // The time beyond the fastest round trip measures the delay. Halve the limit if that is too
+        // long, and otherwise allow twice this batch.
         self.batch_limit = if round_trip - self.fastest_batch > settings.election.0.0 / 4 {
             self.batch_limit.div_ceil(2)
         } else {

@@ -4,6 +4,8 @@
 //! *ReadIndex*, the leader therefore sends a round of AppendEntries after a read arrives, and
 //! answers only once a quorum has acknowledged that round. A *local* read skips this check. It is
 //! faster, but can return a stale value.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/raft.md`.
 
 use super::{Role, Server};
 use crate::message::Msg;
@@ -63,17 +65,17 @@ impl Server {
         let Role::Leader(leader_state) = &mut self.role else {
             return;
         };
-        let next = leader_state.last_rpc + 1;
-        let mut waiting = leader_state
+        let next_rpc = leader_state.last_rpc + 1;
+        let mut unconfirmed = leader_state
             .reads
             .iter_mut()
             .filter(|read| read.confirming_rpc.is_none());
-        let Some(first) = waiting.next().filter(|_| committed_in_term) else {
+        let Some(first) = unconfirmed.next().filter(|_| committed_in_term) else {
             return;
         };
-        first.confirming_rpc = Some(next);
+        first.confirming_rpc = Some(next_rpc);
         let op = first.op;
-        waiting.for_each(|read| read.confirming_rpc = Some(next));
+        unconfirmed.for_each(|read| read.confirming_rpc = Some(next_rpc));
         out.record_rule(rules::READ_INDEX, label(op));
         self.broadcast_append(moment, out);
     }

@@ -7,6 +7,8 @@
 //! - *CheckQuorum* [36]: a leader that no longer hears from a quorum steps down.
 //!
 //! The first two start with an operator's command, in `on_command`.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/raft.md`.
 
 use super::leader::{MIN_TIMER, Transferee};
 use super::members::Configuration;
@@ -20,14 +22,9 @@ use std::rc::Rc;
 
 impl Server {
     /// Handles an operator's command: a leadership transfer or a membership change.
-    pub(crate) fn on_command(
-        &mut self,
-        on_command: &Command,
-        moment: &Moment,
-        out: &mut Out<Raft>,
-    ) {
+    pub(crate) fn on_command(&mut self, command: &Command, moment: &Moment, out: &mut Out<Raft>) {
         let timeout = self.context.settings.election.0;
-        match on_command {
+        match command {
             Command::TransferLeadership(transferee) => {
                 if let Role::Leader(leader_state) = &mut self.role
                     && leader_state.others.contains(transferee)
@@ -73,8 +70,8 @@ impl Server {
         if !self.is_leader() {
             return;
         }
-        let (since, now) = self.configurations[self.configurations.len() - 1].clone();
-        let in_progress = now.next.is_some() || since > self.commit_index;
+        let (config_index, now) = self.configurations[self.configurations.len() - 1].clone();
+        let in_progress = now.next.is_some() || config_index > self.commit_index;
         // Until an entry of this term commits, an earlier leader's membership change could still
         // commit (raft-dev, July 2015).
         let no_commit_in_term = self.log.term(self.commit_index) != Some(self.term)
@@ -132,8 +129,9 @@ impl Server {
     /// Continues a membership change once its latest configuration has committed. The leader leaves
     /// joint consensus, or steps down if it has been removed.
     pub(crate) fn advance_reconfiguration(&mut self, moment: &Moment, out: &mut Out<Raft>) {
-        let (since, members) = self.configurations[self.configurations.len() - 1].clone();
-        if since == 0 || since > self.commit_index || !self.is_leader() {
+        let (config_index, members) = self.configurations[self.configurations.len() - 1].clone();
+        // Index 0 holds the initial configuration, which is no change.
+        if config_index == 0 || config_index > self.commit_index || !self.is_leader() {
             return;
         }
         if let Some(next) = &members.next {
@@ -189,41 +187,45 @@ pub(crate) fn configurations(nodes: &[Raft]) -> Option<Vec<(Rc<[NodeId]>, usize)
         Raft::Server(server) => Some(server),
         Raft::Client(_) => None,
     });
-    let furthest = servers.clone().max_by_key(|server| server.commit_index)?;
-    let mut known = furthest.configurations.iter().rev();
-    let (since, committed) = known.find(|(index, _)| *index <= furthest.commit_index)?;
-    let all = servers.flat_map(|server| &server.configurations);
-    let later = all.filter(|(index, _)| index > since);
+    let most_advanced = servers.clone().max_by_key(|server| server.commit_index)?;
+    let mut newest_first = most_advanced.configurations.iter().rev();
+    let (committed_index, committed) =
+        newest_first.find(|(index, _)| *index <= most_advanced.commit_index)?;
+    let all_configurations = servers.flat_map(|server| &server.configurations);
+    let later = all_configurations.filter(|(index, _)| index > committed_index);
     let mut in_use = vec![committed];
     for (_, members) in later {
         if !in_use.contains(&members) {
             in_use.push(members);
         }
     }
-    let initial = &furthest.context.settings.members;
-    let fixed = in_use == [initial]
-        && initial.current.len() == usize::from(furthest.context.membership.servers());
+    let initial = &most_advanced.context.settings.members;
+    let is_initial = in_use == [initial]
+        && initial.current.len() == usize::from(most_advanced.context.membership.servers());
     let groups = in_use.into_iter().flat_map(|members| {
         let groups = members.groups();
         groups.map(move |group| (Rc::clone(group), members.quorum_size(group)))
     });
-    (!fixed).then(|| groups.collect())
+    (!is_initial).then(|| groups.collect())
 }
 
 /// Returns the configuration with `nodes` as members, or `None` unless that adds or removes exactly
 /// one server.
-fn single_server_change(now: &Configuration, nodes: &Rc<[NodeId]>) -> Option<Configuration> {
+fn single_server_change(
+    configuration: &Configuration,
+    nodes: &Rc<[NodeId]>,
+) -> Option<Configuration> {
     let added = nodes
         .iter()
-        .filter(|node| !now.current.contains(node))
+        .filter(|node| !configuration.current.contains(node))
         .count();
-    let removed = now
+    let removed = configuration
         .current
         .iter()
         .filter(|node| !nodes.contains(node))
         .count();
     (added + removed == 1).then(|| Configuration {
         current: Rc::clone(nodes),
-        ..now.clone()
+        ..configuration.clone()
     })
 }

@@ -7,6 +7,8 @@
 //! After a restart, a server's state machine returns to its last snapshot, and later entries are
 //! applied again as the server learns that they are committed. A scenario can also make a restart
 //! lose persistent state, which Raft assumes never happens.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/raft.md`.
 
 use super::log::Log;
 use super::{Role, Server, Snapshot, StartupClaims};
@@ -26,21 +28,28 @@ impl Server {
     /// The term, vote, log and snapshot are persisted before any reply, and all other state is
     /// volatile [20].
     pub(crate) fn rebooted(&self, kept: DiskState) -> Self {
+        // First restore the persistent state, less whatever the disk has lost.
         let mut server = match kept {
             DiskState::Nothing => Self::new(self.context.clone()).with_empty_disk(),
             _ => self.clone(),
         };
         match kept {
             DiskState::AllBut(lost) => {
-                let last = self.log.last_index().saturating_sub(lost.into());
-                server.log.truncate(last.max(self.log.snapshot_index()));
+                let last_index = self.log.last_index().saturating_sub(lost.into());
+                server
+                    .log
+                    .truncate(last_index.max(self.log.snapshot_index()));
             }
             DiskState::Image(NO_VOTE) => server.voted_for = None,
             _ => {}
         }
-        let last = server.log.last_index();
-        server.configurations.retain(|(index, _)| *index <= last);
-        let first_lost = (last < self.log.last_index()).then(|| self.log.label(last + 1));
+        let last_index = server.log.last_index();
+        server
+            .configurations
+            .retain(|(index, _)| *index <= last_index);
+        let first_lost =
+            (last_index < self.log.last_index()).then(|| self.log.label(last_index + 1));
+        // Then reset the volatile state, and note what the checkers must be told at the start.
         Self {
             role: Role::Follower,
             leader: None,
@@ -71,12 +80,13 @@ impl Server {
 
     /// Takes a snapshot and compacts the log once `snapshot_every` more entries are applied [25].
     pub(crate) fn maybe_compact(&mut self, out: &mut Out<Raft>) {
-        let every = self.context.settings.snapshot_every;
-        if every == 0 || self.commit_index < self.snapshot.last_index + every {
+        let interval = self.context.settings.snapshot_every;
+        if interval == 0 || self.commit_index < self.snapshot.last_index + interval {
             return;
         }
         let label = self.log.label(self.commit_index);
         out.record_rule(rules::COMPACT, label);
+        // The snapshot keeps the latest configuration that it covers.
         let members = self.configurations.iter().rev();
         let mut members = members.filter(|(index, _)| *index <= self.commit_index);
         let members = members.next().map(|(_, members)| Rc::clone(members));

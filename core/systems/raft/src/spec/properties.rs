@@ -92,16 +92,17 @@ fn safety_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     let state_lost = "A server has lost persistent state, and the cluster membership has changed.";
     let disjoint =
         "The quorum size is fixed, so quorums of a larger configuration need not intersect.";
-    let fixed = assumptions.settings.number(settings::QUORUM.name);
-    let too_small =
-        fixed.is_some_and(|quorum| 2 * quorum <= i64::from(assumptions.membership.servers()));
-    let unchanged = voided_by_byzantine(assumptions).unwrap_or_else(|| assumptions.agreement());
+    let fixed_quorum = assumptions.settings.number(settings::QUORUM.name);
+    let too_small = fixed_quorum
+        .is_some_and(|quorum| 2 * quorum <= i64::from(assumptions.membership.servers()));
+    let base_guarantee =
+        voided_by_byzantine(assumptions).unwrap_or_else(|| assumptions.agreement());
     if assumptions.changed && assumptions.state_loss_count > 0 {
         Guarantee::NotNow(t(state_lost).into())
-    } else if assumptions.changed && too_small && unchanged.is_guaranteed() {
+    } else if assumptions.changed && too_small && base_guarantee.is_guaranteed() {
         Guarantee::NotNow(t(disjoint).into())
     } else {
-        unchanged
+        base_guarantee
     }
 }
 
@@ -118,19 +119,19 @@ fn if_state_persists(assumptions: &FaultAssumptions) -> Guarantee {
 /// Returns whether liveness is guaranteed, which requires safety, a connected quorum, and elections
 /// that terminate.
 fn liveness_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
-    let safe = safety_guarantee(assumptions);
-    let quorate = assumptions.liveness_guarantee();
-    if !safe.is_guaranteed() {
-        return safe;
+    let safety = safety_guarantee(assumptions);
+    let quorum_guarantee = assumptions.liveness_guarantee();
+    if !safety.is_guaranteed() {
+        return safety;
     }
-    if !assumptions.changed && !quorate.is_guaranteed() {
-        return quorate;
+    if !assumptions.changed && !quorum_guarantee.is_guaranteed() {
+        return quorum_guarantee;
     }
     let settings = settings::read(&assumptions.settings, &assumptions.membership);
     let (min, max) = settings.election;
     let servers = u32::from(assumptions.membership.servers());
     // After a membership change, any unreachable server may be needed for a quorum.
-    let spare = if assumptions.changed {
+    let dispensable = if assumptions.changed {
         0
     } else {
         assumptions
@@ -138,7 +139,7 @@ fn liveness_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
             .n
             .saturating_sub(assumptions.quorums.quorum)
     };
-    let why = if assumptions.largest_connected + spare < servers {
+    let why = if assumptions.largest_connected + dispensable < servers {
         "Some servers are unavailable, and the current configuration may need them for a quorum."
     } else if assumptions.changed && !settings.check_quorum && !settings.pre_vote {
         "After a membership change, a removed server can keep deposing the leader, unless \

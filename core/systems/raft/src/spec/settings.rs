@@ -4,6 +4,8 @@
 //! values into the [`Settings`] that nodes use. Besides timeouts and optional features, a scenario
 //! can set each server's initial log, term and vote, so that a run starts in the middle of an
 //! interesting situation. `check` rejects initial logs that Raft could not have produced.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/raft.md`.
 
 use crate::server::members::Configuration;
 use quorumscope_engine::base::quorum::Quorums;
@@ -91,8 +93,8 @@ impl Settings {
     #[must_use]
     pub(crate) fn term_of(&self, node: NodeId) -> u32 {
         let highest = || {
-            let last = self.logs.iter().filter_map(|log| log.last());
-            last.copied().max().unwrap_or(0)
+            let last_terms = self.logs.iter().filter_map(|log| log.last());
+            last_terms.copied().max().unwrap_or(0)
         };
         self.terms
             .get(node.index())
@@ -368,6 +370,7 @@ pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
             .iter()
             .map(|term| *term as u32)
             .collect(),
+        // The value -1 fails the conversion, and so becomes `None`.
         votes: votes
             .map(|vote| u16::try_from(*vote).ok().map(NodeId))
             .collect(),
@@ -435,9 +438,11 @@ fn check_logs(settings: &Settings, membership: &Membership) -> Result<(), Valida
             );
         }
         for other in &settings.logs {
-            let both = log.iter().zip(other);
-            let same = both.clone().rposition(|(one, other)| one == other);
-            let upto = same.map_or(0, |last| last + 1);
+            // Find the last index at which the two logs have the same term. They must be equal up
+            // to there.
+            let pairs = log.iter().zip(other);
+            let last_shared = pairs.clone().rposition(|(term, other)| term == other);
+            let upto = last_shared.map_or(0, |last| last + 1);
             if log[..upto] != other[..upto] {
                 let message = "two logs with the same term at an index must be identical up to that index (Log Matching)";
                 return error(LOGS.name, message);
@@ -472,12 +477,14 @@ pub(super) fn answers_within(scenario: &Scenario) -> Option<Span> {
     let settings = read(&scenario.settings, &scenario.membership);
     let delay = scenario.latency.p999();
     let (min, max) = settings.election;
-    let width = Span(max.0 - min.0);
-    let is_randomized = settings.fixed_timeouts.is_empty() && width >= delay.times(4);
+    // The random range must be wide enough to separate the candidates, a leader must not be
+    // suspected between heartbeats, and the client must wait long enough for a reply.
+    let timeout_range = Span(max.0 - min.0);
+    let is_randomized = settings.fixed_timeouts.is_empty() && timeout_range >= delay.times(4);
     let leader_is_stable = min >= delay.times(2) + settings.heartbeat.times(2);
-    let client_waits = settings.client_timeout >= delay.times(6);
+    let is_client_patient = settings.client_timeout >= delay.times(6);
     let servers = u64::from(scenario.servers());
-    (is_randomized && leader_is_stable && client_waits)
+    (is_randomized && leader_is_stable && is_client_patient)
         .then(|| max.times(12) + settings.client_timeout.times(2 * servers))
 }
 

@@ -64,25 +64,32 @@ fn role(server: &Server) -> Text {
 /// Returns the row for the end of a server's log. Each entry shows its term, is solid once
 /// committed, and is flagged if it conflicts with the leader's log.
 fn log(run: &Run<'_>, server: &Server) -> Row {
-    let base = server.log.snapshot_index();
+    let snapshot_index = server.log.snapshot_index();
     let last = server.log.last_index();
-    let hidden = last.saturating_sub(SHOWN).max(base);
+    let last_hidden = last.saturating_sub(SHOWN).max(snapshot_index);
     let mut cells = Vec::new();
-    if base > 0 && hidden == base {
-        let description = t!("snapshot up to index {index}", index = base);
+    // If the row reaches back to the snapshot, a first cell stands for the snapshot.
+    if snapshot_index > 0 && last_hidden == snapshot_index {
+        let description = t!("snapshot up to index {index}", index = snapshot_index);
         cells.push(Cell {
             key: Some(0),
-            ..Cell::new(format!("≤{base}"), Hue::SLATE, Fill::Solid, description)
+            ..Cell::new(
+                format!("≤{snapshot_index}"),
+                Hue::SLATE,
+                Fill::Solid,
+                description,
+            )
         });
     }
     // Do not compare with the log of a stale leader.
-    let reference = leader(run).filter(|leader| leader.term >= server.term);
-    for index in hidden + 1..=last {
+    let current_leader = leader(run).filter(|leader| leader.term >= server.term);
+    for index in last_hidden + 1..=last {
         let Some(entry) = server.log.get(index) else {
             continue;
         };
-        let theirs = reference.and_then(|leader| leader.log.get(index));
-        let conflicts = theirs.is_some_and(|theirs| theirs.digest != entry.digest);
+        let leader_entry = current_leader.and_then(|leader| leader.log.get(index));
+        let conflicts =
+            leader_entry.is_some_and(|leader_entry| leader_entry.digest != entry.digest);
         cells.push(Cell {
             flag: conflicts.then(|| t!("conflicts with the leader's log").into()),
             ..entry_cell(run, index, entry, index <= server.commit_index)
@@ -90,7 +97,11 @@ fn log(run: &Run<'_>, server: &Server) -> Row {
     }
     Row::Cells(Cells {
         label: t!("log").into(),
-        more: if hidden > base { hidden as usize } else { 0 },
+        more: if last_hidden > snapshot_index {
+            last_hidden as usize
+        } else {
+            0
+        },
         cells,
         keep_last: true,
         ..Cells::default()
@@ -137,14 +148,18 @@ fn activity(run: &Run<'_>, server: &Server, is_up: bool) -> Text {
 /// row shows both configurations.
 fn configuration(server: &Server) -> Row {
     let members = server.members();
-    let now = members.current.len();
+    let current_count = members.current.len();
     Row::line(match &members.next {
         Some(next) => {
-            let joint = t!("joint: {now} and {next} members", now, next = next.len());
-            let short = format!("{now} + {}", next.len());
+            let joint = t!(
+                "joint: {now} and {next} members",
+                now = current_count,
+                next = next.len()
+            );
+            let short = format!("{current_count} + {}", next.len());
             Text::from(joint).or(short).toned(Tone::Active)
         }
-        None => t!("{now:# member|# members}", now).into(),
+        None => t!("{now:# member|# members}", now = current_count).into(),
     })
 }
 

@@ -38,8 +38,8 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
     };
     if let Some(members) = leader(run).or_else(newest).map(Server::members) {
         // During a membership change the quorum matters most, so it comes before the commit index.
-        let place = if members.next.is_some() { 1 } else { 2 };
-        headline.figures.insert(place, quorum(members));
+        let position = if members.next.is_some() { 1 } else { 2 };
+        headline.figures.insert(position, quorum(members));
         headline.alert = no_quorum(run, members).or_else(|| no_leader(run, members, term));
     }
     headline
@@ -63,10 +63,10 @@ fn quorum(members: &Configuration) -> HeadlineMetric {
 
 /// Returns an alert if some configuration lacks a quorum.
 fn no_quorum(run: &Run<'_>, members: &Configuration) -> Option<Text> {
-    let is_short = members
+    let lacks_a_quorum = members
         .groups()
         .any(|group| lacks_quorum(run.world, group, members.quorum_size(group)));
-    is_short.then(|| shortage(run.world, electorates(run.world), None))?
+    lacks_a_quorum.then(|| shortage(run.world, electorates(run.world), None))?
 }
 
 /// Returns an alert if there is no working leader although a quorum is connected. The initial
@@ -78,25 +78,27 @@ fn no_leader(run: &Run<'_>, members: &Configuration, term: u32) -> Option<Text> 
         if members.has_quorum(|node| network.connected(leader.context.id(), node)) {
             return None;
         }
-        let full = t!("Leader {name} cannot reach a quorum", name = name(leader));
-        return Some(Text::from(full).or(t!("Leader cut off")));
+        let reason = t!("Leader {name} cannot reach a quorum", name = name(leader));
+        return Some(Text::from(reason).or(t!("Leader cut off")));
     }
     // The last term known to have had a leader.
     let last_log_term = followed_servers(run)
         .map(|server| server.log.last_term())
         .max()?;
     let crashed = |server: &&Server| server.is_leader() && !is_up(run, server.context.id());
-    let full = match servers(run)
+    let reason = match servers(run)
         .filter(crashed)
         .find(|server| server.term >= last_log_term)
     {
         Some(server) => t!("Leader {name} has crashed", name = name(server)),
         None => {
+            // The first term after the last leader, or after the start, is an ordinary election.
+            // Only a later term shows that an election has failed.
             let initial =
                 servers(run).map(|server| server.context.settings.term_of(server.context.id()));
-            let undecided = term > last_log_term.max(initial.max()?).saturating_add(1);
-            undecided.then(|| t!("No leader is elected in term {term}", term))?
+            let has_failed_election = term > last_log_term.max(initial.max()?).saturating_add(1);
+            has_failed_election.then(|| t!("No leader is elected in term {term}", term))?
         }
     };
-    Some(Text::from(full).or(t!("No leader")))
+    Some(Text::from(reason).or(t!("No leader")))
 }

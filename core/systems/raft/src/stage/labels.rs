@@ -23,13 +23,13 @@ pub(super) fn label(run: &Run<'_>, _: &Transit, msg: &Msg) -> MessageLabel {
             MessageLabel::new(Text::from(t!("leader is {name}", name)).or(format!("→ {name}")))
         }
         Msg::Redirect(_, None) => MessageLabel::new(t!("no leader")),
-        Msg::RequestVote(ask) => {
-            let name = if ask.pre_vote {
+        Msg::RequestVote(request) => {
+            let name = if request.pre_vote {
                 "PreVote"
             } else {
                 "RequestVote"
             };
-            let term = t!("term {term}", term = ask.term);
+            let term = t!("term {term}", term = request.term);
             MessageLabel::new(Text::from(format!("{name}, {term}")).or(name))
         }
         Msg::RequestVoteReply(vote) => vote_label(*vote),

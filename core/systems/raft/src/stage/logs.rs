@@ -73,8 +73,8 @@ fn describe(run: &Run<'_>, servers: &[&Server]) -> Vec<String> {
     let mut groups: Vec<(&Server, Vec<String>)> = Vec::new();
     for server in servers {
         let name = run.membership().short(server.context.id());
-        let mut known = groups.iter_mut();
-        match known.find(|(first, _)| state(first) == state(server)) {
+        let mut existing = groups.iter_mut();
+        match existing.find(|(first, _)| state(first) == state(server)) {
             Some((_, names)) => names.push(name),
             None => groups.push((server, vec![name])),
         }

@@ -6,6 +6,8 @@
 //!
 //! During joint consensus, each count has two rings: the inner ring for the old members, and the
 //! outer ring for the new members.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/raft.md`.
 
 use super::Run;
 use super::labels::outcome;
@@ -113,17 +115,17 @@ fn election(server: &Server, kind: &'static Kind, term: u32, voters: &Voters) ->
 }
 
 /// Adds a leader's rings. Only an entry of the leader's own term commits by counting copies [13].
-fn add_leadership(rings: &mut Rings, server: &Server, lead: &LeaderState) {
+fn add_leadership(rings: &mut Rings, server: &Server, leader_state: &LeaderState) {
     let members = server.members();
     let index = server.log.last_index();
-    let has_own_entry = server.log.last_term() == lead.term;
+    let has_own_entry = server.log.last_term() == leader_state.term;
     // A leader appends its no-op entry in the instant of its election. If that entry replaced the
     // ring of votes, nobody would see the ring close.
     let newest = server.log.get(index);
     let is_no_op = newest.is_some_and(|entry| entry.ops.is_empty() && entry.members.is_none());
     if !has_own_entry || is_no_op && members.next.is_none() {
         for group in members.groups() {
-            let votes = ring(server, &kinds::VOTE, term_label(lead.term), group);
+            let votes = ring(server, &kinds::VOTE, term_label(leader_state.term), group);
             rings.rounds.push(votes.with_votes(0, true));
             rings.awaited_senders.push(Vec::new());
         }
@@ -132,15 +134,16 @@ fn add_leadership(rings: &mut Rings, server: &Server, lead: &LeaderState) {
         rings.note = t!("Elected").into();
         return;
     }
+    // Add a ring for each configuration that counts the copies of the newest entry.
     let label = Label {
         sequence: index,
-        ..term_label(lead.term)
+        ..term_label(leader_state.term)
     };
     let is_committed = index <= server.commit_index;
     let lacks_entry = |node: &NodeId| {
-        *node != server.context.id() && lead.peers[node.index()].match_index < index
+        *node != server.context.id() && leader_state.peers[node.index()].match_index < index
     };
-    let first_of_copies = rings.rounds.len();
+    let first_copies_ring = rings.rounds.len();
     for group in members.groups() {
         let lacking = Vec::from_iter(group.iter().copied().filter(lacks_entry));
         let held = (group.len() - lacking.len()) as u32;
@@ -155,7 +158,7 @@ fn add_leadership(rings: &mut Rings, server: &Server, lead: &LeaderState) {
     rings.note = if is_committed {
         capital(t!("committed")).into()
     } else {
-        count(&rings.rounds[first_of_copies..], |held, needed| {
+        count(&rings.rounds[first_copies_ring..], |held, needed| {
             t!("{held} of {needed} copies", held, needed)
         })
     };
@@ -205,9 +208,9 @@ pub(super) fn last_answer(
     node: NodeId,
     client: &Identities<Client>,
 ) -> Option<(Op, u64)> {
-    let asked = run.world.event_log().requests.get(node.index())?;
-    let last = asked.get((client.summary().done as usize).checked_sub(1)?)?;
+    let requests = run.world.event_log().requests.get(node.index())?;
+    let last_answered = requests.get((client.summary().done as usize).checked_sub(1)?)?;
     // The event log also holds the replies that were simulated ahead.
-    let (_, result) = last.response.filter(|(at, _)| *at <= run.now())?;
-    Some((last.op, result))
+    let (_, result) = last_answered.response.filter(|(at, _)| *at <= run.now())?;
+    Some((last_answered.op, result))
 }

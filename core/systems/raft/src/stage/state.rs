@@ -19,8 +19,8 @@ pub(super) fn state(run: &Run<'_>, node: NodeId) -> Value {
     match run.node(node) {
         Raft::Server(server) => server_state(run, server),
         Raft::Client(client) => {
-            let sketch = client.summary();
-            json!({ "leader": sketch.leader, "answered": sketch.done, "pending": sketch.waiting })
+            let summary = client.summary();
+            json!({ "leader": summary.leader, "answered": summary.done, "pending": summary.waiting })
         }
     }
 }
@@ -37,6 +37,8 @@ fn server_state(run: &Run<'_>, server: &Server) -> Value {
         (first..=log.last_index()).filter_map(|index| Some(entry(index, log.get(index)?)));
     let operations = Operations::of(run.world);
     let stored = |(key, write): (u32, u64)| {
+        // The ID of a write has the client in its high 32 bits, and the request number in its low
+        // 32 bits.
         let value = operations.written(NodeId((write >> 32) as u16), write as u32);
         (key_name(key), Value::from(value))
     };

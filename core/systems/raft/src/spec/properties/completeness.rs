@@ -88,15 +88,15 @@ impl Completeness {
     /// committed when the first server applies it.
     fn on_applied(&mut self, index: u64, context: &mut CheckContext<'_>) {
         let term = self.terms.get(context.node.index()).copied().unwrap_or(0);
-        let known = self.committed_by(term).map_or(0, |(_, entry)| entry);
-        if index <= self.logs.label(known).sequence {
+        let last_committed = self.committed_by(term).map_or(0, |(_, entry)| entry);
+        if index <= self.logs.label(last_committed).sequence {
             return;
         }
         let entry = self.logs.upto(self.logs.end(context.node), index);
         self.committed.insert(term, entry);
         // Leaders of later terms may have been elected before this commit.
-        let later = self.leaders.iter().rev();
-        for leader in later.take_while(|leader| leader.term > term) {
+        let newest_first = self.leaders.iter().rev();
+        for leader in newest_first.take_while(|leader| leader.term > term) {
             self.check_leader(*leader, term, entry, context);
         }
     }
@@ -108,13 +108,13 @@ impl Completeness {
             node: context.node,
             log: self.logs.end(context.node),
         };
-        let place = self.leaders.partition_point(|other| other.term <= term);
-        self.leaders.insert(place, leader);
-        if let Some((in_term, committed)) = term
+        let position = self.leaders.partition_point(|other| other.term <= term);
+        self.leaders.insert(position, leader);
+        if let Some((commit_term, committed)) = term
             .checked_sub(1)
-            .and_then(|before| self.committed_by(before))
+            .and_then(|previous_term| self.committed_by(previous_term))
         {
-            self.check_leader(leader, in_term, committed, context);
+            self.check_leader(leader, commit_term, committed, context);
         }
     }
 

@@ -112,9 +112,9 @@ impl Checker for DurableCommits {
             return;
         };
         let decided = context.event_log.decided.get(&label.sequence);
-        let same =
+        let is_committed =
             decided.is_some_and(|first| first.digest == label.digest && first.at <= context.now);
-        if same {
+        if is_committed {
             report_violation(
                 "{who} deletes committed entries from index {slot} on",
                 *label,

@@ -80,8 +80,8 @@ impl Histories {
     pub(super) fn upto(&self, mut id: EntryId, index: u64) -> EntryId {
         while self.index(id) > index {
             let entry = self.entry(id);
-            let skip = self.index(entry.skip) >= index;
-            id = if skip { entry.skip } else { entry.parent };
+            let can_skip = self.index(entry.skip) >= index;
+            id = if can_skip { entry.skip } else { entry.parent };
         }
         id
     }
@@ -89,15 +89,16 @@ impl Histories {
     /// Records that a server appended an entry. If the entry is new, and a different entry with the
     /// same term and index exists, returns that earlier entry.
     pub(super) fn append(&mut self, server: NodeId, label: Label) -> Option<EntryId> {
-        let before = self.end(server);
+        let parent = self.end(server);
         // Reuse the entry if some log has already continued in the same way.
-        let mut id = self.entry(before).last_child;
+        let mut id = self.entry(parent).last_child;
         while id != 0 && self.label(id) != label {
             id = self.entry(id).prev_sibling;
         }
+        // ID 0 means that no child matched, so the entry is new.
         let conflict = match id {
             0 => {
-                id = self.add(before, label);
+                id = self.add(parent, label);
                 let first = *self
                     .known
                     .get_or_insert_with((label.view, label.sequence), || id);
@@ -150,16 +151,16 @@ impl Histories {
 
     /// Records that a server installed a snapshot that ends at `label`.
     pub(super) fn install_snapshot(&mut self, server: NodeId, label: Label) {
-        let own = self.upto(self.end(server), label.sequence);
-        if self.label(own) == label {
+        let own_prefix = self.upto(self.end(server), label.sequence);
+        if self.label(own_prefix) == label {
             // The log matches the snapshot, so later entries are retained.
             return;
         }
         // Otherwise adopt the same prefix from another server's log, or start a new branch at the
         // root.
         let ends = self.ends.iter();
-        let mut at = ends.map(|end| self.upto(*end, label.sequence));
-        let found = at.find(|id| self.label(*id) == label);
+        let mut prefixes = ends.map(|end| self.upto(*end, label.sequence));
+        let found = prefixes.find(|id| self.label(*id) == label);
         let id = found.unwrap_or_else(|| self.add(0, label));
         self.move_to(server, id);
     }
