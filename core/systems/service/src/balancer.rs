@@ -7,6 +7,8 @@
 //! The balancer cannot see the servers' queues. It judges their load only by counting its own
 //! outstanding jobs. Health checks and the autoscaler decide which servers are in rotation, that
 //! is, eligible for new jobs.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/service.md`.
 
 mod autoscaler;
 mod health_checks;
@@ -225,8 +227,9 @@ impl Balancer {
         match policy {
             Policy::Central => {
                 let capacity = self.context.settings.queue;
-                let full = capacity.is_some_and(|capacity| self.queue.len() >= capacity as usize);
-                if full && self.pool.idle_server(self.context.settings.cores).is_none() {
+                let is_full =
+                    capacity.is_some_and(|capacity| self.queue.len() >= capacity as usize);
+                if is_full && self.pool.idle_server(self.context.settings.cores).is_none() {
                     return self.reject(&request, rules::BUSY, out);
                 }
                 out.record_rule(rules::LINE_UP, label(op));
@@ -242,6 +245,8 @@ impl Balancer {
             }
             _ => {
                 out.record_rule(rules::CHOOSE, label(op));
+                // The balancer's ID selects the random numbers, so that two balancers choose
+                // independently.
                 let part = self.context.id().0;
                 if let Some(server) =
                     self.pool
@@ -264,8 +269,8 @@ impl Balancer {
                 continue;
             };
             let waited = now.saturating_sub(arrived_at).max(0) as u64;
-            let max = self.context.settings.drop_after;
-            if max.is_some_and(|max| waited > max.0) {
+            let max_wait = self.context.settings.drop_after;
+            if max_wait.is_some_and(|max_wait| waited > max_wait.0) {
                 self.reject(&request, rules::TOO_OLD, out);
                 continue;
             }
@@ -290,30 +295,31 @@ impl Balancer {
         let op = request.op;
         let settings = &self.context.settings;
         // If several servers process one request, each gets an independent service time [16].
-        let first = server == part;
+        let is_original = server == part;
         let work = match settings.policy {
             Policy::FanOut => self
                 .context
                 .service_time
                 .sample(random_bits(op, 0, part, server)),
-            _ if first => op.work,
+            _ if is_original => op.work,
             _ => self
                 .context
                 .service_time
                 .sample(random_bits(op, request.attempt, part, server)),
         };
         let to = NodeId(self.context.membership.nodes_of(SERVERS).start + server);
-        let line = self.dedup.next(to);
+        let sequence = self.dedup.next(to);
         out.send(
             to,
             Msg::Dispatch {
                 job,
                 op,
                 work,
-                sequence: line,
+                sequence,
             },
         );
-        let hedge = settings.hedge.filter(|_| first);
+        // A hedged copy is not hedged again.
+        let hedge = settings.hedge.filter(|_| is_original);
         let hedge = hedge.map(|span| self.deadlines.set(now, span, job));
         request.in_flight += 1;
         self.pool.outstanding[usize::from(server)] += 1;
@@ -357,6 +363,7 @@ impl Balancer {
     /// Removes an outstanding job.
     fn remove_job(&mut self, number: u32) -> Option<DispatchedJob> {
         let job = self.jobs.remove(number)?;
+        // An overdue job has already been subtracted.
         if number >= self.counted_from {
             self.pool.outstanding[usize::from(job.server)] -= 1;
         }
@@ -370,8 +377,8 @@ impl Balancer {
     /// result that is no longer needed counts as wasted.
     fn on_result(&mut self, number: u32, op: Op, degraded: bool, out: &mut Out<Service>) {
         let job = self.remove_job(number);
-        let known = job.and_then(|job| Some((job, self.requests.get_mut(job.request)?)));
-        let Some((job, request)) = known else {
+        let job_and_request = job.and_then(|job| Some((job, self.requests.get_mut(job.request)?)));
+        let Some((job, request)) = job_and_request else {
             self.stats.wasted += 1;
             return;
         };
@@ -443,7 +450,7 @@ impl Balancer {
             .queue
             .iter()
             .filter_map(|(request, _)| self.requests.get(*request));
-        let first_out = (0..self.context.membership.count(SERVERS))
+        let first_unhealthy = (0..self.context.membership.count(SERVERS))
             .find(|index| self.probes.is_unhealthy(*index));
         NodeSummary {
             phase: if self.queue.is_empty() && self.pool.outstanding.iter().all(|n| *n == 0) {
@@ -452,7 +459,7 @@ impl Balancer {
                 text!("waiting")
             },
             done: self.stats.answered,
-            suspects: first_out
+            suspects: first_unhealthy
                 .map(|index| NodeId(self.context.membership.nodes_of(SERVERS).start + index)),
             waiting: self.queue.len() as u32,
             work: Span(queued.map(|request| request.op.work.0).sum()),

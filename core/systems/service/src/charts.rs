@@ -164,7 +164,7 @@ impl QueueModel {
     fn of(scenario: &Scenario) -> Option<Self> {
         let membership = &scenario.membership;
         let settings = settings(&scenario.settings, &scenario.membership);
-        let Latency::Constant(hop) = scenario.latency else {
+        let Latency::Constant(one_way) = scenario.latency else {
             return None;
         };
         let clients = membership.matching(NodeFilter::Requesting).count() as u32;
@@ -172,7 +172,7 @@ impl QueueModel {
         else {
             return None;
         };
-        let plain = is_ideal(scenario)
+        let is_plain = is_ideal(scenario)
             && scenario.script.is_empty()
             && scenario.workload.name("work") == Some("exponential")
             && membership.count(PROVIDERS) == 0
@@ -183,23 +183,25 @@ impl QueueModel {
             && !settings.shares_updates;
         let servers = usize::from(membership.count(SERVERS));
         let speed = settings.speed(0);
-        let homogeneous = (1..servers).all(|index| settings.speed(index) == speed);
-        let n = servers as f64;
+        let is_homogeneous = (1..servers).all(|index| settings.speed(index) == speed);
+        let server_count = servers as f64;
         let cores = f64::from(settings.cores);
         // Without a balancer, the model needs equally many clients at each server.
-        let even = !settings.by_name || clients.is_multiple_of(servers as u32);
+        let is_even = !settings.by_name || clients.is_multiple_of(servers as u32);
         let work = scenario.workload.span("work_ms")?.ms();
         let service_rate = f64::from(speed) / 1000.0 / work;
         // A central queue leaves a core idle for a round trip after each request.
         let is_one_queue =
-            membership.count(BALANCERS) == 1 && 2.0 * hop.ms() * service_rate <= NEGLIGIBLE;
+            membership.count(BALANCERS) == 1 && 2.0 * one_way.ms() * service_rate <= NEGLIGIBLE;
         let (name, queue_count, cores) = match settings.policy {
-            Policy::Central if !settings.by_name => {
-                is_one_queue.then_some(("one queue for all servers (M/M/c)", 1.0, n * cores))?
-            }
+            Policy::Central if !settings.by_name => is_one_queue.then_some((
+                "one queue for all servers (M/M/c)",
+                1.0,
+                server_count * cores,
+            ))?,
             // Any other policy makes a server's arrivals more regular than Poisson arrivals.
             policy if policy == Policy::Random || settings.by_name || servers == 1 => {
-                ("a queue for each server (M/M/c)", n, cores)
+                ("a queue for each server (M/M/c)", server_count, cores)
             }
             _ => return None,
         };
@@ -208,10 +210,10 @@ impl QueueModel {
             service_rate,
             arrival_rate: f64::from(rate) / 1000.0 / queue_count,
             cores,
-            round_trip: hop.ms() * if settings.by_name { 2.0 } else { 4.0 },
+            round_trip: one_way.ms() * if settings.by_name { 2.0 } else { 4.0 },
         };
         // The queue must be stable, and timeouts so rare that they can be ignored.
-        (plain && homogeneous && even && model.arrival_rate < model.service_rate * cores)
+        (is_plain && is_homogeneous && is_even && model.arrival_rate < model.service_rate * cores)
             .then_some(model)
             .filter(|model| model.tail_probability(settings.timeout.ms()) <= NEGLIGIBLE)
     }
@@ -238,13 +240,13 @@ impl QueueModel {
         let difference = drain_rate - service_rate;
         // Take the tail of the sum of both delays. Equal rates need the limiting form, to avoid a
         // division by zero.
-        let both = if libm::fabs(difference) < 1e-9 * service_rate {
+        let tail_with_wait = if libm::fabs(difference) < 1e-9 * service_rate {
             decay(service_rate) * (1.0 + service_rate * time)
         } else {
             (drain_rate * decay(service_rate) - service_rate * decay(drain_rate)) / difference
         };
         let p_wait = self.wait_probability();
-        (1.0 - p_wait) * decay(service_rate) + p_wait * both
+        (1.0 - p_wait) * decay(service_rate) + p_wait * tail_with_wait
     }
 }
 

@@ -6,6 +6,8 @@
 //!
 //! An optional retry budget limits retries to a share of the requests. Each new request earns a
 //! fraction of a token, and each retry costs a whole token.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/service.md`.
 
 mod recent;
 
@@ -144,13 +146,13 @@ impl Client {
 
     /// Sends one attempt of a request to the current target, and starts its timeout.
     fn send_attempt(&mut self, op: Op, attempt: u32, now: i64, out: &mut Out<Service>) {
-        let line = self.dedup.next(self.target);
+        let sequence = self.dedup.next(self.target);
         out.send(
             self.target,
             Msg::Request {
                 op,
                 attempt,
-                sequence: line,
+                sequence,
             },
         );
         let due = self
@@ -216,9 +218,9 @@ impl Client {
     fn retry_or_fail(&mut self, pending: Outstanding, now: i64, out: &mut Out<Service>) {
         let Outstanding { op, attempt, .. } = pending;
         let settings = &self.context.settings;
-        let limited = settings.budget.is_some() && !self.context.flawed(flaw::NO_CAP);
+        let has_budget = settings.budget.is_some() && !self.context.flawed(flaw::NO_CAP);
         let may_retry = attempt < settings.attempts || self.context.flawed(flaw::NO_CAP);
-        if !may_retry || (limited && self.tokens < TOKEN) {
+        if !may_retry || (has_budget && self.tokens < TOKEN) {
             self.pending.remove(op.number);
             if self.context.flawed(flaw::FORGETS) {
                 return;
@@ -230,9 +232,10 @@ impl Client {
             let degraded = false;
             return out.claim(Claim::Failed { op, degraded });
         }
-        if limited {
+        if has_budget {
             self.tokens -= TOKEN;
         }
+        // The backoff doubles with each attempt. The cap on the shift prevents an overflow.
         let backoff = settings.backoff.times(1 << (attempt - 1).min(31));
         if backoff.0 == 0 {
             out.record_rule(rules::AGAIN, label(op));

@@ -1,4 +1,6 @@
 //! A machine's cores and its first-come, first-served queue [1].
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/service.md`.
 
 use super::{Service, Timer};
 use quorumscope_engine::base::time::Span;

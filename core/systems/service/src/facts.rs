@@ -35,13 +35,17 @@ pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
 /// each request, so earlier work by the same server is cited if there is any.
 fn processed_twice(violation: &Violation<'_>) -> Option<Facts> {
     let node = violation.node(0)?;
-    let wanted = violation.op(0)?;
+    let repeated = violation.op(0)?;
     let earlier = violation.claims().filter(|(_, claim)| {
-        matches!(claim, Claim::Worked { op } if (op.client, op.number) == (wanted.client, wanted.number))
+        matches!(claim, Claim::Worked { op } if (op.client, op.number) == (repeated.client, repeated.number))
     });
     let servers = Vec::from_iter(earlier.map(|claim| claim.0.node));
-    let first = *(servers.iter().find(|server| **server == node)).or(servers.last())?;
-    let op = violation.op_name(wanted);
+    let earlier_server = *(servers.iter().find(|server| **server == node)).or(servers.last())?;
+    let op = violation.op_name(repeated);
     let again = fact(node, t!("processed it again")).or(t!("again"));
-    Some(fact(first, t!("processed {op}", op)).or(op).and(again))
+    Some(
+        fact(earlier_server, t!("processed {op}", op))
+            .or(op)
+            .and(again),
+    )
 }

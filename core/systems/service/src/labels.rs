@@ -28,9 +28,9 @@ pub(crate) fn attempt_label(op: Op, attempt: u32) -> Label {
 }
 
 /// Returns the trace label of a round of health checks.
-pub(crate) const fn probe_label(beat: u32) -> Label {
+pub(crate) const fn probe_label(round: u32) -> Label {
     Label {
-        view: beat,
+        view: round,
         ..NO_LABEL
     }
 }

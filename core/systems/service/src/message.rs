@@ -1,4 +1,6 @@
 //! The messages between clients, load balancers, servers and external providers.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/service.md`.
 
 use super::labels::{attempt_label, probe_label};
 use super::{NO_LABEL, label};

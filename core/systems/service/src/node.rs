@@ -2,6 +2,8 @@
 //! provider or client.
 //!
 //! Each role's state is behind an `Rc`, so a cloned node shares the state until its next step.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/service.md`.
 
 use crate::balancer::Balancer;
 use crate::client::Client;

@@ -1,5 +1,7 @@
 //! An external provider, which queues the calls of servers, processes them on its cores and replies
 //! [19].
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/service.md`.
 
 use super::cores::Cores;
 use super::{Msg, NodeContext, Service, label, rules};

@@ -6,6 +6,8 @@
 //!
 //! A request can also be a remote procedure call that changes a balance. An optional duplicate
 //! table then lets the server answer a retry without executing the call again.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/service.md`.
 
 pub(crate) mod account;
 mod provider_calls;
@@ -158,7 +160,7 @@ impl Server {
                 sequence,
             } if self.is_first_copy(from, op, sequence) => self.admit(job(id, op, work), now, out),
             // A running server answers a health check, whatever its load [15].
-            Msg::Probe { round: beat } => out.send(from, Msg::Alive { round: beat }),
+            Msg::Probe { round } => out.send(from, Msg::Alive { round }),
             Msg::CallReply { call, .. } => self.on_call_reply(call, out),
             Msg::StateUpdate { op, direct } => {
                 self.enqueue(Task::ApplyUpdate { op, direct }, now, out);
@@ -172,8 +174,7 @@ impl Server {
         self.cores.tasks().any(|task| matches!(task, Task::Boot(_)))
     }
 
-    /// Records a message's sequence number, `line`, and returns whether the message is not a
-    /// duplicate.
+    /// Records a message's sequence number, and returns whether the message is not a duplicate.
     fn is_first_copy(&mut self, from: NodeId, op: Op, line: u32) -> bool {
         self.dedup.receive(from, line)
             || skips!(
@@ -249,8 +250,8 @@ impl Server {
     fn has_expired(&self, job: &Job, now: i64) -> bool {
         let waited = now.saturating_sub(job.arrived_at).max(0) as u64;
         let settings = &self.context.settings;
-        let abandoned = self.context.flawed(flaw::DROPS_LATE) && waited > settings.timeout.0;
-        abandoned || settings.drop_after.is_some_and(|max| waited > max.0)
+        let is_abandoned = self.context.flawed(flaw::DROPS_LATE) && waited > settings.timeout.0;
+        is_abandoned || settings.drop_after.is_some_and(|max| waited > max.0)
     }
 
     /// Returns a task's service time on a core of normal speed.
@@ -298,6 +299,8 @@ impl Server {
         let settings = &self.context.settings;
         let table = settings.duplicate_table;
         let argument = || Procedure::argument(op, &self.context.membership);
+        // A read, or a request without a procedure, leaves the balance unchanged, but is still
+        // entered in a duplicate table.
         let balance = match settings.procedure.filter(|_| !op.read) {
             None if table.is_none() => return,
             None => self.account.current.balance,

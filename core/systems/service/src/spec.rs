@@ -1,4 +1,6 @@
 //! The specification of the load-balanced service: roles, message kinds, settings and properties.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/service.md`.
 
 mod behaviours;
 mod load;
@@ -68,7 +70,6 @@ pub const SPEC: &Spec = &Spec::bare::<Service>("service")
     )
     .summary_rows(|card| card.rows.len() - usize::from(card.central))
     .schematic(Schematic::Queues(schematic::build))
-    // A request keeps its colour and shape from hop to hop, and so does its response.
     .check_argument(Procedure::check_argument)
     .labels(LABELS);
 

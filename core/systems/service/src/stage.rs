@@ -110,6 +110,7 @@ fn arrangement(run: &Run<'_>) -> Arrangement {
         links.push(Link { ends, label });
     };
     for (index, server) in membership.nodes_of(SERVERS).enumerate() {
+        // Client i uses server i mod n.
         let assigned = clients.clone().skip(index).step_by(servers.slots.len());
         let nodes: Vec<NodeId> = assigned.map(NodeId).collect();
         for client in &nodes {
@@ -179,7 +180,7 @@ fn is_abandoned(run: &Run<'_>, op: Op) -> bool {
 /// Draws a queue of `length` entries, of which `cells` are the first. A bounded queue also shows
 /// its free slots.
 fn queue(mut cells: Vec<Cell>, length: usize, capacity: Option<u32>) -> Cells {
-    let more = length - cells.len();
+    let hidden = length - cells.len();
     let slots = capacity.map_or(0, |slots| slots as usize);
     if slots <= MAX_CELLS {
         let free = Cell::new("", Hue::SLATE, Fill::Empty, t!("free place").into());
@@ -193,7 +194,7 @@ fn queue(mut cells: Vec<Cell>, length: usize, capacity: Option<u32>) -> Cells {
     Cells {
         label,
         cells,
-        more,
+        more: hidden,
         ..Cells::default()
     }
 }

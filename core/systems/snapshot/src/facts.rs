@@ -20,23 +20,25 @@ pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
     match violation.property {
         properties::name::CONSISTENT_CUT => {
             let sender = violation.node(0)?;
-            let some = violation.value(0)?;
+            let amount = violation.value(0)?;
             let received = fact(violation.node(1)?, t!("received it before recording"));
-            Some(sent_late(sender, some).but(received.or(t!("received"))))
+            Some(sent_late(sender, amount).but(received.or(t!("received"))))
         }
         properties::name::CONSERVATION => miscounted(violation).or_else(|| {
             let node = violation.cause()?.0;
-            let some = violation.value(0)?;
-            let last = violation.value(1)?;
-            let total = fact(node, t!("all began with {value}", value = last)).or(last);
-            Some(total.but(fact(node, t!("the snapshot has {some}", some)).or(some)))
+            let amount = violation.value(0)?;
+            let initial_total = violation.value(1)?;
+            let total =
+                fact(node, t!("all began with {value}", value = initial_total)).or(initial_total);
+            Some(total.but(fact(node, t!("the snapshot has {some}", some = amount)).or(amount)))
         }),
         _ => violation.at_each(Text::from(t!("never finished recording")).or(t!("unfinished"))),
     }
 }
 
-fn sent_late(sender: NodeId, some: &str) -> Fact {
-    fact(sender, t!("sent {some} after recording", some)).or(t!("sent {some}", some))
+fn sent_late(sender: NodeId, amount: &str) -> Fact {
+    fact(sender, t!("sent {some} after recording", some = amount))
+        .or(t!("sent {some}", some = amount))
 }
 
 /// A transfer, and how one snapshot has counted it.
@@ -89,6 +91,8 @@ fn miscounted(violation: &Violation<'_>) -> Option<Facts> {
             EventKind::Claimed(claim) => claimed(claim),
             _ => continue,
         };
+        // A transfer is credited if it arrives before its recipient records, or if it is recorded
+        // in a channel.
         let is_credit = match claim {
             Some((RECORDED, label)) => {
                 *has_recorded |= snapshot_in(label) == id;
@@ -105,14 +109,14 @@ fn miscounted(violation: &Violation<'_>) -> Option<Facts> {
             transfer.credits += u32::from(is_credit);
         }
     }
-    let mut all = transfers.iter();
+    let mut entries = transfers.iter();
     let (&(from, _), transfer) =
-        all.find(|transfer| transfer.1.credits != u32::from(transfer.1.is_debited))?;
-    let some = money(transfer.amount);
-    let sent = fact(from, t!("sent {some}", some));
+        entries.find(|transfer| transfer.1.credits != u32::from(transfer.1.is_debited))?;
+    let amount_text = money(transfer.amount);
+    let sent = fact(from, t!("sent {some}", some = amount_text));
     Some(match (transfer.is_debited, transfer.credits) {
         (true, 0) => sent.but(fact(transfer.to, t!("never recorded it"))),
         (true, _) => sent.but(fact(transfer.to, t!("recorded twice"))),
-        (false, _) => sent_late(from, &some).but(fact(transfer.to, t!("recorded it too"))),
+        (false, _) => sent_late(from, &amount_text).but(fact(transfer.to, t!("recorded it too"))),
     })
 }

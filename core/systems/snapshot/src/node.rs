@@ -7,6 +7,8 @@
 //!
 //! The naive algorithm only asks every node to record its balance, and so can miscount. Several
 //! snapshots can run at once, each under its own ID.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/snapshot.md`.
 
 use super::message::{label, receipt_label};
 use super::spec::settings;
@@ -109,6 +111,7 @@ impl Protocol for Node {
             Input::Start => self.start(moment, out),
             Input::Timer(Timer::Transfer) => {
                 self.left -= 1;
+                // The amount is random, from 1 to 10.
                 self.transfer(
                     self.any_neighbour(moment.bits(1)),
                     1 + below(moment.bits(2), 10),
@@ -129,6 +132,8 @@ impl Protocol for Node {
     }
 
     fn perform(&mut self, _: &str, args: &Args, _: &Moment, out: &mut Out<Self>) {
+        // The action `transfer` has a recipient and an amount, and the action `snapshot` has
+        // neither.
         match args.node("to").zip(args.number("amount")) {
             Some((to, amount)) => self.transfer(to, amount.unsigned_abs(), out),
             None => self.initiate(args.number("id").unwrap_or(1) as u32, out),
@@ -206,6 +211,7 @@ impl Node {
             .settings
             .snapshot_at
             .filter(|_| self.context.id() == NodeId(0));
+        // After a restart, the time may have passed, and then the subtraction gives `None`.
         if let Some(wait) = due.and_then(|at| at.0.checked_sub(moment.monotonic().unsigned_abs())) {
             out.set_timer(Timer::Snapshot, Span(wait));
         }
@@ -221,8 +227,8 @@ impl Node {
     /// Picks the recipient of an outgoing channel, using the random `bits`.
     fn any_neighbour(&self, bits: u64) -> NodeId {
         let recipients = self.recipients();
-        let drawn = recipients.get(below(bits, recipients.len() as u64) as usize);
-        drawn.copied().unwrap_or(self.context.id())
+        let chosen = recipients.get(below(bits, recipients.len() as u64) as usize);
+        chosen.copied().unwrap_or(self.context.id())
     }
 
     /// Sends `amount` to `to`, unless there is no such channel or the balance is too low [1].
@@ -230,10 +236,10 @@ impl Node {
         if !self.recipients().contains(&to) {
             return out.record_rule(rules::NO_CHANNEL, label(0, amount, 0));
         }
-        let Some(rest) = self.balance().checked_sub(amount) else {
+        let Some(new_balance) = self.balance().checked_sub(amount) else {
             return out.record_rule(rules::OVERDRAWN, label(0, amount, 0));
         };
-        self.disk.put(BALANCE, Some(rest));
+        self.disk.put(BALANCE, Some(new_balance));
         self.sent += 1;
         let serial = self.sent;
         out.send(to, Msg::Transfer { amount, serial });
@@ -274,6 +280,7 @@ impl Node {
             "a node records its state once per snapshot"
         );
         let is_naive = self.context.settings.is_naive;
+        // The naive algorithm records no channels.
         let senders = self.senders().filter(|_| !is_naive);
         let recording = Recording {
             balance: self.balance(),
@@ -296,9 +303,9 @@ impl Node {
             [balance = self.balance(), delay = LATE]
         );
         if is_late {
-            out.set_timer(Timer::Marker(id), LATE)
+            out.set_timer(Timer::Marker(id), LATE);
         } else {
-            self.send_markers(id, out)
+            self.send_markers(id, out);
         }
     }
 

@@ -63,15 +63,15 @@ fn state(run: &Run<'_>, node: NodeId) -> Value {
 fn arrangement(run: &Run<'_>) -> Arrangement {
     let nodes = 0..run.membership().total();
     let settings = &run.node(NodeId(0)).context.settings;
-    let mut all = Arrangement::new(Flow::Ring, vec![vec![Group::each(nodes.clone(), 200)]]);
+    let mut arrangement = Arrangement::new(Flow::Ring, vec![vec![Group::each(nodes.clone(), 200)]]);
     let link = |ends| Link {
         ends,
         label: String::new(),
     };
     let links: Vec<Link> = settings.topology.pairs().map(link).collect();
     let is_complete = 2 * links.len() == nodes.len() * (nodes.len() - 1);
-    all.links = (!is_complete).then_some(links);
-    all
+    arrangement.links = (!is_complete).then_some(links);
+    arrangement
 }
 
 /// Returns the ID of the snapshot to display, which is the one that began last.
@@ -87,15 +87,15 @@ fn headline(run: &Run<'_>) -> Headline {
     } else {
         t!("Chandy-Lamport snapshot")
     };
-    let mut present: u64 = run.nodes.iter().map(Node::balance).sum();
+    let mut true_total: u64 = run.nodes.iter().map(Node::balance).sum();
     run.world
-        .in_flight(&mut |message| present += amount_in(message.transit.label));
+        .in_flight(&mut |message| true_total += amount_in(message.transit.label));
     let observer = run.world.checker::<Conservation>();
     let snapshot = observer
         .and_then(|observer| Some((observer.snapshots.get(&observer.latest?)?, observer.total)));
     let [mut recorded, mut in_channels] = ["–", "–"].map(Text::from);
-    let mut some = 0;
-    let all = run.nodes.len();
+    let mut finished = 0;
+    let node_count = run.nodes.len();
     if let Some((snapshot, total)) = snapshot {
         let sum = snapshot.in_balances + snapshot.in_channels;
         recorded = Text::from(money(sum)).toned(match snapshot.ended {
@@ -103,7 +103,7 @@ fn headline(run: &Run<'_>) -> Headline {
             Some(_) if sum == total => Tone::Good,
             Some(_) => Tone::Bad,
         });
-        (in_channels, some) = (
+        (in_channels, finished) = (
             money(snapshot.in_channels).into(),
             snapshot.complete.count() as usize,
         );
@@ -113,11 +113,11 @@ fn headline(run: &Run<'_>) -> Headline {
         title: Text::from(title).or(t!("Snapshot")),
         figures: vec![
             HeadlineMetric::new(t!("recorded"), recorded),
-            HeadlineMetric::new(t!("true total"), Text::from(money(present)).observed()),
+            HeadlineMetric::new(t!("true total"), Text::from(money(true_total)).observed()),
             HeadlineMetric::new(t!("recorded in channels"), in_channels),
             HeadlineMetric::new(
                 t(text!("snapshot" | "complete")),
-                t!("{some} of {all}", some, all),
+                t!("{some} of {all}", some = finished, all = node_count),
             ),
         ],
         alert: is_stalled.then(|| {
@@ -139,9 +139,9 @@ fn card(run: &Run<'_>, id: NodeId) -> Card {
         Some(true) => Text::from(t(text!("snapshot" | "complete"))).toned(Tone::Good),
     };
     let recorded = recording.map_or(t!("not recorded").into(), |recording| {
-        let some = money(recording.balance);
-        Text::from(t!("recorded {some}", some))
-            .or(some)
+        let amount = money(recording.balance);
+        Text::from(t!("recorded {some}", some = amount))
+            .or(amount)
             .toned(Tone::Active)
     });
     card.rows = vec![Row::Value(money(node.balance()).into(), recorded)];
@@ -169,13 +169,13 @@ fn channel(run: &Run<'_>, recording: Option<&Recording>, from: NodeId) -> Cell {
         .take(MAX_AMOUNTS)
         .map(|amount| money(*amount))
         .collect();
-    let some = if amounts.len() > MAX_AMOUNTS {
+    let amounts_text = if amounts.len() > MAX_AMOUNTS {
         sum.clone()
     } else {
         listed.join(" ")
     };
     let sender = run.membership().name(from);
-    let content = Text::from(some.as_str()).or(sum);
+    let content = Text::from(amounts_text.as_str()).or(sum);
     let (text, fill, description) = match (
         recording.map(|recording| recording.is_open(from)),
         amounts.is_empty(),
@@ -193,7 +193,11 @@ fn channel(run: &Run<'_>, recording: Option<&Recording>, from: NodeId) -> Cell {
         (Some(true), false) => (
             content,
             Fill::Tentative,
-            t!("from {sender}: recording, {some} so far", sender, some),
+            t!(
+                "from {sender}: recording, {some} so far",
+                sender,
+                some = amounts_text
+            ),
         ),
         (Some(false), true) => (
             money(0).into(),
@@ -203,7 +207,7 @@ fn channel(run: &Run<'_>, recording: Option<&Recording>, from: NodeId) -> Cell {
         (Some(false), false) => (
             content,
             Fill::Solid,
-            t!("from {sender}: closed, {some}", sender, some),
+            t!("from {sender}: closed, {some}", sender, some = amounts_text),
         ),
     };
     let from_short = run.membership().short(from);
@@ -238,14 +242,14 @@ pub(crate) fn main_value(run: &Run<'_>, node: NodeId) -> MainValue {
     let Some(recording) = shown(run).and_then(|snapshot| node.recordings.get(&snapshot)) else {
         return MainValue::plain(money(node.balance()));
     };
-    let open = node
+    let open_channels = node
         .senders()
         .filter(|sender| recording.is_open(*sender))
         .count();
-    let some = money(recording.balance);
+    let amount = money(recording.balance);
     MainValue::new(
-        Text::from(t!("recorded {some}", some)).or(some),
+        Text::from(t!("recorded {some}", some = amount)).or(amount),
         Hue::ORANGE,
-        1.0 - open as f32 / node.senders().count().max(1) as f32,
+        1.0 - open_channels as f32 / node.senders().count().max(1) as f32,
     )
 }

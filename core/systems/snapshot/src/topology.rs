@@ -16,6 +16,8 @@ impl Topology {
     pub(super) fn of(args: &Args, membership: &Membership) -> Self {
         let paths = args.groups("channels");
         let nodes = membership.total();
+        // A node's candidate recipients are the nodes that follow it: only the next in a ring, and
+        // otherwise all.
         let reach = if is_ring(args) { 1 } else { nodes - 1 };
         let is_listed = |channel: [NodeId; 2]| {
             let mut listed = paths.iter().flat_map(|path| path.windows(2));
@@ -50,11 +52,11 @@ impl Topology {
     /// Returns a node that no path from `start` reaches, if there is one.
     fn unreachable_from(&self, start: NodeId) -> Option<NodeId> {
         let mut reached = Vec::new();
-        let mut next = vec![start];
-        while let Some(node) = next.pop() {
+        let mut to_visit = vec![start];
+        while let Some(node) = to_visit.pop() {
             if !reached.contains(&node) {
                 reached.push(node);
-                next.extend(self.recipients(node));
+                to_visit.extend(self.recipients(node));
             }
         }
         self.nodes().find(|node| !reached.contains(node))

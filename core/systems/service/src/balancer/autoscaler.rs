@@ -3,6 +3,8 @@
 //! At each check, the autoscaler divides the recent arrival rate by the target rate per server. It
 //! adds servers at once, but removes them only after a cooldown. A newly rented server is billed
 //! while it boots, and joins the rotation when it reports that it is ready.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/service.md`.
 
 use super::super::{NO_LABEL, Settings, Timer};
 use super::{Balancer, Msg, SERVERS, Service, rules};
@@ -100,14 +102,18 @@ impl Autoscaler {
     /// in requests per second per server.
     fn recommendation(&self, interval: Span, target: u32) -> u16 {
         // The request rate divided by the target rate per server, as an exact fraction.
-        let numer = u128::from(self.arrivals) * 1_000_000;
-        let denom = u128::from(interval.0.max(1)) * u128::from(target);
+        let numerator = u128::from(self.arrivals) * 1_000_000;
+        let denominator = u128::from(interval.0.max(1)) * u128::from(target);
         let current = u128::from(self.provisioned);
         // Tolerance: no change within 10 % of the current size.
-        if numer * 10 >= denom * current * 9 && numer * 10 <= denom * current * 11 {
+        if numerator * 10 >= denominator * current * 9
+            && numerator * 10 <= denominator * current * 11
+        {
             return self.provisioned;
         }
-        let desired = numer.div_ceil(denom).clamp(1, self.ready.len() as u128);
+        let desired = numerator
+            .div_ceil(denominator)
+            .clamp(1, self.ready.len() as u128);
         desired as u16
     }
 }
@@ -127,18 +133,19 @@ impl Balancer {
             return;
         };
         let settings = &self.context.settings;
+        // The cooldown, as a number of checks.
         let window = settings.cooldown.0.div_ceil(interval.0.max(1)).max(1) as usize;
-        let scale = &mut self.autoscaler;
-        let current = scale.provisioned;
-        scale.billed = scale.billed + interval.times(current.into());
-        scale.checks += 1;
-        let recommendation = scale.recommendation(interval, settings.target);
-        scale.arrivals = 0;
-        scale.recommendations.push_back(recommendation);
-        while scale.recommendations.len() > window {
-            scale.recommendations.pop_front();
+        let autoscaler = &mut self.autoscaler;
+        let current = autoscaler.provisioned;
+        autoscaler.billed = autoscaler.billed + interval.times(current.into());
+        autoscaler.checks += 1;
+        let recommendation = autoscaler.recommendation(interval, settings.target);
+        autoscaler.arrivals = 0;
+        autoscaler.recommendations.push_back(recommendation);
+        while autoscaler.recommendations.len() > window {
+            autoscaler.recommendations.pop_front();
         }
-        let largest = scale
+        let largest = autoscaler
             .recommendations
             .iter()
             .copied()
@@ -161,7 +168,7 @@ impl Balancer {
     /// crashed while booting.
     fn retry_overdue_starts(&mut self, interval: Span, out: &mut Out<Service>) {
         let timeout = self.context.settings.boot + self.context.settings.timeout;
-        let first = self.context.membership.nodes_of(SERVERS).start;
+        let first_server = self.context.membership.nodes_of(SERVERS).start;
         for index in 0..self.context.membership.count(SERVERS) {
             if !self.has_provisioned(index) || self.autoscaler.is_running(index) {
                 continue;
@@ -170,7 +177,7 @@ impl Balancer {
             *boot_wait = *boot_wait + interval;
             if *boot_wait > timeout {
                 *boot_wait = Span::ZERO;
-                out.send(NodeId(first + index), Msg::Start);
+                out.send(NodeId(first_server + index), Msg::Start);
             }
         }
     }
@@ -179,25 +186,25 @@ impl Balancer {
     /// server that is out of rotation. A released server finishes its requests.
     fn choose_servers(&mut self, out: &mut Out<Service>) {
         let servers = self.context.membership.nodes_of(SERVERS);
-        let scale = &mut self.autoscaler;
-        let before = scale.rented.clone();
-        let mut wanted = scale.provisioned;
+        let autoscaler = &mut self.autoscaler;
+        let rented_before = autoscaler.rented.clone();
+        let mut still_wanted = autoscaler.provisioned;
         // Among equally healthy servers, prefer those that are already rented.
         for (is_healthy, was_rented) in [(true, true), (true, false), (false, true), (false, false)]
         {
             for (index, node) in servers.clone().enumerate() {
                 if self.probes.is_unhealthy(index as u16) == is_healthy
-                    || before[index] != was_rented
+                    || rented_before[index] != was_rented
                 {
                     continue;
                 }
-                scale.rented[index] = wanted > 0;
-                scale.ready[index] &= wanted > 0;
-                if wanted > 0 && !was_rented {
-                    scale.boot_wait[index] = Span::ZERO;
+                autoscaler.rented[index] = still_wanted > 0;
+                autoscaler.ready[index] &= still_wanted > 0;
+                if still_wanted > 0 && !was_rented {
+                    autoscaler.boot_wait[index] = Span::ZERO;
                     out.send(NodeId(node), Msg::Start);
                 }
-                wanted = wanted.saturating_sub(1);
+                still_wanted = still_wanted.saturating_sub(1);
             }
         }
         self.update_rotation();

@@ -3,6 +3,8 @@
 //! The balancer probes all servers in numbered rounds, and a reply counts only if it arrives before
 //! the next round. A server leaves the rotation after `fall` consecutive misses, and returns after
 //! `rise` consecutive replies.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/service.md`.
 
 use super::super::{NO_LABEL, Timer, flaw};
 use super::{Balancer, Msg, SERVERS, Service, rules};
@@ -57,6 +59,7 @@ impl Balancer {
         let silent = servers
             .iter()
             .filter(|server| server.last_reply != *round && !server.unhealthy);
+        // Add the part of the current interval that has passed to the completed misses.
         let missed = silent.map(|server| server.misses).max()? as f32 + 1.0 - next_check;
         Some(1.0 - missed / self.context.settings.fall.max(1) as f32)
     }
@@ -66,11 +69,11 @@ impl Balancer {
         let Some(interval) = self.context.settings.probe else {
             return;
         };
-        let last = self.probes.round;
+        let previous_round = self.probes.round;
         let ignores_misses = self.context.flawed(flaw::TRUSTS_SILENCE);
         let mut unhealthy = Vec::new();
         for (index, health) in (0..).zip(&mut self.probes.servers) {
-            if last == 0 || health.last_reply == last || ignores_misses {
+            if previous_round == 0 || health.last_reply == previous_round || ignores_misses {
                 continue;
             }
             health.successes = 0;
@@ -84,9 +87,9 @@ impl Balancer {
             self.remove_from_rotation(index, out);
         }
         self.probes.round += 1;
-        let beat = self.probes.round;
-        out.record_rule(rules::PROBE, probe_label(beat));
-        out.send_to(To::Role(SERVERS as u8), Msg::Probe { round: beat });
+        let round = self.probes.round;
+        out.record_rule(rules::PROBE, probe_label(round));
+        out.send_to(To::Role(SERVERS as u8), Msg::Probe { round });
         out.set_timer(Timer::Probe, interval);
     }
 

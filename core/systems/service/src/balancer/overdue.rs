@@ -2,6 +2,8 @@
 //!
 //! Otherwise a lost dispatch or result would make its server look busy for ever. The job itself is
 //! kept, so a late result is still forwarded.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/service.md`.
 
 use super::{Balancer, DispatchedJob};
 use quorumscope_engine::base::time::Span;

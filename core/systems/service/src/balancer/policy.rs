@@ -2,6 +2,8 @@
 //!
 //! A load balancer has no random number generator: it derives its choices from random bits that
 //! each request carries [2].
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/service.md`.
 
 use super::super::{Settings, random_bits};
 use quorumscope_engine::base::rng::below;
@@ -80,8 +82,8 @@ impl Pool {
     /// Chooses a server other than `exclude` for a request, or returns `None` if there is no
     /// candidate.
     ///
-    /// `attempt` and `part` select the random draw. `part` identifies the balancer, or the part of
-    /// a fan-out request.
+    /// `attempt` and `part` select the random numbers. `part` identifies the balancer, or the part
+    /// of a fan-out request.
     pub(super) fn choose(
         &mut self,
         settings: &Settings,
@@ -95,6 +97,7 @@ impl Pool {
             skip: exclude.and_then(|exclude| self.ready.iter().position(|index| *index == exclude)),
         };
         let count = candidates.count();
+        // A hedged request uses different random numbers from the original choice.
         let stream = if exclude.is_some() { 2 } else { 0 };
         if count == 0 {
             return None;
@@ -111,7 +114,7 @@ impl Pool {
             }
             Policy::TwoChoices if count > 1 => {
                 let first = draw(stream, count);
-                // Draw the second server from the others, so that the two differ.
+                // Choose the second server at random from the others, so that the two differ.
                 let second = draw(stream + 1, count - 1);
                 let second = second + usize::from(second >= first);
                 let first = candidates.get(first);
@@ -157,8 +160,8 @@ impl Candidates<'_> {
     }
 
     fn get(&self, index: usize) -> u16 {
-        let after = self.skip.is_some_and(|skip| index >= skip);
-        self.ready[index + usize::from(after)]
+        let is_past_skipped = self.skip.is_some_and(|skip| index >= skip);
+        self.ready[index + usize::from(is_past_skipped)]
     }
 
     fn iter(&self) -> impl Iterator<Item = u16> + '_ {

@@ -58,14 +58,14 @@ impl Wear {
         let wear = Self::of(script.first()?)?;
         let is_as_assumed = |node: u16| {
             let is_server = scenario.membership.nodes_of(SERVERS).contains(&node);
-            let hits = script
+            let actions_on_node = script
                 .iter()
                 .filter(|action| match action.args.node("node") {
                     Some(named) => named == NodeId(node),
                     None if action.args.flag("main_role") => is_server,
                     None => node < scenario.servers(),
                 });
-            hits.count() == usize::from(is_server)
+            actions_on_node.count() == usize::from(is_server)
         };
         let is_uniform = script.iter().all(|action| Self::of(action) == Some(wear));
         (is_uniform && (0..scenario.total_nodes()).all(is_as_assumed)).then_some(wear)
@@ -79,39 +79,41 @@ impl Wear {
 
 /// Returns whether any single server could answer all requests in time. Returns `None` unless
 /// requests arrive at a set rate, and so keep arriving during an outage.
-fn one_server_suffices(scenario: &Scenario, own: &Settings, wear: Wear) -> Option<bool> {
+fn one_server_suffices(scenario: &Scenario, config: &Settings, wear: Wear) -> Option<bool> {
     let workload = Workload::new(&scenario.workload, &[], scenario.clients().into(), 0);
     let (Arrivals::Even(rate) | Arrivals::Poisson(rate)) = workload.arrivals else {
         return None;
     };
     let servers = 0..usize::from(scenario.membership.count(SERVERS));
-    let speed = servers.map(|index| own.speed(index)).min()?;
+    let speed = servers.map(|index| config.speed(index)).min()?;
     let work = Span(scenario.workload.span("work_ms")?.times(1000).0 / u64::from(speed.max(1)));
     let round_trip = scenario.latency.p999().times(2);
-    let utilization = f64::from(rate) * work.ms() / 1000.0 / f64::from(own.cores);
+    let utilization = f64::from(rate) * work.ms() / 1000.0 / f64::from(config.cores);
+    // The server must be at most half busy, and a request must fit into the timeout twice over.
     Some(
         utilization <= 0.5
             && wear.is_brief(work)
-            && round_trip.times(2) + work.times(2) <= own.timeout
-            && own.probe.is_none_or(|probe| round_trip <= probe)
-            && own.scale_every.is_none()
+            && round_trip.times(2) + work.times(2) <= config.timeout
+            && config.probe.is_none_or(|probe| round_trip <= probe)
+            && config.scale_every.is_none()
             && scenario.membership.count(PROVIDERS) == 0,
     )
 }
 
 /// Returns whether health checks remove a crashed server so soon that hardly any request fails
 /// because of it.
-fn fails_over(own: &Settings, wear: Wear) -> bool {
-    let Some(probe) = own
+fn fails_over(config: &Settings, wear: Wear) -> bool {
+    let Some(probe) = config
         .probe
-        .filter(|_| !own.by_name && own.policy != Policy::FanOut)
+        .filter(|_| !config.by_name && config.policy != Policy::FanOut)
     else {
         return false;
     };
-    let detection = probe.ms() * (f64::from(own.fall) + 0.5);
+    // On average, a crash comes half an interval before the first of the `fall` missed checks.
+    let detection = probe.ms() * (f64::from(config.fall) + 0.5);
     // Each retry comes one timeout later, unless a budget forbids it.
-    let retries = own.budget.map_or(own.attempts - 1, |_| 0);
-    let unmasked = detection - own.timeout.ms() * f64::from(retries);
+    let retries = config.budget.map_or(config.attempts - 1, |_| 0);
+    let unmasked = detection - config.timeout.ms() * f64::from(retries);
     // Until the crash is detected, about every second retry finds a live server.
     unmasked / wear.mttf.ms() / f64::from(1u32 << retries.min(2)) <= NEGLIGIBLE
 }

@@ -87,14 +87,14 @@ fn layers(world: &dyn World) -> Plot {
     let switch = switch(&network, &running);
     let row = |name: &str, part: Part| {
         // Some parts belong to a single machine, and go down with it. The others span all machines.
-        let is_own = matches!(part, Part::Machine | Part::Os | Part::Up);
+        let is_per_machine = matches!(part, Part::Machine | Part::Os | Part::Up);
         let head = Head {
             name: name.into(),
-            group: is_own.into(),
+            group: is_per_machine.into(),
             ..Head::default()
         };
         let on = |node| {
-            if is_own && !is_up(node) {
+            if is_per_machine && !is_up(node) {
                 Part::Down
             } else {
                 part
@@ -113,9 +113,9 @@ fn layers(world: &dyn World) -> Plot {
         node: Some(*node),
         ..Head::default()
     };
-    let all = nodes(BALANCERS).count() + nodes(SERVERS).count();
+    let machine_count = nodes(BALANCERS).count() + nodes(SERVERS).count();
     Plot {
-        caption: describe(view, switch, machines.len(), all),
+        caption: describe(view, switch, machines.len(), machine_count),
         shape: ChartShape::Matrix(Matrix {
             of: (text!("layer"), text!("machine")),
             states: PARTS,
@@ -133,7 +133,7 @@ fn layers(world: &dyn World) -> Plot {
 /// Returns the caption, which says what users see and why. `drawn` of `all` machines are in the
 /// picture.
 fn describe(view: Part, switch: Part, drawn: usize, all: usize) -> String {
-    let says = match (view, switch) {
+    let sentence = match (view, switch) {
         (_, Part::FailedSwitch) => t!("The switch has failed: no machine reaches another."),
         (Part::Machine, _) => t!("Each machine has its own OS, and each client names its server."),
         (Part::Image, _) => {
@@ -143,10 +143,10 @@ fn describe(view: Part, switch: Part, drawn: usize, all: usize) -> String {
     };
     if drawn < all {
         format!(
-            "{says} {}",
+            "{sentence} {}",
             t!("The first {drawn} of {all} machines are shown.", drawn, all)
         )
     } else {
-        says.into()
+        sentence.into()
     }
 }

@@ -49,8 +49,8 @@ fn latency(world: &dyn World) -> Plot {
     let mut slowest: Vec<Option<(Span, Time)>> = vec![None; (now.0 / interval + 1) as usize];
     for request in issued_requests(world) {
         if let Some((at, _)) = request.response.filter(|(at, _)| *at <= now) {
-            let known = &mut slowest[(at.0 / interval) as usize];
-            *known = (*known).max(Some((at.since(request.at), at)));
+            let slot = &mut slowest[(at.0 / interval) as usize];
+            *slot = (*slot).max(Some((at.since(request.at), at)));
         }
     }
     let responses = || slowest.iter().flatten();
@@ -76,7 +76,10 @@ fn latency(world: &dyn World) -> Plot {
 
 /// Plots the servers that the first load balancer pays for; the area below the curve is the bill.
 fn rented(world: &dyn World) -> Plot {
-    let mut sizes = match world.node_states::<Service>().and_then(|all| all.first()) {
+    let mut sizes = match world
+        .node_states::<Service>()
+        .and_then(|nodes| nodes.first())
+    {
         Some(Service::Balancer(balancer)) => balancer.rented_sizes().to_vec(),
         _ => Vec::new(),
     };
@@ -84,6 +87,7 @@ fn rented(world: &dyn World) -> Plot {
         sizes.push((Span::ZERO, world.scenario().membership.count(SERVERS)));
     }
     let now = world.now().since(Time::ZERO);
+    // Extend the last step to the present instant.
     sizes.extend(sizes.last().map(|(_, size)| (now, *size)));
     let points = sizes
         .iter()

@@ -27,9 +27,10 @@ const SIZES: u32 = 24;
 
 /// Returns the cluster sizes to measure around the current size, smallest first.
 fn sizes(current: u16) -> impl Iterator<Item = u16> {
-    let max = (2 * u32::from(current)).clamp(16, 900);
-    let size = move |step: u32| (step * max).div_ceil(SIZES.min(max)) as u16;
-    (1..=SIZES.min(max)).map(size)
+    // Go up to twice the current size, but at least to 16 and at most to the limit of 900 servers.
+    let largest = (2 * u32::from(current)).clamp(16, 900);
+    let size = move |step: u32| (step * largest).div_ceil(SIZES.min(largest)) as u16;
+    (1..=SIZES.min(largest)).map(size)
 }
 
 /// Returns the scenario at each cluster size. The script is removed, because its node IDs would
@@ -76,28 +77,29 @@ fn plot(scenario: &Scenario, runs: &[Scenario], rates: &[f64]) -> Plot {
 }
 
 /// Describes where throughput peaks, and whether more servers lower it.
-fn describe(points: &[(f64, f64)], all: usize) -> String {
-    let max = points.iter().map(|point| point.1).fold(0.0, f64::max);
-    let peak = points.iter().find(|point| point.1 >= 0.99 * max);
+fn describe(points: &[(f64, f64)], size_count: usize) -> String {
+    let best_rate = points.iter().map(|point| point.1).fold(0.0, f64::max);
+    // The peak is the smallest size that comes within 1 % of the best throughput.
+    let peak = points.iter().find(|point| point.1 >= 0.99 * best_rate);
     let (Some((servers, _)), Some(last)) = (peak, points.last()) else {
         return t!("The first run is under way.").into();
     };
-    if points.len() < all {
+    if points.len() < size_count {
         return t!(
             "{tried} of {all} cluster sizes measured.",
             tried = points.len(),
-            all
+            all = size_count
         );
     }
     let text = t!(
         "Throughput peaks at {most} requests per second, with {servers:# server|# servers}.",
-        most = format!("{max:.0}"),
+        most = format!("{best_rate:.0}"),
         servers
     );
-    let after = match last.1 < 0.9 * max {
+    let beyond_peak = match last.1 < 0.9 * best_rate {
         _ if *servers == last.0 => return text,
         true => t!("Beyond that, more servers lower it."),
         false => t!("Beyond that, more servers add no throughput."),
     };
-    format!("{text} {after}")
+    format!("{text} {beyond_peak}")
 }

@@ -66,6 +66,7 @@ impl RecentStats {
                 sum += self.counts[bucket(interval)][counter as usize];
             }
         }
+        // During the first second, scale up from the intervals that have passed.
         f64::from(sum) * WINDOW as f64 / current.clamp(1, WINDOW) as f64
     }
 

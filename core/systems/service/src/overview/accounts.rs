@@ -56,6 +56,7 @@ fn is_faultless(world: &dyn World) -> bool {
 /// Returns the approximate time at which the last request reaches a server.
 pub(super) fn last_arrival(world: &dyn World) -> Option<Time> {
     let scenario = world.scenario();
+    // A request takes one hop to a named server, and two through a load balancer.
     let hops = 1 + u64::from(!settings(&scenario.settings, &scenario.membership).by_name);
     let issued = issued_requests(world).map(|request| request.at).max()?;
     Some(issued + scenario.latency.sampled_mean().times(hops))
@@ -96,21 +97,21 @@ fn image(world: &dyn World) -> Option<AccountStep> {
             machines
         )
     };
-    let is_apt =
+    let fits_run =
         (requests.asked, requests.answered) == (1, 1) && scenario.membership.count(SERVERS) > 2;
-    is_apt.then_some(AccountStep::new(requests.last_response?, sentence))
+    fits_run.then_some(AccountStep::new(requests.last_response?, sentence))
 }
 
 /// Says how one client's work is spread over several servers, depending on whether the client names
 /// a server or leaves the choice to the system.
 fn one_user(world: &dyn World) -> Option<AccountStep> {
     let scenario = world.scenario();
-    let own = settings(&scenario.settings, &scenario.membership);
+    let config = settings(&scenario.settings, &scenario.membership);
     let servers = scenario.membership.count(SERVERS);
     let is_about_placement = scenario.membership.clients() == 1
         && servers > 1
-        && own.queue.is_some()
-        && (own.by_name || own.policy == Policy::RoundRobin);
+        && config.queue.is_some()
+        && (config.by_name || config.policy == Policy::RoundRobin);
     if !is_about_placement {
         return None;
     }
@@ -119,8 +120,8 @@ fn one_user(world: &dyn World) -> Option<AccountStep> {
     let Requests {
         asked, answered, ..
     } = Requests::of(world);
-    let is_shared = answered == asked && asked >= servers.into() && own.scale_every.is_none();
-    let sentence = if own.by_name {
+    let is_shared = answered == asked && asked >= servers.into() && config.scale_every.is_none();
+    let sentence = if config.by_name {
         t!(
             "As in a network operating system, the client names its server. {idle:One other stays|# others stay} idle, and {failed:one request has|# requests have} failed.",
             idle = servers - 1,
@@ -150,8 +151,8 @@ fn outage(world: &dyn World) -> Option<AccountStep> {
         time = duration(to.since(from)),
         failed
     );
-    let mut meanwhile = issued_requests(world).filter(|request| request.at >= from);
-    let is_total = !meanwhile.any(|request| request.response.is_some_and(|(end, _)| end < to));
+    let mut later_requests = issued_requests(world).filter(|request| request.at >= from);
+    let is_total = !later_requests.any(|request| request.response.is_some_and(|(end, _)| end < to));
     let is_cause = is_total && failed > 0 && failed_by(world, from) == 0 && to <= world.now();
     is_cause.then_some(AccountStep::new(at, sentence))
 }
@@ -205,11 +206,11 @@ impl Record {
     fn of(world: &dyn World, server: u16) -> Self {
         let status = world.node_status(NodeId(server));
         let down = status.down.0;
-        let up = 100.0 - 100.0 * down as f64 / world.now().0.max(1) as f64;
+        let percent = 100.0 - 100.0 * down as f64 / world.now().0.max(1) as f64;
         Self {
             server,
             // A server that has been down must not be rounded up to 100 %.
-            percent_up: if down > 0 { up.min(99.9) } else { up },
+            percent_up: if down > 0 { percent.min(99.9) } else { percent },
             crashes: status.crashes.into(),
         }
     }

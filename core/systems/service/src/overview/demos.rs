@@ -64,12 +64,12 @@ const fn first_request(speed: u32) -> WrittenStep {
 /// every queue is empty at the end of the run.
 fn point(world: &dyn World, conclusion: fn(&dyn World) -> Option<String>) -> Option<AccountStep> {
     let outcome = short_timeout(world).or_else(|| conclusion(world))?;
-    let mut point = AccountStep::closing(world, &outcome);
+    let mut step = AccountStep::closing(world, &outcome);
     if world.scenario().script.is_empty() {
         let failures = issued_requests(world).filter_map(|request| Some(request.failed?.0));
-        point.at = failures.fold(last_arrival(world)?, Time::max);
+        step.at = failures.fold(last_arrival(world)?, Time::max);
     }
-    Some(point)
+    Some(step)
 }
 
 /// Returns a caption about a timeout that even an idle, healthy node cannot meet, if requests have
@@ -79,19 +79,22 @@ fn short_timeout(world: &dyn World) -> Option<String> {
     let Latency::Constant(delay) = scenario.latency else {
         return None;
     };
-    let own = settings(&scenario.settings, &scenario.membership);
+    let config = settings(&scenario.settings, &scenario.membership);
     let has = |role| scenario.membership.count(role) > 0;
     let round_trip = delay.times(2);
-    let call = has(PROVIDERS).then(|| round_trip + own.provider_work);
-    let request = round_trip.times(1 + u64::from(has(BALANCERS)))
+    let call_time = has(PROVIDERS).then(|| round_trip + config.provider_work);
+    let request_time = round_trip.times(1 + u64::from(has(BALANCERS)))
         + scenario.workload.span("work_ms")?
-        + call.unwrap_or_default();
+        + call_time.unwrap_or_default();
+    // Each entry has a sentence and, if it applies, the time needed and the timeout. The first
+    // timeout that is too short is reported.
     let waits = [
         (
             text!(
                 "A health check takes {time}, but the load balancer waits only {limit}: healthy servers count as down"
             ),
-            own.probe
+            config
+                .probe
                 .filter(|_| has(BALANCERS))
                 .map(|limit| (round_trip, limit)),
         ),
@@ -99,43 +102,43 @@ fn short_timeout(world: &dyn World) -> Option<String> {
             text!(
                 "A call takes {time}, but the server waits only {limit}: even a healthy provider is too late"
             ),
-            call.map(|time| (time, own.call_timeout)),
+            call_time.map(|time| (time, config.call_timeout)),
         ),
         (
             text!(
                 "A request takes {time}, but a client waits only {limit}: even a healthy server is too late"
             ),
-            Some((request, own.timeout)),
+            Some((request_time, config.timeout)),
         ),
     ];
-    let missed = waits.into_iter().find_map(|(template, wait)| {
+    let caption = waits.into_iter().find_map(|(template, wait)| {
         let (time, limit) = wait.filter(|(time, limit)| time > limit)?;
         let fields = Fields::new(&scenario.membership)
             .text("time", duration(time))
             .text("limit", duration(limit));
         Some(say(template, &fields).text)
     });
-    missed.filter(|_| Requests::of(world).failed > 0)
+    caption.filter(|_| Requests::of(world).failed > 0)
 }
 
 /// Returns a caption that says what a fault of the load balancer or of servers has done to the
 /// requests.
-fn after_fault(world: &dyn World, struck: &FailedNodes<'_>) -> Option<String> {
+fn after_fault(world: &dyn World, faulty: &FailedNodes<'_>) -> Option<String> {
     let requests = Requests::of(world);
-    let n = struck.healthy(SERVERS);
+    let healthy = faulty.healthy(SERVERS);
     let asked = requests.asked;
     let failed = requests.failed - requests.degraded;
     let mut script = world.scenario().script.iter();
     let has_wear = script.any(|action| action.fault.name == names::WEAR);
-    if struck.has(BALANCERS) && !lost_servers_first(world, struck) {
-        (failed > 0 && struck.healthy(BALANCERS) == 0).then(|| {
+    if faulty.has(BALANCERS) && !lost_servers_first(world, faulty) {
+        (failed > 0 && faulty.healthy(BALANCERS) == 0).then(|| {
             t!(
                 "Every request needs the load balancer: {failed} of {asked} requests {failed:fails|fail}",
                 failed,
                 asked
             )
         })
-    } else if n == 0 && has_only_network_faults(world, struck) {
+    } else if healthy == 0 && has_only_network_faults(world, faulty) {
         (failed > 0).then(|| {
             t!(
                 "{servers:The server's|Every server's} messages are lost or late: {failed} of {asked} requests {failed:fails|fail}",
@@ -144,7 +147,7 @@ fn after_fault(world: &dyn World, struck: &FailedNodes<'_>) -> Option<String> {
                 asked
             )
         })
-    } else if n == 0 {
+    } else if healthy == 0 {
         (failed > 0).then(|| {
             t!(
                 "No healthy server is left: {failed} of {asked} requests {failed:fails|fail}",
@@ -158,14 +161,14 @@ fn after_fault(world: &dyn World, struck: &FailedNodes<'_>) -> Option<String> {
     } else if requests.answered == asked {
         Some(t!(
             "{n:One server carries|# servers carry} on, and no request fails",
-            n
+            n = healthy
         ))
     } else if failed == 0 || requests.open() > 0 {
         None
-    } else if !fails_after_fault(world, struck) {
+    } else if !fails_after_fault(world, faulty) {
         Some(t!(
             "{n:One server carries|# servers carry} on, and no further request fails",
-            n
+            n = healthy
         ))
     } else if is_blind(world) {
         Some(t!(
@@ -176,7 +179,7 @@ fn after_fault(world: &dyn World, struck: &FailedNodes<'_>) -> Option<String> {
     } else {
         Some(t!(
             "With {n:one healthy server|# healthy servers} left, {failed} of {asked} requests {failed:fails|fail}",
-            n,
+            n = healthy,
             failed,
             asked
         ))
@@ -185,18 +188,21 @@ fn after_fault(world: &dyn World, struck: &FailedNodes<'_>) -> Option<String> {
 
 /// Returns whether every server was already down when a load balancer first had a fault, so that
 /// this fault changed nothing.
-fn lost_servers_first(world: &dyn World, struck: &FailedNodes<'_>) -> bool {
+fn lost_servers_first(world: &dyn World, faulty: &FailedNodes<'_>) -> bool {
     let membership = &world.scenario().membership;
     let balancers = membership.nodes_of(BALANCERS).map(NodeId);
-    let since = balancers.filter_map(|node| struck.since(node)).min();
+    let first_balancer_fault = balancers.filter_map(|node| faulty.since(node)).min();
     membership.nodes_of(SERVERS).map(NodeId).all(|server| {
         // A server that is only slow or lossy may still answer.
-        !world.node_status(server).up && struck.since(server).is_some_and(|at| Some(at) < since)
+        !world.node_status(server).up
+            && faulty
+                .since(server)
+                .is_some_and(|at| Some(at) < first_balancer_fault)
     })
 }
 
 /// Returns whether each server has a fault of its links, which leaves the server itself healthy.
-fn has_only_network_faults(world: &dyn World, struck: &FailedNodes<'_>) -> bool {
+fn has_only_network_faults(world: &dyn World, faulty: &FailedNodes<'_>) -> bool {
     const NETWORK: [&str; 5] = [
         names::OMIT,
         names::SLOW,
@@ -212,18 +218,18 @@ fn has_only_network_faults(world: &dyn World, struck: &FailedNodes<'_>) -> bool 
         .all(|server| {
             scenario.script.iter().any(|action| {
                 NETWORK.contains(&action.fault.name)
-                    && Some(action.at) == struck.since(server)
+                    && Some(action.at) == faulty.since(server)
                     && action.subjects().contains(&server)
             })
         })
 }
 
 /// Returns whether a request has failed since the first fault of a server.
-fn fails_after_fault(world: &dyn World, struck: &FailedNodes<'_>) -> bool {
+fn fails_after_fault(world: &dyn World, faulty: &FailedNodes<'_>) -> bool {
     let servers = world.scenario().membership.nodes_of(SERVERS).map(NodeId);
-    let since = servers.filter_map(|server| struck.since(server)).min();
+    let first_fault = servers.filter_map(|server| faulty.since(server)).min();
     let mut failures = issued_requests(world).filter_map(|request| request.failed);
-    failures.any(|(at, _)| Some(at) >= since)
+    failures.any(|(at, _)| Some(at) >= first_fault)
 }
 
 /// Returns whether a load balancer uses its servers in turn and never checks their health.

@@ -3,6 +3,8 @@
 //! Each call changes the balance and the table in one atomic write. The disk is modelled as a
 //! checkpoint plus a log of recent writes, so that a restart with a stale disk can drop the last
 //! few. A table that is kept in memory is left out of the log, and is therefore lost in a crash.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/service.md`.
 
 use crate::spec::settings;
 use litemap::LiteMap;

@@ -6,6 +6,8 @@
 //! Each provider has a circuit breaker, which opens after several consecutive timeouts. The server
 //! skips that provider while the breaker is open, and then lets one trial call decide whether to
 //! use it again.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/service.md`.
 
 use super::super::{PROVIDERS, label, rules};
 use super::{Job, Msg, Server, Service, reject};
@@ -104,20 +106,21 @@ impl Server {
     /// If there is none, sends the fallback response or a rejection.
     fn call(&mut self, job: Job, from: u16, now: i64, out: &mut Out<Service>) {
         let number = self.calls.next;
-        let count = self.calls.breakers.len() as u16;
-        let Some(provider) = (from..count).find(|index| self.may_call(*index, now, number)) else {
+        let providers = self.calls.breakers.len() as u16;
+        let Some(provider) = (from..providers).find(|index| self.may_call(*index, now, number))
+        else {
             return self.fall_back(job, out);
         };
         self.calls.next += 1;
         let to = NodeId(self.context.membership.nodes_of(PROVIDERS).start + provider);
-        let line = self.dedup.next(to);
+        let sequence = self.dedup.next(to);
         out.record_rule(rules::CALL, label(job.op));
         out.send(
             to,
             Msg::Call {
                 call: number,
                 op: job.op,
-                sequence: line,
+                sequence,
             },
         );
         let span = self.context.settings.call_timeout;
@@ -167,7 +170,7 @@ impl Server {
         };
         self.calls.timeouts += 1;
         let settings = &self.context.settings;
-        let until = now.saturating_add_unsigned(settings.open.0);
+        let open_until = now.saturating_add_unsigned(settings.open.0);
         let breaker = &mut self.calls.breakers[usize::from(call.provider)];
         let opens = match breaker {
             Breaker::Closed(timeouts) => {
@@ -178,7 +181,7 @@ impl Server {
             Breaker::Open(_) => false,
         };
         if opens {
-            *breaker = Breaker::Open(until);
+            *breaker = Breaker::Open(open_until);
             out.record_rule(rules::OPEN, label(call.job.op));
         }
         self.call(call.job, call.provider + 1, now, out);

@@ -3,6 +3,8 @@
 //! `Load` estimates, from the settings and the workload alone, how much work arrives and how much
 //! the servers can do. The properties about recovery and single points of failure use these
 //! estimates to decide whether they are guaranteed, and how long a backlog may take to drain.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/service.md`.
 
 use super::super::balancer::Policy;
 use super::super::{BALANCERS, PROVIDERS, SERVERS};
@@ -53,23 +55,25 @@ impl Load {
             Arrivals::Even(rate) | Arrivals::Poisson(rate) => Some(f64::from(rate)),
         };
         let work = ServiceTime::new(workload).mean() / 1e6;
-        let n = f64::from(servers.max(1));
+        let server_count = f64::from(servers.max(1));
         let update_cost = settings.share_work.0 as f64 / 1e6;
         let demand = match settings.policy {
-            Policy::FanOut => n * work,
+            Policy::FanOut => server_count * work,
             // Hedging may double the work.
             _ if settings.hedge.is_some() => 2.0 * work,
             _ => work,
         };
+        // A request sends an update to each of the n - 1 other servers. With relaying, each of them
+        // passes it on to n - 1 more.
         let coordination = match (settings.relays_updates, settings.shares_updates) {
-            (true, _) => n * (n - 1.0) * update_cost,
-            (_, true) => (n - 1.0) * update_cost,
+            (true, _) => server_count * (server_count - 1.0) * update_cost,
+            (_, true) => (server_count - 1.0) * update_cost,
             _ => 0.0,
         };
-        let random = matches!(settings.policy, Policy::Random | Policy::TwoChoices);
+        let is_random = matches!(settings.policy, Policy::Random | Policy::TwoChoices);
         let deterministic = matches!(arrivals, Arrivals::Even(_))
             && workload.name(WORK.name) == Some("constant")
-            && (servers == 1 || !random && !settings.by_name);
+            && (servers == 1 || !is_random && !settings.by_name);
         let speeds = (0..servers).map(|index| f64::from(settings.speed(index.into())) / 1000.0);
         let slowest = speeds.clone().fold(f64::INFINITY, f64::min);
         let cores = f64::from(settings.cores);
@@ -78,11 +82,11 @@ impl Load {
         let speed = match settings.policy {
             _ if settings.by_name => {
                 // The server with the most clients is the bottleneck.
-                let share = clients.max(1).div_ceil(u32::from(servers.max(1)));
-                slowest * f64::from(clients.max(1)) / f64::from(share)
+                let max_clients_per_server = clients.max(1).div_ceil(u32::from(servers.max(1)));
+                slowest * f64::from(clients.max(1)) / f64::from(max_clients_per_server)
             }
             Policy::Central | Policy::LeastLoaded | Policy::Fastest => speeds.sum(),
-            _ => n * slowest,
+            _ => server_count * slowest,
         };
         Self {
             settings,
@@ -160,6 +164,7 @@ impl Load {
             // With closed-loop clients, the queue holds at most all attempts of one request per
             // client.
             let wait = self.clients * self.amplification() * self.demand / self.capacity;
+            // The wait is in seconds, and is compared with half the timeout.
             return (wait > self.settings.timeout.0 as f64 / 2e6).then(|| {
                 t!("Together, the clients can queue more work than the servers can safely finish within the timeout.").into()
             });
@@ -176,6 +181,7 @@ impl Load {
         } else {
             self.amplification()
         };
+        // The result stays positive, because callers divide by it.
         (1.0 - self.utilization(amplification)).max(1e-6)
     }
 
@@ -226,6 +232,8 @@ impl Load {
     /// Returns whether responses and health checks are well within their timeouts when each message
     /// takes `hop`.
     pub(super) fn meets_timeouts(&self, hop: Span) -> bool {
+        // Allow three times the mean work. Random queueing stretches that by 1 / (1 - utilisation),
+        // up to a factor of 100.
         let margin = if self.deterministic && self.is_stable() {
             3.0
         } else {
@@ -252,6 +260,8 @@ impl Load {
         };
         let work = self.demand * 1e6 * margin * self.contended_slowdown();
         let fits = |time: f64, limit: Span| time <= limit.0 as f64;
+        // A request and its response take four hops through a load balancer, and a health check
+        // takes two.
         fits(hops(4) + work + call, settings.timeout)
             && settings
                 .probe
@@ -269,10 +279,10 @@ impl Load {
     /// Returns the maximum slowdown, at least 1, multiplied by the number of clients if they form a
     /// closed loop.
     fn contended_slowdown(&self) -> f64 {
-        let slow = self.max_slowdown().max(1.0);
+        let slowdown = self.max_slowdown().max(1.0);
         match self.rate {
-            Some(_) => slow,
-            None => slow * self.clients.max(1.0),
+            Some(_) => slowdown,
+            None => slowdown * self.clients.max(1.0),
         }
     }
 

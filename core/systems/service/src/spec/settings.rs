@@ -1,4 +1,6 @@
 //! The settings of the load-balanced service: their definitions and their parsed values.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/service.md`.
 
 use super::super::balancer::Policy;
 use super::super::server::{Procedure, Storage};
@@ -516,6 +518,7 @@ pub(super) fn check(args: &Args, membership: &Membership) -> Result<(), Validati
             ),
         ));
     }
+    // Reject a setting that differs from its default although its precondition is not met.
     for (names, unmet) in PRECONDITIONS {
         let is_overridden = |parameter: &&Parameter| {
             names.contains(&parameter.name)

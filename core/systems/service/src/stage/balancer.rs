@@ -65,7 +65,7 @@ pub(super) fn policy(run: &Run<'_>) -> Text {
 /// Returns a cell for each server, which shows whether the server is in rotation.
 fn rotation(run: &Run<'_>, balancer: &Balancer) -> Cells {
     let servers = run.membership().nodes_of(SERVERS);
-    let named = servers.len() <= MAX_NAMED.into();
+    let shows_names = servers.len() <= MAX_NAMED.into();
     let mut cells = Vec::new();
     for (index, server) in (0..).zip(servers.clone().take(MAX_CELLS)) {
         let (hue, fill, state) = match balancer.rotation(index) {
@@ -79,7 +79,7 @@ fn rotation(run: &Run<'_>, balancer: &Balancer) -> Cells {
         cells.push(Cell {
             key: Some(server.into()),
             ..Cell::new(
-                if named { name.as_str() } else { "" },
+                if shows_names { name.as_str() } else { "" },
                 hue,
                 fill,
                 description,
@@ -96,17 +96,17 @@ fn rotation(run: &Run<'_>, balancer: &Balancer) -> Cells {
 /// Returns a text that counts the running or healthy servers.
 fn health(run: &Run<'_>, balancer: &Balancer) -> Text {
     let settings = settings(run);
-    let all = run.membership().count(SERVERS);
+    let server_count = run.membership().count(SERVERS);
     let count = balancer.in_rotation();
     let text = match (settings.scale_every, settings.probe) {
-        (Some(_), _) => Text::from(t!("{count} of {all} running", count, all)),
-        (_, Some(_)) if count < all.into() => {
-            Text::from(t!("{count} of {all} healthy", count, all)).toned(Tone::Bad)
+        (Some(_), _) => Text::from(t!("{count} of {all} running", count, all = server_count)),
+        (_, Some(_)) if count < server_count.into() => {
+            Text::from(t!("{count} of {all} healthy", count, all = server_count)).toned(Tone::Bad)
         }
-        (_, Some(_)) => Text::from(t!("{count} of {all} healthy", count, all)),
+        (_, Some(_)) => Text::from(t!("{count} of {all} healthy", count, all = server_count)),
         _ => return Text::from(t!("no health checks")).or(t!("no checks")),
     };
-    text.or(format!("{count}/{all}"))
+    text.or(format!("{count}/{server_count}"))
 }
 
 /// Returns a load balancer's main value: its central queue, or else the number of servers in

@@ -18,6 +18,7 @@ pub(super) fn has_few_requests(run: &Run<'_>) -> bool {
     let membership = run.membership();
     let workload = &run.world.scenario().workload;
     let planned = workload.number(REQUESTS.name).unwrap_or(0).unsigned_abs() as usize;
+    // `all` stops at the first client that brings the total up to the limit.
     let mut total = 0;
     (membership.servers()..membership.total()).all(|node| {
         total += run.world.request_count(NodeId(node)).max(planned);
@@ -98,15 +99,15 @@ pub(super) fn card(run: &Run<'_>, nodes: &[NodeId]) -> Card {
     }
     if settings.attempts > 1 && settings.procedure.is_none() {
         let shows_counts = has_few_requests(run);
-        let (first, retries) = if shows_counts {
+        let (first_attempts, retries) = if shows_counts {
             (traffic.asked as f64, traffic.total.retries as f64)
         } else {
             (traffic.first, traffic.retries)
         };
-        let all = (first + retries).max(1.0);
+        let total_attempts = (first_attempts + retries).max(1.0);
         let meter = |label: &str, amount: f64, tone| Row::Meter {
             label: label.into(),
-            level: Some((amount / all) as f32),
+            level: Some((amount / total_attempts) as f32),
             tone,
             note: if shows_counts {
                 (amount as u64).to_string().into()
@@ -115,7 +116,7 @@ pub(super) fn card(run: &Run<'_>, nodes: &[NodeId]) -> Card {
             },
         };
         card.rows = vec![
-            meter(t!("first tries"), first, Tone::Active),
+            meter(t!("first tries"), first_attempts, Tone::Active),
             meter(t(text!("card" | "retries")), retries, Tone::Bad),
         ];
     }
@@ -123,8 +124,10 @@ pub(super) fn card(run: &Run<'_>, nodes: &[NodeId]) -> Card {
         degraded, failed, ..
     } = traffic.total;
     let served = served(&traffic.total);
-    let lost = (failed > 0).then(|| Text::from(t!("{failed} failed", failed)).toned(Tone::Bad));
-    card.rows.push(Row::Line(served, lost.unwrap_or_default()));
+    let failed_text =
+        (failed > 0).then(|| Text::from(t!("{failed} failed", failed)).toned(Tone::Bad));
+    card.rows
+        .push(Row::Line(served, failed_text.unwrap_or_default()));
     if settings.fallback {
         let text = Text::from(t!("{degraded:# fallback|# fallbacks}", degraded));
         let tone = if degraded > 0 { Tone::Warn } else { text.tone };

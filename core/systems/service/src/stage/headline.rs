@@ -81,10 +81,10 @@ pub(crate) fn recent_rates(world: &dyn World) -> Option<String> {
 
 /// Returns the alert for an outage or an overload, unless every planned request has been served.
 fn alert(run: &Run<'_>, clients: &[NodeId], traffic: &Traffic) -> Option<Text> {
-    let each = clients
+    let planned_by_client = clients
         .iter()
         .map(|client| requests::planned(run.world, *client));
-    let planned = each.sum::<usize>() as u64;
+    let planned = planned_by_client.sum::<usize>() as u64;
     let served = traffic.total.answered + traffic.total.degraded;
     if served >= planned && traffic.outstanding == 0 && traffic.total.failed == 0 {
         return None;
@@ -99,6 +99,7 @@ fn outage(run: &Run<'_>, clients: &[NodeId]) -> Option<(String, &'static str)> {
     let membership = run.membership();
     let settings = settings(run);
     let network = Connectivity::of(run.world);
+    // A node that is connected to itself counts as working.
     let working = |role| {
         let mut nodes: Vec<NodeId> = membership.nodes_of(role).map(NodeId).collect();
         nodes.retain(|node| network.connected(*node, *node));
@@ -137,11 +138,17 @@ fn outage(run: &Run<'_>, clients: &[NodeId]) -> Option<(String, &'static str)> {
         };
         reachable && (!needs_provider || reaches(*server, &providers))
     });
+    // By default, a fan-out waits for every server in rotation. Without health checks or
+    // autoscaling, no server ever leaves the rotation.
     let needed = match settings.policy {
         Policy::FanOut if !settings.by_name => {
-            let all = settings.probe.is_none() && settings.scale_every.is_none();
-            let default = if all { membership.count(SERVERS) } else { 1 };
-            usize::from(settings.wait_for.unwrap_or(default))
+            let uses_every_server = settings.probe.is_none() && settings.scale_every.is_none();
+            let default_needed = if uses_every_server {
+                membership.count(SERVERS)
+            } else {
+                1
+            };
+            usize::from(settings.wait_for.unwrap_or(default_needed))
         }
         _ => 1,
     };

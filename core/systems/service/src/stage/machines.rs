@@ -40,12 +40,12 @@ pub(super) fn server(run: &Run<'_>, node: NodeId, server: &Server) -> Card {
     let length = server.cores.waiting.len();
     let busy = server.cores.busy();
     let cells = server.cores.waiting.iter().take(MAX_CELLS);
-    let updates = cells
+    let has_updates = cells
         .clone()
         .any(|task| matches!(task, Task::ApplyUpdate { .. }));
     let cells = cells.map(|task| task_cell(run, task)).collect();
     let mut cells = queue(cells, length, settings.queue);
-    if updates {
+    if has_updates {
         cells.label = t(text!("card" | "updates")).into();
     }
     let running = server.cores.running().next();
@@ -128,9 +128,9 @@ pub(super) fn load(length: usize, busy: usize, capacity: Option<u32>) -> Text {
             full.toned(Tone::Bad)
         }
         _ => {
-            let long = length >= LONG_QUEUE;
+            let is_long = length >= LONG_QUEUE;
             let text = Text::from(t!("queue {length}", length)).or(length.to_string());
-            text.toned(Tone::Active).bad_if(long)
+            text.toned(Tone::Active).bad_if(is_long)
         }
     }
 }
@@ -155,12 +155,12 @@ fn cpu(
     tone: Tone,
     note: Text,
 ) -> Row {
-    let all = settings(run).cores;
+    let core_count = settings(run).cores;
     let (label, level) = match work {
-        _ if all > 1 => (cores(run, busy), Some(busy as f32 / f32::from(all))),
+        _ if core_count > 1 => (cores(run, busy), Some(busy as f32 / f32::from(core_count))),
         Some(work) => {
-            let left = run.world.work_left(node).0 as f32 / work.0.max(1) as f32;
-            (progress(), Some(1.0 - left.min(1.0)))
+            let share_left = run.world.work_left(node).0 as f32 / work.0.max(1) as f32;
+            (progress(), Some(1.0 - share_left.min(1.0)))
         }
         None => (progress(), None),
     };
@@ -177,7 +177,7 @@ fn cpu(
 pub(super) fn slowdown_note(run: &Run<'_>, node: NodeId, speed: u64) -> Text {
     match run.world.cpu_per_mille(node) {
         1000.. => Text::default(),
-        left => speed_text((speed * left / 1000).max(1))
+        cpu_per_mille => speed_text((speed * cpu_per_mille / 1000).max(1))
             .toned(Tone::Bad)
             .observed(),
     }
@@ -185,6 +185,7 @@ pub(super) fn slowdown_note(run: &Run<'_>, node: NodeId, speed: u64) -> Text {
 
 /// Formats a speed in thousandths as a factor, with no more decimals than it needs.
 fn speed_text(per_mille: u64) -> Text {
+    // Each of these numbers that does not divide the speed calls for one more decimal place.
     let rounds = [1000, 100, 10].into_iter();
     let digits = rounds.take_while(|round| !per_mille.is_multiple_of(*round));
     let factor = decimal(per_mille as f64 / 1000.0, digits.count());
@@ -194,14 +195,14 @@ fn speed_text(per_mille: u64) -> Text {
 /// Describes the first circuit breaker that is not closed, if there is one.
 pub(super) fn tripped_breaker(run: &Run<'_>, server: &Server) -> Option<Text> {
     let providers = run.membership().nodes_of(PROVIDERS);
-    let several = providers.len() > 1;
+    let has_several = providers.len() > 1;
     for (provider, breaker) in providers.zip(&server.calls.breakers) {
         let (full, short, tone) = match breaker {
             Breaker::Closed(_) => continue,
             Breaker::Open(_) => (t!("breaker open"), t!("no calls"), Tone::Bad),
             Breaker::HalfOpen(_) => (t!("breaker half open"), t!("trial call"), Tone::Warn),
         };
-        let full = if several {
+        let full = if has_several {
             format!("{} {full}", run.membership().short(NodeId(provider)))
         } else {
             full.into()

@@ -74,8 +74,9 @@ pub(crate) fn build(world: &dyn World, _: &[InFlight]) -> Option<ServiceQueues> 
             machine.cores.fill(None);
         }
         // Requests wait in a central queue, and not again at its servers.
-        let is_fed = settings.policy == Policy::Central && matches!(state, Service::Server(_));
-        if omits_queues || is_fed {
+        let is_fed_by_central_queue =
+            settings.policy == Policy::Central && matches!(state, Service::Server(_));
+        if omits_queues || is_fed_by_central_queue {
             machine.has_queue = false;
             if machine.length > 0 {
                 machine.note = super::clients::waiting(machine.length);

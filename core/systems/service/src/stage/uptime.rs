@@ -41,19 +41,20 @@ pub(super) fn uptime_history(run: &Run<'_>) -> Option<Uptime> {
 fn is_about_availability(run: &Run<'_>) -> bool {
     let scenario = run.world.scenario();
     let membership = &scenario.membership;
-    let lasts = |action: &FaultInjection| {
+    // The random crashes must begin in the first twentieth of the run, and never stop.
+    let is_lasting_wear = |action: &FaultInjection| {
         let crashes = |mttf: u64| scenario.until.0 / mttf.max(1);
         let mttf = action.args.span("mttf_ms");
         mttf.is_some_and(|mttf| crashes(mttf.0) <= MAX_CRASHES)
             && action.until.is_none()
             && action.at.0 <= scenario.until.0 / 20
     };
-    let each = scenario.workload.number(REQUESTS.name).unwrap_or(0);
-    scenario.script.iter().any(lasts)
+    let requests_per_client = scenario.workload.number(REQUESTS.name).unwrap_or(0);
+    scenario.script.iter().any(is_lasting_wear)
         && membership.count(SERVERS) <= MAX_SERVERS
         && membership.count(BALANCERS) == u16::from(!settings(run).by_name)
         && membership.count(PROVIDERS) == 0
-        && each.unsigned_abs() * u64::from(membership.clients()) <= MAX_REQUESTS
+        && requests_per_client.unsigned_abs() * u64::from(membership.clients()) <= MAX_REQUESTS
 }
 
 /// Returns the start and the end of each of a server's outages. An ongoing outage ends at the
@@ -97,18 +98,19 @@ fn add_requests(run: &Run<'_>, uptime: &mut Uptime) {
         request.at.0 << 2 | state
     }));
     let issued = |index: usize| requests.get(index).map(|packed| Time(packed >> 2));
-    let Some(first) = issued(0) else {
+    let Some(first_issued) = issued(0) else {
         return;
     };
-    uptime.observed = (first, first);
+    uptime.observed = (first_issued, first_issued);
     let ended = requests.iter().take_while(|packed| *packed & 3 != OPEN);
     for (index, packed) in ended.enumerate() {
         let start = uptime.observed.1;
         let end = issued(index + 1).unwrap_or(start);
         uptime.observed.1 = end;
+        // Consecutive failures merge into one period.
         match uptime.failures.last_mut() {
             _ if packed & 3 == SERVED => {}
-            Some((_, last)) if *last == start => *last = end,
+            Some((_, failure_end)) if *failure_end == start => *failure_end = end,
             _ => uptime.failures.push((start, end)),
         }
     }

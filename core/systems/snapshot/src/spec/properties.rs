@@ -3,6 +3,8 @@
 //!
 //! Each node records only its own part of a snapshot, and no node collects the parts. The checkers
 //! assemble the global picture from the stages that nodes report.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/snapshot.md`.
 
 use crate::message::{amount_in, sender_in, snapshot_in, transfers_in};
 use crate::rules::PAPER;
@@ -137,24 +139,26 @@ impl Checker for ConsistentCut {
             }
             Some((RECEIVED, label)) => {
                 let sender = sender_in(label);
+                // The recipient has not recorded yet, but the sender recorded before it sent this
+                // transfer.
                 let is_from_future = |(_, sent): &(&u32, &Vec<Option<u64>>)| {
                     sent[node.index()].is_none()
                         && sent[sender.index()].is_some_and(|count| count < transfers_in(label))
                 };
                 if let Some((id, _)) = self.open.iter().find(is_from_future) {
                     let nodes = [sender, node];
-                    let [by, node] = nodes.map(|node| context.membership.name(node));
-                    let some = money(amount_in(label));
-                    let says = t!(
+                    let [sender_name, node] = nodes.map(|node| context.membership.name(node));
+                    let amount = money(amount_in(label));
+                    let sentence = t!(
                         "{by} sent {some} after it had recorded snapshot {id}, and {node} received it before recording",
-                        by,
-                        some,
+                        by = sender_name,
+                        some = amount,
                         id,
                         node
                     );
                     context
                         .breaks
-                        .push(witness(context.now, &nodes, &[&some], says));
+                        .push(witness(context.now, &nodes, &[&amount], sentence));
                 }
             }
             _ => {}
@@ -218,6 +222,7 @@ impl Checker for Conservation {
                 complete: Voters::default(),
             }
         });
+        // Count each node's part only once, even if the node records again after losing its disk.
         match stage {
             _ if snapshot.complete.contains(context.node) => return,
             RECORDED if snapshot.recorded.insert(context.sender()) => {
@@ -233,17 +238,20 @@ impl Checker for Conservation {
         snapshot.ended = Some(context.now);
         let recorded = snapshot.in_balances + snapshot.in_channels;
         if recorded != self.total {
-            let some = money(recorded);
-            let last = money(self.total);
-            let says = t!(
+            let recorded_total = money(recorded);
+            let initial_total = money(self.total);
+            let sentence = t!(
                 "snapshot {id} records {some}, but the nodes started with {last}",
                 id,
-                some,
-                last
+                some = recorded_total,
+                last = initial_total
             );
-            context
-                .breaks
-                .push(witness(context.now, &[], &[&some, &last], says));
+            context.breaks.push(witness(
+                context.now,
+                &[],
+                &[&recorded_total, &initial_total],
+                sentence,
+            ));
         }
     }
 
@@ -299,11 +307,11 @@ impl Checker for Termination {
 
     fn evaluate(&mut self, present: &EvaluationContext<'_>) -> Option<Evaluation> {
         let nodes = present.membership.total();
-        let open = self
+        let unfinished = self
             .complete
             .iter()
             .find(|(_, finished)| finished.count() < nodes.into());
-        let violation = open
+        let violation = unfinished
             .filter(|_| self.status.is_quiescent())
             .map(|(id, complete)| {
                 let waiting = (0..nodes)
@@ -313,14 +321,14 @@ impl Checker for Termination {
                 let fields = Fields::new(&present.membership)
                     .nodes("who", &waiting)
                     .number("id", *id);
-                let says = say(
+                let sentence = say(
                     "{who} never {who:finishes|finish} recording for snapshot {id}",
                     &fields,
                 );
-                witness(present.now, &waiting, &[], says.text)
+                witness(present.now, &waiting, &[], sentence.text)
             });
         Some(Evaluation {
-            checked: violation.is_some() || open.is_none() && !self.complete.is_empty(),
+            checked: violation.is_some() || unfinished.is_none() && !self.complete.is_empty(),
             violations: Vec::from_iter(violation),
         })
     }

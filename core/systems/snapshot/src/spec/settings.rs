@@ -107,6 +107,7 @@ declare!(
 );
 
 pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
+    // Cycling lets a single number serve for all nodes.
     let balances = args
         .numbers(BALANCES.name)
         .iter()

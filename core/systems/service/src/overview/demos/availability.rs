@@ -102,14 +102,14 @@ pub(super) const DEMO: Demo = Demo {
 
 /// Returns the demo's closing caption, which relates the crashes to the failed requests.
 fn conclusion(world: &dyn World) -> Option<String> {
-    let struck = FailedNodes::of(world);
-    if struck.has_client() {
+    let faulty = FailedNodes::of(world);
+    if faulty.has_client() {
         return None;
-    } else if struck.has(BALANCERS) || struck.has(SERVERS) {
+    } else if faulty.has(BALANCERS) || faulty.has(SERVERS) {
         // A server that stays down is one more crash. Other faults are not counted below.
-        let said = after_fault(world, &struck);
-        if said.is_some() || Requests::of(world).failed > 0 && !has_only_crashes(world) {
-            return said;
+        let caption = after_fault(world, &faulty);
+        if caption.is_some() || Requests::of(world).failed > 0 && !has_only_crashes(world) {
+            return caption;
         }
     }
     let Requests {
@@ -119,29 +119,29 @@ fn conclusion(world: &dyn World) -> Option<String> {
         ..
     } = Requests::of(world);
     let servers = world.scenario().membership.nodes_of(SERVERS);
-    let n = servers.len();
+    let server_count = servers.len();
     let crashes: u64 = servers
         .map(|node| u64::from(world.node_status(NodeId(node)).crashes))
         .sum();
     match (crashes, failed) {
-        (1.., 1..) if n > 1 && !were_all_down(world) => Some(t!(
+        (1.., 1..) if server_count > 1 && !were_all_down(world) => Some(t!(
             "With {crashes:one crash|# crashes} among {n} servers, {failed} of {asked} requests {failed:fails|fail}, although some server is always up",
             crashes,
-            n,
+            n = server_count,
             failed,
             asked
         )),
         (1.., 1..) => Some(t!(
             "With {crashes:one crash|# crashes} {n:of the only server|among # servers}, {failed} of {asked} requests {failed:fails|fail}: {n:without a spare, each crash is an outage|redundancy can mask a crash only while another server is up}",
             crashes,
-            n,
+            n = server_count,
             failed,
             asked
         )),
         (1.., 0) if answered == asked => Some(t!(
             "Despite {crashes:one crash|# crashes} {n:of the only server|among # servers}, no request fails",
             crashes,
-            n
+            n = server_count
         )),
         _ => None,
     }
@@ -163,9 +163,13 @@ fn has_only_crashes(world: &dyn World) -> bool {
 /// the instants of crashes are checked.
 fn were_all_down(world: &dyn World) -> bool {
     let servers = world.scenario().membership.nodes_of(SERVERS);
-    let each = Vec::from_iter(servers.map(|node| outages(world, NodeId(node))));
-    each.iter().flatten().any(|(crash, _)| {
-        (each.iter()).all(|own| own.iter().any(|(from, to)| (from..to).contains(&crash)))
+    let outages_by_server = Vec::from_iter(servers.map(|node| outages(world, NodeId(node))));
+    outages_by_server.iter().flatten().any(|(crash, _)| {
+        (outages_by_server.iter()).all(|server_outages| {
+            server_outages
+                .iter()
+                .any(|(from, to)| (from..to).contains(&crash))
+        })
     })
 }
 

@@ -90,7 +90,7 @@ fn are_providers_down(world: &dyn World) -> bool {
 
 /// Returns the demo's closing caption, which says how the service coped with its faults.
 fn conclusion(world: &dyn World) -> Option<String> {
-    let struck = FailedNodes::of(world);
+    let faulty = FailedNodes::of(world);
     let Requests {
         asked,
         answered,
@@ -98,12 +98,12 @@ fn conclusion(world: &dyn World) -> Option<String> {
         degraded,
         ..
     } = Requests::of(world);
-    let has_provider = !struck.has(PROVIDERS) || struck.healthy(PROVIDERS) > 0;
-    let is_unreachable = struck.has(BALANCERS) || struck.healthy(SERVERS) == 0;
-    if struck.has_client() {
+    let has_provider = !faulty.has(PROVIDERS) || faulty.healthy(PROVIDERS) > 0;
+    let is_unreachable = faulty.has(BALANCERS) || faulty.healthy(SERVERS) == 0;
+    if faulty.has_client() {
         None
-    } else if is_unreachable || has_provider && struck.has(SERVERS) {
-        after_fault(world, &struck)
+    } else if is_unreachable || has_provider && faulty.has(SERVERS) {
+        after_fault(world, &faulty)
     } else if has_provider {
         let mut events = world.event_log().events.iter();
         let text = if events.any(|event| applies_rule(event, "open")) {
@@ -111,7 +111,7 @@ fn conclusion(world: &dyn World) -> Option<String> {
         } else {
             t!("The other provider carries on, and no request fails")
         };
-        (struck.has(PROVIDERS) && answered == asked).then(|| text.into())
+        (faulty.has(PROVIDERS) && answered == asked).then(|| text.into())
     } else if failed > degraded && are_providers_down(world) {
         Some(t!(
             "Every request needs a provider, so {n:its crash|the crash of all} is your outage: {failed} of {asked} requests {failed:fails|fail}",

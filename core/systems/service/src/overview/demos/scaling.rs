@@ -60,7 +60,7 @@ const CORES: Metric = Metric::new("cores", Unit::Count, |world| {
 fn load_and_capacity(StepContext { world, at, .. }: StepContext<'_>) -> Option<String> {
     let scenario = world.scenario();
     let mut faults = scenario.script.iter().filter(|action| action.is_failure());
-    let n = if !faults.any(|fault| fault.at <= at) {
+    let healthy = if !faults.any(|fault| fault.at <= at) {
         scenario.membership.count(SERVERS)
     } else if at == world.now() {
         // The run can tell which servers are healthy only at its present instant.
@@ -68,13 +68,13 @@ fn load_and_capacity(StepContext { world, at, .. }: StepContext<'_>) -> Option<S
     } else {
         return None;
     };
-    let Some(load) = Rates::of(scenario, n) else {
+    let Some(load) = Rates::of(scenario, healthy) else {
         return Some(t!("Each request goes to a server.").into());
     };
     Some(t!(
         "Each second, {rate:# request arrives|# requests arrive}, and {n:# server|# servers} can handle {capacity}.",
         rate = load.rate,
-        n,
+        n = healthy,
         capacity = load.capacity
     ))
 }
@@ -85,9 +85,9 @@ fn load_and_capacity(StepContext { world, at, .. }: StepContext<'_>) -> Option<S
 fn cluster(scenario: &Scenario, servers: u16, cores: u16) -> Option<Scenario> {
     let resized = DEMO.sliders[0].with(scenario, servers);
     let changed = DEMO.sliders[1].with(&resized, cores);
-    let mut plain = changed.baseline();
-    (plain.script).retain(|action| action.fault.name != names::REQUEST);
-    (changed != *scenario).then_some(plain)
+    let mut without_faults = changed.baseline();
+    (without_faults.script).retain(|action| action.fault.name != names::REQUEST);
+    (changed != *scenario).then_some(without_faults)
 }
 
 fn crash_server(scenario: &Scenario) -> Option<Value> {
@@ -121,11 +121,13 @@ impl Rates {
             .filter(|work| is_plain && work.0 > 0)?
             .0;
         let rate = workload.number("rate_per_s")?.unsigned_abs();
-        let each = settings.number(settings::CORES.name)?.unsigned_abs() * Span::from_ms(1000).0;
+        // The core time that one server provides in each second, in microseconds.
+        let core_micros_per_second =
+            settings.number(settings::CORES.name)?.unsigned_abs() * Span::from_ms(1000).0;
         Some(Self {
             rate,
-            capacity: each * u64::from(servers) / work,
-            needed: rate.saturating_mul(work).div_ceil(each),
+            capacity: core_micros_per_second * u64::from(servers) / work,
+            needed: rate.saturating_mul(work).div_ceil(core_micros_per_second),
         })
     }
 }
@@ -151,34 +153,34 @@ pub(crate) fn capacity_bound(scenario: &Scenario) -> Option<Bound> {
 /// sentence fits the run.
 fn conclusion(world: &dyn World) -> Option<String> {
     let scenario = world.scenario();
-    let struck = FailedNodes::of(world);
+    let faulty = FailedNodes::of(world);
     let Requests {
         asked,
         failed,
         answered,
         ..
     } = Requests::of(world);
-    let n = struck.healthy(SERVERS);
-    let load = Rates::of(scenario, n)?;
+    let healthy = faulty.healthy(SERVERS);
+    let load = Rates::of(scenario, healthy)?;
     let is_overloaded = load.capacity < load.rate;
-    if struck.has_client() {
+    if faulty.has_client() {
         None
-    } else if struck.has(BALANCERS) {
-        after_fault(world, &struck)
-    } else if !struck.has(SERVERS) && answered == asked {
+    } else if faulty.has(BALANCERS) {
+        after_fault(world, &faulty)
+    } else if !faulty.has(SERVERS) && answered == asked {
         if is_overloaded {
             only_queues(scenario, &load)
         } else {
-            Some(keeps_up(scenario, n))
+            Some(keeps_up(scenario, healthy))
         }
-    } else if !struck.has(SERVERS) {
+    } else if !faulty.has(SERVERS) {
         // A fault that is over may have caused the failures.
         let is_calm = !scenario.script.iter().any(FaultInjection::is_failure);
-        (is_calm && is_overloaded && failed > 0).then(|| falls_behind(world, n))
-    } else if n > 0 && scenario.script.iter().any(is_partial) {
+        (is_calm && is_overloaded && failed > 0).then(|| falls_behind(world, healthy))
+    } else if healthy > 0 && scenario.script.iter().any(is_partial) {
         None
     } else {
-        with_fewer_servers(world, n, is_overloaded).or_else(|| after_fault(world, &struck))
+        with_fewer_servers(world, healthy, is_overloaded).or_else(|| after_fault(world, &faulty))
     }
 }
 

@@ -91,14 +91,14 @@ impl DoneOnce {
         }
         let key = (op.client, op.number);
         let (parts, mut servers) = self.partial.remove(&key).unwrap_or_default();
-        let new = servers.insert(server.0.into());
-        let parts = parts + u32::from(new);
+        let is_new = servers.insert(server.0.into());
+        let parts = parts + u32::from(is_new);
         if parts == self.parts {
             done.insert(op.number);
         } else {
             self.partial.insert(key, (parts, servers));
         }
-        !new
+        !is_new
     }
 }
 

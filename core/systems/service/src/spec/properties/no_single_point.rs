@@ -48,6 +48,7 @@ fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     let single_points = single_points(&reduced);
     let has_crashed =
         |role| assumptions.may_have_crashed(|node| membership.role_index(node) == role);
+    // `false` sorts first, so a role in which a machine has crashed is preferred.
     let single_point = single_points
         .iter()
         .min_by_key(|candidate| !has_crashed(candidate.0));
@@ -109,10 +110,11 @@ fn despite_redundancy(assumptions: &FaultAssumptions, reduced: &Load) -> Guarant
     if settings.scale_every.is_some() {
         return never("Autoscaling may leave only a single server running.");
     }
-    let calls = settings
+    let all_call_timeouts = settings
         .call_timeout
         .times(membership.count(PROVIDERS).into());
-    if membership.count(PROVIDERS) > 0 && settings.timeout <= calls + calls {
+    if membership.count(PROVIDERS) > 0 && settings.timeout <= all_call_timeouts + all_call_timeouts
+    {
         return never("The client timeout is too short compared with the provider timeout.");
     }
     if !reduced.is_light() {
@@ -203,11 +205,12 @@ impl Checker for SinglePoint {
             [one] if change.fault_free => Some(*one),
             _ => None,
         };
-        let known = self
+        // While the same machine stays down, its crash keeps its original time.
+        let continuing_crash = self
             .sole_crash
             .filter(|(node, _)| Some(*node) == sole_crash);
-        self.sole_crash = known.or(sole_crash.map(|node| (node, change.now)));
-        if known.is_none() {
+        self.sole_crash = continuing_crash.or(sole_crash.map(|node| (node, change.now)));
+        if continuing_crash.is_none() {
             self.reported = false;
             self.reset();
         }
@@ -259,11 +262,13 @@ impl Checker for SinglePoint {
             self.survived |= self.meets_timeouts && issued.is_some_and(|at| at >= since);
             return self.reset();
         }
+        // Record the client's first failure after the deadline, and then any failure of a request
+        // issued after that one.
         let index = usize::from(op.client.0 - context.membership.servers());
         let deadline = since + self.detection_time + self.retry_window;
         match (self.gave_up[index], issued) {
             (None, Some(at)) if at > deadline => self.gave_up[index] = Some(context.now),
-            (Some(first), Some(at)) if at > first => self.failed_again[index] = true,
+            (Some(gave_up_at), Some(at)) if at > gave_up_at => self.failed_again[index] = true,
             _ => {}
         }
         // The weaker evidence is kept until the end of the run.

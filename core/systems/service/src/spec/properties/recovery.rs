@@ -133,17 +133,18 @@ impl Recovery {
         &self,
         context: &EvaluationContext<'_>,
         faults_end: Time,
-        all: Tally,
+        after_deadline: Tally,
     ) -> Option<(Time, Tally)> {
         let from = self.deadline();
-        if all.failed > all.answered && all.failed >= MIN_SAMPLES {
-            return Some((from, all));
+        if after_deadline.failed > after_deadline.answered && after_deadline.failed >= MIN_SAMPLES {
+            return Some((from, after_deadline));
         }
         // A late recovery must not outweigh the failures before it.
         let from = from + self.load.drain_margin(from.since(faults_end));
         let length = self.load.settings.timeout.max(Span::from_ms(1000));
-        let first = tally(context, from, from + length);
-        (first.failed > 3 * first.answered && first.failed >= MIN_SAMPLES).then_some((from, first))
+        let early = tally(context, from, from + length);
+        // In this short period, more than three quarters of the requests must fail.
+        (early.failed > 3 * early.answered && early.failed >= MIN_SAMPLES).then_some((from, early))
     }
 }
 
@@ -153,14 +154,14 @@ impl Checker for Recovery {
     }
 
     fn changed(&mut self, change: &EnvironmentChange<'_>) {
-        let ended = self.faults_end.is_none();
+        let fault_just_ended = self.faults_end.is_none();
         self.faults_end = (change.fault_free && change.down.is_empty()).then_some(change.now);
         if self.faults_end.is_none() {
             return;
         }
         let follow_ups = std::mem::take(&mut self.follow_ups) as f64 * self.load.follow_up_time();
         let drain = self.drain_time(self.load.cluster_time(change.work) + follow_ups);
-        let readmission = self.load.readmission_time().times(ended.into());
+        let readmission = self.load.readmission_time().times(fault_just_ended.into());
         self.drained = self.drained.max(change.now + drain + readmission);
         // What remains of the backlog is counted anew as it is processed.
         self.drained_by_server.fill(change.now);
@@ -173,16 +174,16 @@ impl Checker for Recovery {
             self.follow_ups += 1;
             return;
         };
-        let all = &context.event_log.requests[op.client.index()];
-        let request = all.get((op.number as usize).wrapping_sub(1));
+        let requests = &context.event_log.requests[op.client.index()];
+        let request = requests.get((op.number as usize).wrapping_sub(1));
         if request.is_none_or(|request| request.at > faults_end) {
             return;
         }
-        let first = context.membership.nodes_of(SERVERS).start;
-        let index = usize::from(context.node.0.wrapping_sub(first));
-        let more = self.drain_time(self.load.server_time(index, op.work));
+        let first_server = context.membership.nodes_of(SERVERS).start;
+        let index = usize::from(context.node.0.wrapping_sub(first_server));
+        let extra_time = self.drain_time(self.load.server_time(index, op.work));
         if let Some(drained) = self.drained_by_server.get_mut(index) {
-            *drained = context.now.max(*drained) + more;
+            *drained = context.now.max(*drained) + extra_time;
         }
     }
 
@@ -190,13 +191,13 @@ impl Checker for Recovery {
         let Some(faults_end) = self.faults_end.filter(|_| self.inapplicable.is_none()) else {
             return Some(Evaluation::default());
         };
-        let all = tally(context, self.deadline(), Time::NEVER);
-        let recovered = match all.answered + all.failed {
+        let after_deadline = tally(context, self.deadline(), Time::NEVER);
+        let recovered = match after_deadline.answered + after_deadline.failed {
             0 => recovered_early(context, faults_end),
-            _ => all.answered > all.failed,
+            _ => after_deadline.answered > after_deadline.failed,
         };
-        let failure = self.failure(context, faults_end, all);
-        let violation = failure.and_then(|(from, tally)| witness(from, tally, self.can_storm));
+        let failure = self.failure(context, faults_end, after_deadline);
+        let violation = failure.and_then(|(from, tally)| witness(from, &tally, self.can_storm));
         Some(Evaluation {
             checked: recovered || violation.is_some(),
             violations: violation.into_iter().collect(),
@@ -215,12 +216,12 @@ impl Checker for Recovery {
     }
 }
 
-fn witness(from: Time, tally: Tally, is_storm: bool) -> Option<Witness> {
+fn witness(from: Time, tally: &Tally, is_storm: bool) -> Option<Witness> {
     let op = tally.first_failed?;
     let failed = tally.failed;
     let answered = tally.answered;
     let drained = duration(from.since(Time::ZERO));
-    let says = if is_storm {
+    let sentence = if is_storm {
         t!(
             "a retry storm persists: the backlog should have drained by {from}, but of the requests that \
                 followed, {failed} failed and {answered} got a response",
@@ -242,7 +243,7 @@ fn witness(from: Time, tally: Tally, is_storm: bool) -> Option<Witness> {
         nodes: vec![op.client],
         sequence: 0,
         values: vec![op.to_string()],
-        says,
+        says: sentence,
     })
 }
 
@@ -286,13 +287,15 @@ fn tally(context: &EvaluationContext<'_>, from: Time, to: Time) -> Tally {
 /// the last failed request.
 fn recovered_early(context: &EvaluationContext<'_>, faults_end: Time) -> bool {
     let issue_times = |outcome: Option<bool>, from: Time| {
-        let all = sent(context, from, Time::NEVER);
-        let matching = all.filter(move |request| outcome_of(request, context.now) == outcome);
+        let requests = sent(context, from, Time::NEVER);
+        let matching = requests.filter(move |request| outcome_of(request, context.now) == outcome);
         matching.map(|request| request.at)
     };
     let last_failed = issue_times(Some(false), faults_end).max();
     let from = last_failed.unwrap_or(faults_end);
+    // The period ends at the first request that is still outstanding.
     let to = issue_times(None, from).min().unwrap_or(Time::NEVER);
+    // If every request since the faults was served, a single one is evidence enough.
     let all_served = last_failed.is_none() && to == Time::NEVER;
     tally(context, from, to).answered >= if all_served { 1 } else { MIN_SAMPLES }
 }

@@ -62,18 +62,18 @@ pub(super) fn headline_metrics(run: &Run<'_>, clients: &[NodeId]) -> Vec<Headlin
     let traffic = Traffic::for_display(run, clients);
     let ended = LoadPeriod::is_over(run.world);
     let answered = HeadlineMetric::new(t!("answered"), traffic.total.answered.to_string());
-    let mut rest = vec![
+    let mut remaining = vec![
         (Measure::Answered, answered),
         (Measure::Lost, lost(run, &traffic)),
     ];
-    rest.extend(rates(run, &traffic, ended));
-    rest.extend(latencies(run, clients, ended));
+    remaining.extend(rates(run, &traffic, ended));
+    remaining.extend(latencies(run, clients, ended));
     let mut figures = Vec::new();
     for wanted in topic(run) {
-        let place = rest.iter().position(|(measure, _)| *measure == wanted);
-        figures.extend(place.map(|place| rest.remove(place).1));
+        let place = remaining.iter().position(|(measure, _)| *measure == wanted);
+        figures.extend(place.map(|place| remaining.remove(place).1));
     }
-    figures.extend(rest.into_iter().map(|(_, figure)| figure));
+    figures.extend(remaining.into_iter().map(|(_, figure)| figure));
     figures
 }
 
@@ -120,8 +120,8 @@ fn rates(run: &Run<'_>, traffic: &Traffic, ended: bool) -> Vec<(Measure, Headlin
             traffic.goodput,
         ),
         (true, true) => {
-            let whole = (THROUGHPUT.measure)(run.world).unwrap_or_default();
-            (Measure::Throughput, t!("throughput"), whole)
+            let overall = (THROUGHPUT.measure)(run.world).unwrap_or_default();
+            (Measure::Throughput, t!("throughput"), overall)
         }
     };
     let served = HeadlineMetric::new(label, rate(served).bad_if(traffic.failures > 0.0));
@@ -130,13 +130,13 @@ fn rates(run: &Run<'_>, traffic: &Traffic, ended: bool) -> Vec<(Measure, Headlin
 
 /// Returns the figures for the mean and the tail of the latency.
 fn latencies(run: &Run<'_>, clients: &[NodeId], ended: bool) -> [(Measure, HeadlineMetric); 2] {
-    let all = if ended {
+    let micros = if ended {
         response_times(run.world).map(|span| span.0).collect()
     } else {
         recent_latencies(run, clients)
     };
-    let mean = all.iter().sum::<u64>().checked_div(all.len() as u64);
-    let sorted = Vec::from_iter(few_ascending(all.into_iter()).into_iter().map(Span));
+    let mean = micros.iter().sum::<u64>().checked_div(micros.len() as u64);
+    let sorted = Vec::from_iter(few_ascending(micros.into_iter()).into_iter().map(Span));
     let figure = |label: &str, latency: Option<Span>| {
         let is_slow = latency.is_some_and(|latency| latency > settings(run).timeout);
         let text = Text::from(latency.map_or_else(|| "–".into(), duration));
