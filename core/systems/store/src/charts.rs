@@ -79,19 +79,22 @@ fn replica_contents(world: &dyn World) -> Plot {
     let replicas = (0..membership.servers()).map(NodeId);
     let stored: Vec<_> = replicas.map(|node| (node, versions(world, node))).collect();
     // All stored versions, by key, newest first.
-    let mut all: Vec<(u64, i32)> = stored
+    let mut all_versions: Vec<(u64, i32)> = stored
         .iter()
         .flat_map(|(_, stored)| stored)
         .copied()
         .collect();
-    all.sort_unstable_by_key(|(key, version)| (*key, std::cmp::Reverse(*version)));
-    all.dedup();
-    let mut keys: Vec<u64> = all.iter().map(|(key, _)| *key).collect();
+    all_versions.sort_unstable_by_key(|(key, version)| (*key, std::cmp::Reverse(*version)));
+    all_versions.dedup();
+    let mut keys: Vec<u64> = all_versions.iter().map(|(key, _)| *key).collect();
     keys.dedup();
     let mut behind = 0;
+    // A version's age is the number of newer versions of its key that any replica stores.
     let age = |entry: &(u64, i32)| {
-        let first = all.partition_point(|(key, _)| *key < entry.0);
-        let newer = all[first..].iter().take_while(|other| *other != entry);
+        let key_start = all_versions.partition_point(|(key, _)| *key < entry.0);
+        let newer = all_versions[key_start..]
+            .iter()
+            .take_while(|other| *other != entry);
         match newer.count() {
             0 => NEWEST,
             1 => BEHIND,
@@ -113,7 +116,7 @@ fn replica_contents(world: &dyn World) -> Plot {
         rows.push((head, states));
     }
     let state = |node| world.summary(NodeId(node)).state;
-    let differ = (1..membership.servers()).any(|node| state(node) != state(0));
+    let states_differ = (1..membership.servers()).any(|node| state(node) != state(0));
     let column = |key: &u64| Head {
         name: (key - 1).to_string(),
         ..Head::default()
@@ -121,12 +124,15 @@ fn replica_contents(world: &dyn World) -> Plot {
     Plot {
         caption: match (keys.len(), behind) {
             (0, _) => t!("Nothing has been written yet.").into(),
-            (_, 0) if differ => {
+            (_, 0) if states_differ => {
                 t!("Replicas store different versions that have the same number.").into()
             }
             (_, 0) => t!("All replicas store the same versions.").into(),
             (_, 1) => t!("One replica lacks the latest version of a key.").into(),
-            (_, some) => t!("{some} replicas lack the latest version of a key.", some),
+            (_, count) => t!(
+                "{some} replicas lack the latest version of a key.",
+                some = count
+            ),
         },
         shape: ChartShape::Matrix(Matrix {
             of: (text!("replica"), text!("key")),

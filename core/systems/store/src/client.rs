@@ -8,6 +8,8 @@
 //!
 //! Several operations can be pending at once, and one timer serves all their deadlines. The
 //! submodules handle primary-backup mode and vector clocks.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/store.md`.
 
 mod primary;
 mod quorum;
@@ -168,11 +170,11 @@ impl Client {
             Input::Request(op) => self.begin(op, moment, out),
             Input::Timer(Timer::Deadline) => {
                 let now = self.deadlines.fired(now);
-                while let Some((number, hint_deadline)) = self.deadlines.due(now) {
-                    if hint_deadline {
-                        self.use_fallbacks(number, now, out)
+                while let Some((number, is_hint_deadline)) = self.deadlines.due(now) {
+                    if is_hint_deadline {
+                        self.use_fallbacks(number, now, out);
                     } else {
-                        self.time_out(number, out)
+                        self.time_out(number, out);
                     }
                 }
             }
@@ -241,18 +243,23 @@ impl Client {
     /// Returns the replicas to contact: all of them, or with the setting `exact`, a random `count`
     /// of them [20]. `phase` makes the choice differ between reading and writing.
     fn choose_targets(&self, op: Op, count: u16, phase: u64) -> Rc<[NodeId]> {
-        let mut all: Vec<usize> = (0..self.context.settings.replicas.into()).collect();
+        let mut replicas: Vec<usize> = (0..self.context.settings.replicas.into()).collect();
         if self.context.settings.exact {
-            all = by(all, &|node| {
+            // Sort by a hash to shuffle the replicas, keep the first `count`, and restore the node
+            // order.
+            replicas = by(replicas, &|node| {
                 [
                     mix(op.random_bits ^ mix((phase << 16) | (node as u64 + 1))),
                     0,
                 ]
             });
-            all.truncate(count.into());
-            all = by(all, &|node| [node as u64, 0]);
+            replicas.truncate(count.into());
+            replicas = by(replicas, &|node| [node as u64, 0]);
         }
-        all.into_iter().map(|node| NodeId(node as u16)).collect()
+        replicas
+            .into_iter()
+            .map(|node| NodeId(node as u16))
+            .collect()
     }
 
     fn send_reads(&mut self, op: Op, out: &mut Out<Store>) {
@@ -323,6 +330,7 @@ impl Client {
             return;
         }
         pending.responses.push((from, stored));
+        // The primary's reply alone completes a read.
         if settings.primary {
             return self.complete(op, stored, 1, out);
         }
@@ -341,6 +349,8 @@ impl Client {
         if pending.responses.len() < usize::from(quorum) {
             return;
         }
+        // The read quorum is complete. A write now takes a higher version, whereas a read may
+        // repair replicas or write its result back.
         let replies = std::mem::take(&mut pending.responses);
         pending.read_from = members(&replies);
         out.record_rule(rules::NEWEST, label(op));
@@ -371,6 +381,7 @@ impl Client {
     /// Returns the highest version among the replies.
     fn newest(&self, op: Op, replies: &[(NodeId, Option<Stored>)]) -> Option<Stored> {
         let rank = |stored| self.context.settings.rank(stored);
+        // The first reply and the two senders are needed only for the injected bug `FIRST_WINS`.
         let (other, newest) = *replies.iter().max_by_key(|(_, stored)| stored.map(rank))?;
         let (from, first) = *replies.first()?;
         let counter = |stored: Option<Stored>| stored.map_or(0, |stored| stored.version.counter);
@@ -452,6 +463,7 @@ impl Client {
                 [op = &op, count, all, needed = quorum]
             )
         };
+        // The injected bugs lower the quorum by one, or raise it to all replicas.
         let quorum = match quorum {
             some if skips(flaw::TOO_FEW, count + 1 == some) => (some - 1).max(1),
             some if skips(flaw::ALL_OR_NOTHING, (some..all).contains(&count)) => all,
@@ -473,6 +485,7 @@ impl Client {
         };
         pending.hint_deadline = None;
         let op = pending.op;
+        // The write is still in its read phase, so choose a version from the replies so far.
         let Some(stored) = pending.stored else {
             let replies = pending.responses.iter().filter_map(|(_, stored)| *stored);
             let counters = replies.map(|stored| stored.version.counter);
@@ -488,6 +501,7 @@ impl Client {
             return;
         }
         out.record_rule(rules::STAND_IN, label(op));
+        // The fallbacks, whose node IDs follow those of the replicas, are used in turn.
         for (index, home) in (0..).zip(unacked) {
             let fallback = NodeId(settings.replicas + index % settings.fallbacks.max(1));
             let msg = Msg::Hint { op, stored, home };

@@ -23,6 +23,7 @@ pub(crate) fn for_violation(violation: &Violation<'_>) -> Option<Facts> {
         properties::name::CONVERGES => {
             let write = violation.op(0)?;
             let mut nodes = [violation.node(0)?, violation.node(1)?];
+            // Put the replica that stores the write first.
             if !stores(violation.world, nodes[0], (write.client, write.number))? {
                 nodes.reverse();
             }

@@ -1,4 +1,6 @@
 //! The messages between the store's clients and replicas.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/store.md`.
 
 use super::siblings::{Clock, Sibling};
 use super::{Stored, Table, Updates, epoch_label, label};
@@ -60,8 +62,8 @@ impl Message for Packet {
     fn contents(&self) -> Value {
         let mut contents = self.msg.contents();
         if let Some(versions) = &self.versions {
-            let all = versions.iter().map(|(key, sibling)| sibling.to_json(*key));
-            contents["versions"] = all.collect();
+            let entries = versions.iter().map(|(key, sibling)| sibling.to_json(*key));
+            contents["versions"] = entries.collect();
         }
         contents
     }

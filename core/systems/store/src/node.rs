@@ -1,5 +1,7 @@
 //! Defines the node that the engine runs, which is a replica or a client, and its timers. Each
 //! method passes its input on to the node's role.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/store.md`.
 
 use crate::client::Client;
 use crate::message::Packet;

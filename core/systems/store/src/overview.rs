@@ -65,14 +65,14 @@ pub(crate) fn precede_writes(log: &EventLog, replies: &[&Event]) -> bool {
 /// script leaves alone.
 fn asked_replica(world: &dyn World) -> Option<NodeId> {
     let scenario = world.scenario();
-    let mut last = None;
+    let mut highest = None;
     world.in_flight(&mut |message| {
         let to = message.transit.to;
         if to.0 < scenario.servers() && !is_named(scenario, to) {
-            last = last.max(Some(to));
+            highest = highest.max(Some(to));
         }
     });
-    last
+    highest
 }
 
 /// Reports whether read and write quorums intersect. Returns `None` for primary-backup replication,

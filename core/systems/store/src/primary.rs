@@ -6,6 +6,8 @@
 //!
 //! Each epoch belongs to one replica. A replica that learns of a higher epoch follows that epoch's
 //! primary, and discards the writes that this primary lacks.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/store.md`.
 
 use super::replica::Replica;
 use super::spec::Acks;
@@ -94,8 +96,8 @@ impl Replica {
     /// Returns whether this replica is the primary, as far as it knows.
     pub(super) fn is_primary(&self) -> bool {
         let state = &self.replication;
-        let own = state.primary == self.context.id() && state.position.0 == state.epoch;
-        self.context.settings.primary && own && state.transfers.is_none()
+        let leads_epoch = state.primary == self.context.id() && state.position.0 == state.epoch;
+        self.context.settings.primary && leads_epoch && state.transfers.is_none()
     }
 
     /// Returns the version of the oldest write that waits for backups, and how many replicas store
@@ -107,6 +109,7 @@ impl Replica {
             .backups
             .iter()
             .filter(|backup| backup.acked >= sequence);
+        // The primary itself counts as one replica.
         Some((sequence, 1 + backups.count()))
     }
 
@@ -181,9 +184,9 @@ impl Replica {
     }
 
     fn peers(&self) -> impl Iterator<Item = NodeId> + use<> {
-        let own = self.context.id();
+        let own_id = self.context.id();
         let replicas = (0..self.context.settings.replicas).map(NodeId);
-        replicas.filter(move |node| *node != own)
+        replicas.filter(move |node| *node != own_id)
     }
 
     /// Sends heartbeats, and retransmits writes that stay unacknowledged.
@@ -241,17 +244,17 @@ impl Replica {
         let epoch = self.replication.epoch;
         let upto = self.replication.position.1;
         // Most backups need the same updates, so share them.
-        let mut last: Option<(u32, Updates)> = None;
+        let mut last_updates: Option<(u32, Updates)> = None;
         for node in self.peers() {
             let backup = &mut self.replication.backups[node.index()];
             // Start at the acknowledged position, so that reordered messages leave no gap.
             let from = backup.acked;
             if backup.sent < upto {
                 backup.sent = upto;
-                let cached = last.take().filter(|(since, _)| *since == from);
+                let cached = last_updates.take().filter(|(since, _)| *since == from);
                 let updates =
                     cached.map_or_else(|| self.updates_since(from), |(_, updates)| updates);
-                last = Some((from, Rc::clone(&updates)));
+                last_updates = Some((from, Rc::clone(&updates)));
                 out.send(
                     node,
                     Msg::Append {
@@ -268,13 +271,14 @@ impl Replica {
 
     /// Returns the entries written after a sequence number.
     fn updates_since(&self, sequence: u32) -> Updates {
-        let new = |(_, stored): &(&u32, &Stored)| stored.version.counter > sequence;
-        let new = self.disk.table.iter().filter(new);
-        new.map(|(key, stored)| (*key, *stored)).collect()
+        let newer = |(_, stored): &(&u32, &Stored)| stored.version.counter > sequence;
+        let newer = self.disk.table.iter().filter(newer);
+        newer.map(|(key, stored)| (*key, *stored)).collect()
     }
 
     /// Acknowledges the writes that enough replicas store.
     fn acknowledge(&mut self, out: &mut Out<Store>) {
+        // The primary itself is one of the required replicas.
         let needed = usize::from(self.context.settings.required_replicas()) - 1;
         let home = self.context.id();
         while let Some(first) = self.replication.pending.front() {
@@ -305,6 +309,7 @@ impl Replica {
             } if self.accept_primary(from, *epoch, out) => {
                 self.append(*sequence, *upto, updates, out);
             }
+            // A heartbeat from a new epoch makes the backup request a full transfer.
             Msg::Heartbeat { epoch }
                 if self.accept_primary(from, *epoch, out) && !self.has_data_of(*epoch) =>
             {
@@ -376,6 +381,7 @@ impl Replica {
     /// Applies replicated writes, unless that would leave a gap.
     fn append(&mut self, from: u32, upto: u32, updates: &Updates, out: &mut Out<Store>) {
         let epoch = self.replication.epoch;
+        // The first data of a new epoch must be a full transfer, which replaces the table.
         if !self.has_data_of(epoch) {
             if from > 0 {
                 return self.send_ack(None, out);
@@ -406,21 +412,21 @@ impl Replica {
             .filter(|key| !contains(key))
             .copied()
             .collect();
-        let mut dropped = !removed.is_empty();
+        let mut has_dropped_writes = !removed.is_empty();
         for key in removed {
             self.disk.put(key, None);
         }
         for (key, stored) in updates {
-            let own = self.get(*key);
-            if own == Some(*stored) {
+            let current = self.get(*key);
+            if current == Some(*stored) {
                 continue;
             }
-            dropped |= own.is_some_and(|own| own.version > stored.version);
+            has_dropped_writes |= current.is_some_and(|current| current.version > stored.version);
             self.disk.put(*key, Some(*stored));
             let op = stored.op(*key);
             out.claim(Claim::Worked { op });
         }
-        if dropped {
+        if has_dropped_writes {
             out.record_rule(rules::STEP_BACK, epoch_label(self.replication.epoch));
         }
     }
@@ -492,14 +498,16 @@ impl Replica {
     /// Takes over from a silent primary. With `Acks::Majority` it first collects the state of a
     /// majority; otherwise it takes over at once.
     fn start_failover(&mut self, out: &mut Out<Store>) {
-        let own = self.context.id();
-        let later = (self.replication.epoch + 1..).find(|epoch| self.primary_of(*epoch) == own);
-        let Some(epoch) = later else { return };
+        let own_id = self.context.id();
+        // Choose the next epoch that belongs to this replica.
+        let next_own_epoch =
+            (self.replication.epoch + 1..).find(|epoch| self.primary_of(*epoch) == own_id);
+        let Some(epoch) = next_own_epoch else { return };
         self.replication.epoch = epoch;
-        self.replication.primary = own;
+        self.replication.primary = own_id;
         out.record_rule(rules::TAKE_OVER, epoch_label(epoch));
         self.replication.transfers = Some(vec![(
-            own,
+            own_id,
             self.replication.position,
             Rc::clone(&self.disk.table),
         )]);

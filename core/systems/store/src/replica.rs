@@ -6,6 +6,8 @@
 //! for an unreachable replica, its "home", and delivers it later.
 //!
 //! `vector` handles vector clocks, and the crate's module `primary` handles primary-backup mode.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/store.md`.
 
 mod vector;
 
@@ -212,7 +214,7 @@ impl Replica {
         let newer = current.is_none_or(|current| settings.rank(stored) > settings.rank(current));
         let op = stored.op(key);
         let differs = current != Some(stored);
-        let wins = newer
+        let should_store = newer
             || differs
                 && current.is_some_and(|current| {
                     skips!(
@@ -226,7 +228,7 @@ impl Replica {
                         ]
                     )
                 });
-        if !wins {
+        if !should_store {
             if differs {
                 out.record_rule(rules::OLDER, label(op));
             }
@@ -257,15 +259,16 @@ impl Replica {
         if replicas < 2 {
             return;
         }
+        // The offset cycles through 1 to N - 1, so every other replica gets its turn.
         let offset = 1 + self.next_peer % (replicas - 1);
         self.next_peer = (self.next_peer + 1) % (replicas - 1);
-        let other = NodeId((self.context.id().0 + offset) % replicas);
+        let peer = NodeId((self.context.id().0 + offset) % replicas);
         out.record_rule(rules::COMPARE, epoch_label(0));
         let table = Rc::clone(&self.disk.table);
-        let all = self.siblings.table.iter();
-        let versions = all.flat_map(|(key, siblings)| siblings.keyed(*key));
+        let entries = self.siblings.table.iter();
+        let versions = entries.flat_map(|(key, siblings)| siblings.keyed(*key));
         out.send(
-            other,
+            peer,
             Packet::with_versions(Msg::AntiEntropy { table }, versions),
         );
     }
@@ -308,10 +311,10 @@ impl Replica {
 
     /// Sends each hinted write to its intended replica, and retries until it is acknowledged [23].
     fn hand_off_hints(&mut self, out: &mut Out<Store>) {
-        let Some(first) = self.hints.first() else {
+        let Some(first_hint) = self.hints.first() else {
             return;
         };
-        out.record_rule(rules::HAND_OVER, label(first.op));
+        out.record_rule(rules::HAND_OVER, label(first_hint.op));
         for hint in &self.hints {
             let Hint {
                 home, op, stored, ..

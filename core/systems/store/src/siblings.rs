@@ -2,6 +2,8 @@
 //!
 //! A clock has an entry for each coordinator of a write. In Dynamo (DeCandia et al., SOSP 2007,
 //! §4.4) that is a replica; here clients coordinate their own writes. Clocks are never truncated.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/store.md`.
 
 use super::Stored;
 use litemap::LiteMap;
@@ -77,7 +79,7 @@ impl Siblings {
 
     /// Returns whether any sibling equals or descends from `version`.
     pub(super) fn covers(&self, version: &Sibling) -> bool {
-        self.0.iter().any(|own| own.covers(version))
+        self.0.iter().any(|sibling| sibling.covers(version))
     }
 
     /// Adds `version` unless a sibling equals or descends from it. Returns the siblings that it
@@ -86,9 +88,10 @@ impl Siblings {
         if self.covers(version) {
             return Vec::new();
         }
-        let all = self.0.iter().cloned();
-        let (dropped, mut kept): (Vec<_>, Vec<_>) = all.partition(|own| version.covers(own));
-        let index = kept.partition_point(|own| own.stored.write < version.stored.write);
+        let siblings = self.0.iter().cloned();
+        let (dropped, mut kept): (Vec<_>, Vec<_>) =
+            siblings.partition(|sibling| version.covers(sibling));
+        let index = kept.partition_point(|sibling| sibling.stored.write < version.stored.write);
         kept.insert(index, version.clone());
         self.0 = Rc::new(kept);
         dropped
@@ -96,8 +99,8 @@ impl Siblings {
 
     /// Returns the highest version, which represents the siblings where only one is shown.
     pub(super) fn highest(&self) -> Option<Stored> {
-        let all = self.0.iter().map(|sibling| sibling.stored);
-        all.max_by_key(|stored| stored.version)
+        let versions = self.0.iter().map(|sibling| sibling.stored);
+        versions.max_by_key(|stored| stored.version)
     }
 
     /// Returns the siblings as `(key, sibling)` pairs, as messages carry them.

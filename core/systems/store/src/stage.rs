@@ -96,6 +96,7 @@ fn arrangement(run: &Run<'_>) -> Arrangement {
         SEPARATE_CLIENTS => Group::each(clients, 144),
         _ => Group::shared(clients, 180),
     };
+    // A replica's card is as wide as its contents need, and narrower if there are many replicas.
     let width = match keys(run) {
         _ if settings.vectors() => 210,
         2.. => 190,
@@ -132,13 +133,13 @@ fn headline(run: &Run<'_>) -> Headline {
     } else {
         t!("recent stale reads")
     };
-    let stale = recent.stale_reads().len();
+    let stale_count = recent.stale_reads().len();
     let place = match figures.get(1) {
         // Until a write is lost, stale reads matter more and come first.
-        Some(lost) if stale > 0 && lost.value.tone != Tone::Bad => 1,
+        Some(lost) if stale_count > 0 && lost.value.tone != Tone::Bad => 1,
         _ => figures.len(),
     };
-    figures.insert(place, HeadlineMetric::new(label, count(stale)));
+    figures.insert(place, HeadlineMetric::new(label, count(stale_count)));
     let failed = run.nodes.iter().map(|node| match node {
         Store::Client(client) => client.counters.failed as usize,
         Store::Replica(_) => 0,
@@ -154,9 +155,9 @@ fn headline(run: &Run<'_>) -> Headline {
 /// Returns the label for acknowledged writes that the latest primary lacks. While an old primary
 /// still serves them, they are only at risk.
 fn lost_label(run: &Run<'_>, count: usize, complete: bool) -> String {
-    let split = acting_primaries(run).count() > 1 && !run.world.ended();
+    let is_split = acting_primaries(run).count() > 1 && !run.world.ended();
     match complete {
-        _ if split && count > 0 => t!("{count:write|writes} at risk", count),
+        _ if is_split && count > 0 => t!("{count:write|writes} at risk", count),
         true => t!("{count:lost write|lost writes}", count),
         false => t!("{count:recent lost write|recent lost writes}", count),
     }
@@ -210,8 +211,9 @@ fn primaries(run: &Run<'_>) -> Text {
 
 /// Returns the primary of the latest epoch, even if it is down.
 fn latest_primary<'a>(run: &Run<'a>) -> Option<&'a Replica> {
-    let all = replicas(run).map(|(_, replica)| replica);
-    all.filter(|replica| replica.is_primary())
+    let states = replicas(run).map(|(_, replica)| replica);
+    states
+        .filter(|replica| replica.is_primary())
         .max_by_key(|replica| replica.replication.epoch)
 }
 

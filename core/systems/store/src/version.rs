@@ -1,4 +1,6 @@
 //! Versions, and the tables in which replicas store them.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/store.md`.
 
 use litemap::LiteMap;
 use quorumscope_engine::model::protocol::{NodeId, Op};

@@ -1,4 +1,6 @@
 //! A client in primary-backup mode: it sends to the primary, and follows redirects [24].
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/store.md`.
 
 use super::{Client, Pending};
 use crate::{Msg, Store, Stored, Version, label, rules};
@@ -40,10 +42,10 @@ impl Client {
         let max_redirects = self.context.settings.replicas;
         let pending = self.pending.get_mut(op.number);
         // A duplicated redirect must not send the write twice.
-        let new = |pending: &&mut Pending| {
+        let should_follow = |pending: &&mut Pending| {
             pending.redirects < max_redirects && *pending.targets != [primary]
         };
-        let Some(pending) = pending.filter(new) else {
+        let Some(pending) = pending.filter(should_follow) else {
             return;
         };
         pending.redirects += 1;

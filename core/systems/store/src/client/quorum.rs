@@ -20,5 +20,5 @@ pub(super) fn members(responses: &[(NodeId, Option<Stored>)]) -> u32 {
     let bits = responses
         .iter()
         .filter_map(|(node, _)| 1_u32.checked_shl(node.0.into()));
-    bits.fold(0, |all, bit| all | bit)
+    bits.fold(0, |set, bit| set | bit)
 }

@@ -3,6 +3,8 @@
 //! Concurrent writes are not ordered, but kept side by side as siblings. A read returns all
 //! siblings, and merges their clocks into the client's context for the key. The client's next write
 //! descends from that context, and so supersedes them all.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/store.md`.
 
 use super::{Client, Clock, Packet, Siblings, Store, Stored, label, rules, versioned};
 use quorumscope_engine::model::protocol::{NodeId, Op, Out};
@@ -18,12 +20,12 @@ impl Client {
     pub(super) fn next_vector(&mut self, op: Op) -> Stored {
         let mut clock = self.causal_context(op.key);
         clock.tick(op.client);
-        let writes = clock.entries().map(|(_, count)| count).sum();
+        let total_writes = clock.entries().map(|(_, count)| count).sum();
         if let Some(pending) = self.pending.get_mut(op.number) {
             pending.clock = Some(clock.clone());
         }
         Rc::make_mut(&mut self.contexts).insert(op.key, clock);
-        versioned(op, writes)
+        versioned(op, total_writes)
     }
 
     /// Handles a read reply. After R replies, the read returns every version that no other
@@ -52,6 +54,7 @@ impl Client {
         if count < usize::from(self.context.settings.r) {
             return;
         }
+        // The quorum is complete. A replica is stale if its reply differs from the merged siblings.
         let siblings = pending.siblings.clone();
         let replies = pending.responses.iter().zip(&pending.reply_siblings);
         let stale = replies.filter(|(_, reply)| **reply != siblings);
@@ -68,6 +71,7 @@ impl Client {
                 out.send(node, Packet::repair(siblings.keyed(op.key).collect()));
             }
         }
+        // The client's next write must descend from every sibling that it has read.
         let mut context = self.causal_context(op.key);
         for version in siblings.all() {
             context.join(&version.clock);

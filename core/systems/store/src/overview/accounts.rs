@@ -102,9 +102,9 @@ fn repaired_after_restart(world: &dyn World) -> Option<AccountStep> {
     let template = text!(
         "Read repair: the client sends the latest value to {node}, whose answer was stale. {Node} has caught up, and stores {value}."
     );
-    let mut point = AccountStep::naming(repair.ended, say(template, &fields));
-    point.nodes.push(read.op.client);
-    Some(point)
+    let mut step = AccountStep::naming(repair.ended, say(template, &fields));
+    step.nodes.push(read.op.client);
+    Some(step)
 }
 
 /// Builds the conclusion that says whether a read returned the latest value.
@@ -123,13 +123,13 @@ fn read_after_restart(world: &dyn World) -> Option<AccountStep> {
     let read = reads.next()?;
     let writes = issued_requests(world).filter(|request| !request.op.read);
     let write = writes.max_by_key(|write| write.at)?;
-    let (written, _) = write.response?;
+    let (written_at, _) = write.response?;
     let node = crash.args.node("node")?;
     let has_missed_last_write = (crash.fault.name, restart.fault.name)
         == (names::CRASH, names::RESTART)
         && restart.args.node("node") == Some(node)
         && crash.at <= write.at
-        && written <= restart.at
+        && written_at <= restart.at
         && restart.at < read.at
         && write.op.key == read.op.key;
     let quorums = schematic::build(world, &[])?;
@@ -154,7 +154,7 @@ fn read_after_restart(world: &dyn World) -> Option<AccountStep> {
             "{Node} was down during the last write. A read from {who} returns a stale value, {value}."
         )
     };
-    let mut point = AccountStep::naming(at, say(template, &fields));
-    point.nodes.push(read.op.client);
-    Some(point)
+    let mut step = AccountStep::naming(at, say(template, &fields));
+    step.nodes.push(read.op.client);
+    Some(step)
 }

@@ -2,6 +2,8 @@
 //!
 //! The replica keeps every version of a key that no other version supersedes. Concurrent versions,
 //! called siblings, stay side by side until a write descends from them all.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/store.md`.
 
 use super::super::siblings::Sibling;
 use super::{Msg, Packet, Replica, Store, flaw, label, rules};
@@ -48,14 +50,15 @@ impl Replica {
     /// write.
     fn missing_from(&self, versions: &[(u32, Sibling)]) -> Vec<(u32, Sibling)> {
         let sort_key = |(key, version): &(u32, Sibling)| (*key, version.stored.write);
-        let own = self.siblings.table.iter();
-        let own = own.flat_map(|(key, siblings)| siblings.keyed(*key));
-        own.filter(|entry| {
-            versions
-                .binary_search_by_key(&sort_key(entry), sort_key)
-                .is_err()
-        })
-        .collect()
+        let local = self.siblings.table.iter();
+        let local = local.flat_map(|(key, siblings)| siblings.keyed(*key));
+        local
+            .filter(|entry| {
+                versions
+                    .binary_search_by_key(&sort_key(entry), sort_key)
+                    .is_err()
+            })
+            .collect()
     }
 
     /// Stores each of another replica's versions, unless a local version equals or supersedes it
@@ -65,8 +68,8 @@ impl Replica {
             return;
         }
         for (key, version) in versions {
-            let own = self.siblings.get(*key);
-            if own.is_none_or(|own| !own.covers(version)) {
+            let local = self.siblings.get(*key);
+            if local.is_none_or(|local| !local.covers(version)) {
                 self.store_version(*key, version, out);
             }
         }

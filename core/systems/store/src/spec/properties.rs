@@ -83,7 +83,7 @@ fn why_stale(assumptions: &FaultAssumptions) -> Option<Guarantee> {
 /// it cannot.
 fn why_misordered(assumptions: &FaultAssumptions) -> Option<Guarantee> {
     let settings = settings::read(&assumptions.settings, &assumptions.membership);
-    let overlap = (settings.r + settings.w).saturating_sub(settings.replicas);
+    let quorum_overlap = (settings.r + settings.w).saturating_sub(settings.replicas);
     let why = match settings.versioning {
         Versioning::Timestamp => {
             t!(
@@ -99,7 +99,7 @@ fn why_misordered(assumptions: &FaultAssumptions) -> Option<Guarantee> {
                 "Each client uses its own version counter, so a later write may get a lower version."
             )
         }
-        Versioning::Counter if overlap == 0 => {
+        Versioning::Counter if quorum_overlap == 0 => {
             t!(
                 "R + W does not exceed N, so a write may miss the latest version and get a lower one."
             )
@@ -108,7 +108,7 @@ fn why_misordered(assumptions: &FaultAssumptions) -> Option<Guarantee> {
             let why = t!(
                 "A replica has lost its disk, so a write may miss the latest version and get a lower one."
             );
-            return (assumptions.state_loss_count >= overlap.into())
+            return (assumptions.state_loss_count >= quorum_overlap.into())
                 .then(|| Guarantee::NotNow(why.into()));
         }
     };

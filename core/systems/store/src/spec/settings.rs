@@ -1,4 +1,6 @@
 //! The settings of the key-value store: their definitions and their parsed values.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/store.md`.
 
 use crate::{Stored, Version};
 use quorumscope_engine::base::time::Span;
@@ -108,8 +110,8 @@ impl Setup {
     /// its later write wins.
     pub(crate) fn rank(&self, stored: Stored) -> (i32, NodeId, u32) {
         let Version { counter, writer } = stored.version;
-        let timed = self.versioning == Versioning::Timestamp;
-        let number = if timed { stored.write.1 } else { 0 };
+        let uses_timestamps = self.versioning == Versioning::Timestamp;
+        let number = if uses_timestamps { stored.write.1 } else { 0 };
         (counter.cast_signed(), writer, number)
     }
 

@@ -191,7 +191,7 @@ fn operation(run: &Run<'_>, pending: &Pending, outcome: Option<Outcome>) -> Stri
     };
     let result = match pending.siblings.all() {
         [] => result.map_or(empty(run).into(), |stored| value(run, stored).to_string()),
-        all => siblings::values(run, all.iter()),
+        versions => siblings::values(run, versions.iter()),
     };
     format!("{name} → {result}")
 }

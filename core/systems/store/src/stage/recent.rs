@@ -44,26 +44,28 @@ impl Recent {
         let mut history = Vec::new();
         let mut complete = true;
         for client in (membership.servers()..membership.total()).map(NodeId) {
-            let record = issued(run, client);
-            let first = record.len().saturating_sub(per_client);
-            complete &= first == 0;
-            let single = |record: &&RequestRecord| {
+            let requests = issued(run, client);
+            let window_start = requests.len().saturating_sub(per_client);
+            complete &= window_start == 0;
+            let has_single_value = |record: &&RequestRecord| {
                 record.response.is_none_or(|(_, read)| !has_siblings(read))
             };
-            let latest = record[first..].iter().filter(single);
+            let latest = requests[window_start..].iter().filter(has_single_value);
             let latest = latest.map(|record| Operation::of(record, run.now()));
             history.extend(latest.filter(|op| op.writes || op.returned.is_some()));
         }
-        let mut earlier: Vec<Operation> = Vec::new();
+        // A read may have returned a write from before the window. Add such writes, whose client
+        // and number are packed into the value.
+        let mut earlier_writes: Vec<Operation> = Vec::new();
         for read in history.iter().filter(|op| !op.writes && !complete) {
             let client = NodeId((read.value >> 32) as u16);
             let number = read.value as u32;
             let in_window = number as usize + per_client > issued(run, client).len();
-            if !in_window && !earlier.iter().any(|write| write.value == read.value) {
-                earlier.extend(write(run, (client, number)));
+            if !in_window && !earlier_writes.iter().any(|write| write.value == read.value) {
+                earlier_writes.extend(write(run, (client, number)));
             }
         }
-        history.append(&mut earlier);
+        history.append(&mut earlier_writes);
         Self { history, complete }
     }
 
@@ -77,17 +79,17 @@ impl Recent {
     /// Counts the acknowledged writes that a primary lacks, without having a later write of their
     /// key.
     pub(super) fn lost_writes(&self, run: &Run<'_>, primary: &Replica) -> usize {
-        let lost = |op: &&Operation| {
+        let is_lost = |op: &&Operation| {
             let stored = primary
                 .get(op.key)
                 .and_then(|stored| write(run, stored.write));
             stored.is_none_or(|stored| stored.returned.is_some_and(|at| at < op.called))
         };
-        let acknowledged = |op: &&Operation| op.writes && op.returned.is_some();
+        let is_acknowledged_write = |op: &&Operation| op.writes && op.returned.is_some();
         self.history
             .iter()
-            .filter(acknowledged)
-            .filter(lost)
+            .filter(is_acknowledged_write)
+            .filter(is_lost)
             .count()
     }
 }

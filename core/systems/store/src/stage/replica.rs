@@ -76,11 +76,11 @@ fn flag(run: &Run<'_>, replica: &Replica, key: u32) -> Option<&'static str> {
         .into_iter()
         .filter_map(|other| other.get(key));
     let current = copies.max_by_key(|stored| settings.rank(*stored));
-    let own = replica.get(key);
-    if is_older(replica, own, current) {
+    let local_copy = replica.get(key);
+    if is_older(replica, local_copy, current) {
         Some(t!("stale"))
     } else {
-        is_older(replica, current, own).then(|| t!("diverged"))
+        is_older(replica, current, local_copy).then(|| t!("diverged"))
     }
 }
 
@@ -178,6 +178,7 @@ pub(super) fn with_headings(cells: Vec<Cell>, more: usize, if_empty: &str) -> Ro
 fn many_keys(run: &Run<'_>, replica: &Replica) -> Vec<Row> {
     let table = &replica.disk.table;
     let rank = |stored| replica.context.settings.rank(stored);
+    // Keep the `MAX_SHOWN` highest versions, in ascending order.
     let mut latest: Vec<(u32, Stored)> = Vec::new();
     for (key, stored) in table.iter() {
         let index = latest.partition_point(|(_, other)| rank(*other) <= rank(*stored));
@@ -207,8 +208,8 @@ fn many_keys(run: &Run<'_>, replica: &Replica) -> Vec<Row> {
 /// Returns a row of the writes that a fallback replica holds, each below the replica that it is
 /// for.
 fn hints(run: &Run<'_>, replica: &Replica) -> Row {
-    let more = replica.hints.len().saturating_sub(MAX_SHOWN);
-    let cells = replica.hints[more..].iter().map(|hint| {
+    let hidden = replica.hints.len().saturating_sub(MAX_SHOWN);
+    let cells = replica.hints[hidden..].iter().map(|hint| {
         let home = run.membership().short(hint.home);
         let entry = entry(run, hint.op.key, hint.stored);
         let hue = hue(run, hint.stored);
@@ -223,7 +224,7 @@ fn hints(run: &Run<'_>, replica: &Replica) -> Row {
             ..Cell::new(entry.replace(' ', ""), hue, Fill::Tentative, description)
         }
     });
-    with_headings(cells.collect(), more, t!("no hinted writes"))
+    with_headings(cells.collect(), hidden, t!("no hinted writes"))
 }
 
 /// Describes the state of replication: a primary's pending writes, or a backup's primary and
@@ -280,14 +281,19 @@ pub(super) fn main_value(run: &Run<'_>, replica: &Replica) -> MainValue {
                 .iter()
                 .map(move |one| (*key, concurrent.all(), one.stored))
         });
+        // Prefer the key with the most siblings.
         versions
             .max_by_key(|version| (version.1.len(), super::write_number(run, version.2)))
-            .map(|(key, all, stored)| {
+            .map(|(key, concurrent_versions, stored)| {
                 of(
                     key,
-                    siblings::values(run, all.iter()),
+                    siblings::values(run, concurrent_versions.iter()),
                     stored,
-                    if all.len() > 1 { 0.5 } else { 1.0 },
+                    if concurrent_versions.len() > 1 {
+                        0.5
+                    } else {
+                        1.0
+                    },
                 )
             })
     } else {

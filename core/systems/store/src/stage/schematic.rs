@@ -35,6 +35,8 @@ pub(crate) fn build(world: &dyn World, _: &[InFlight]) -> Option<QuorumOperation
     let mut picture = QuorumOperation::default();
     let mut latest = last(run, |_| true);
     let key = latest.map_or(0, |(request, _)| request.op.key);
+    // If the latest operation is a read, pair it with the last write of its key that ended before
+    // the read began.
     if let Some((read, quorum)) = latest.filter(|(request, _)| request.op.read) {
         (picture.read, picture.reader) = (members(quorum), read.op.client);
         picture.replies = replies(run, read.op);
@@ -59,7 +61,7 @@ fn last<'a>(
     test: impl Fn(&RequestRecord) -> bool,
 ) -> Option<(&'a RequestRecord, Quorum)> {
     let clients = run.nodes.iter().zip(&run.world.event_log().requests);
-    let all = clients.flat_map(|(node, requests)| {
+    let remembered = clients.flat_map(|(node, requests)| {
         let quorums = match node {
             Store::Client(client) => &client.quorums[..],
             Store::Replica(_) => &[],
@@ -69,7 +71,8 @@ fn last<'a>(
             .flatten()
             .filter_map(|quorum| Some((requests.get(quorum.number as usize - 1)?, *quorum)))
     });
-    all.filter(|(request, _)| test(request))
+    remembered
+        .filter(|(request, _)| test(request))
         .max_by_key(|(request, _)| (request.end(), request.op.read))
 }
 

@@ -20,14 +20,14 @@ const MAX_DENSE_CLIENTS: u16 = 4;
 
 /// Formats a key's values: `7` for one, `{7, 8}` for concurrent versions.
 pub(super) fn values<'a>(run: &Run<'_>, siblings: impl Iterator<Item = &'a Sibling>) -> String {
-    let all: Vec<String> = siblings
+    let texts: Vec<String> = siblings
         .map(|sibling| value(run, sibling.stored).to_string())
         .collect();
-    match all.len() {
+    match texts.len() {
         0 => empty(run).into(),
-        1 => all.concat(),
-        2..=MAX_LISTED => format!("{{{}}}", all.join(", ")),
-        _ => format!("{{{}, …}}", all[..MAX_LISTED - 1].join(", ")),
+        1 => texts.concat(),
+        2..=MAX_LISTED => format!("{{{}}}", texts.join(", ")),
+        _ => format!("{{{}, …}}", texts[..MAX_LISTED - 1].join(", ")),
     }
 }
 
@@ -55,13 +55,13 @@ pub(super) fn rows(run: &Run<'_>, replica: &Replica, keys: u32) -> Vec<Row> {
     let table = &replica.siblings.table;
     let examined = || table.iter().take(MAX_KEYS);
     let (conflicting, single): (Vec<_>, Vec<_>) =
-        examined().partition(|(_, all)| all.all().len() > 1);
+        examined().partition(|(_, siblings)| siblings.all().len() > 1);
     let versions = single.iter().chain(&conflicting);
-    let versions =
-        versions.flat_map(|(key, all)| all.all().iter().map(move |sibling| (**key, sibling)));
+    let versions = versions
+        .flat_map(|(key, siblings)| siblings.all().iter().map(move |sibling| (**key, sibling)));
     let versions: Vec<(u32, &Sibling)> = versions.collect();
-    let more = versions.len().saturating_sub(MAX_CELLS);
-    let cells = versions[more..]
+    let hidden = versions.len().saturating_sub(MAX_CELLS);
+    let cells = versions[hidden..]
         .iter()
         .map(|(key, sibling)| cell(run, *key, sibling));
     let flag = warning(is_stale(run, replica).then(|| t!("stale")));
@@ -83,7 +83,7 @@ pub(super) fn rows(run: &Run<'_>, replica: &Replica, keys: u32) -> Vec<Row> {
             Row::Line(Text::from(text).or(t!("{count:# key|# keys}", count)), flag)
         }
     };
-    let cells = with_headings(cells.collect(), more, empty(run));
+    let cells = with_headings(cells.collect(), hidden, empty(run));
     vec![summary, cells]
 }
 
@@ -104,9 +104,12 @@ fn cell(run: &Run<'_>, key: u32, version: &Sibling) -> Cell {
 fn is_stale(run: &Run<'_>, replica: &Replica) -> bool {
     replicas(run).any(|(_, other)| {
         let mut keys = other.siblings.table.iter().take(MAX_KEYS);
-        keys.any(|(key, theirs)| {
-            let own = replica.siblings.get(*key).unwrap_or_default();
-            theirs.all().iter().any(|version| !own.covers(version))
+        keys.any(|(key, other_siblings)| {
+            let local = replica.siblings.get(*key).unwrap_or_default();
+            other_siblings
+                .all()
+                .iter()
+                .any(|version| !local.covers(version))
         })
     })
 }

@@ -25,14 +25,14 @@ pub(super) fn alert(run: &Run<'_>) -> Option<Text> {
         _ => None,
     });
     let mut alert = None;
-    let mut all = true;
+    let mut all_stalled = true;
     for (node, demand) in active.take(MAX_EXAMINED) {
         let cause = if settings(run).primary {
             primary_stall(run, node, demand)
         } else {
             quorum_stall(run, node, demand)
         };
-        all &= cause.is_some();
+        all_stalled &= cause.is_some();
         alert = alert.or(cause.map(|cause| (node, cause)));
     }
     let (node, cause) = alert?;
@@ -41,7 +41,7 @@ pub(super) fn alert(run: &Run<'_>) -> Option<Text> {
         .number("all", settings(run).replicas)
         .number("needed", cause.needed);
     // The client is named only if other clients are served.
-    if !all {
+    if !all_stalled {
         fields = fields.text("client", membership.short(node));
     }
     Some(Text::from(say(cause.template, &fields).text).or(cause.short))
@@ -75,8 +75,9 @@ enum Stalled {
 /// finished.
 fn demand(run: &Run<'_>, node: NodeId, client: &Client) -> Option<Demand> {
     let number = |name| run.world.scenario().workload.number(name).unwrap_or(0);
-    let more = run.world.request_count(node) < requests::planned(run.world, node);
-    let share = number(workload::READS.name);
+    let has_more = run.world.request_count(node) < requests::planned(run.world, node);
+    // The share of reads is in thousandths.
+    let read_share = number(workload::READS.name);
     let pending = |read| {
         client
             .pending
@@ -84,8 +85,8 @@ fn demand(run: &Run<'_>, node: NodeId, client: &Client) -> Option<Demand> {
             .take(MAX_EXAMINED)
             .any(|pending| pending.op.read == read)
     };
-    let reads = pending(true) || (more && share > 0);
-    let writes = pending(false) || (more && share < 1000);
+    let reads = pending(true) || (has_more && read_share > 0);
+    let writes = pending(false) || (has_more && read_share < 1000);
     (reads || writes).then_some(Demand { reads, writes })
 }
 
@@ -93,8 +94,8 @@ fn demand(run: &Run<'_>, node: NodeId, client: &Client) -> Option<Demand> {
 fn reaches(run: &Run<'_>, from: NodeId, to: NodeId) -> bool {
     let world = run.world;
     let status = run.world.node_status(to);
-    let cut = world.is_link_down(from, to) || world.is_link_down(to, from);
-    status.up && !world.is_paused(to) && (from == to || !(status.silent || cut))
+    let is_cut = world.is_link_down(from, to) || world.is_link_down(to, from);
+    status.up && !world.is_paused(to) && (from == to || !(status.silent || is_cut))
 }
 
 /// Returns how many of the replicas that store keys a node can reach.
@@ -129,8 +130,9 @@ fn no_quorum(stalled: Stalled, reachable: u16, needed: u16) -> Cause {
 /// Returns the cause if the client reaches too few replicas for its reads or its writes.
 fn quorum_stall(run: &Run<'_>, client: NodeId, demand: Demand) -> Option<Cause> {
     let settings = settings(run);
-    let count = reachable_replicas(run, client);
+    let reachable = reachable_replicas(run, client);
     let mut fallbacks = (settings.replicas..run.membership().servers()).map(NodeId);
+    // A reachable fallback can stand in for every replica of the write quorum.
     let to_store = if fallbacks.any(|node| reaches(run, client, node)) {
         0
     } else {
@@ -140,15 +142,15 @@ fn quorum_stall(run: &Run<'_>, client: NodeId, demand: Demand) -> Option<Cause> 
         .r
         .max(if settings.write_back { to_store } else { 0 });
     let to_write = to_store.max(settings.quorums(false).0);
-    let reads = demand.reads && count < to_read;
-    let writes = demand.writes && count < to_write;
-    let (stalled, needed) = match (reads, writes) {
+    let reads_stall = demand.reads && reachable < to_read;
+    let writes_stall = demand.writes && reachable < to_write;
+    let (stalled, needed) = match (reads_stall, writes_stall) {
         (true, true) => (Stalled::Both, to_read.min(to_write)),
         (true, false) => (Stalled::Reads, to_read),
         (false, true) => (Stalled::Writes, to_write),
         (false, false) => return None,
     };
-    Some(no_quorum(stalled, count, needed))
+    Some(no_quorum(stalled, reachable, needed))
 }
 
 /// Returns the cause if the client reaches no primary, or the primary reaches too few backups for a

@@ -36,10 +36,13 @@ fn version(run: &Run<'_>, stored: Stored, clock: Option<&Clock>) -> Value {
 
 /// Converts the siblings to JSON, or without vector clocks the `single` version.
 fn versions(run: &Run<'_>, siblings: &[Sibling], single: Option<Stored>) -> Vec<Value> {
-    let sibling = |one: &Sibling| version(run, one.stored, Some(&one.clock));
+    let sibling = |item: &Sibling| version(run, item.stored, Some(&item.clock));
     match siblings {
-        [] => single.iter().map(|one| version(run, *one, None)).collect(),
-        all => all.iter().map(sibling).collect(),
+        [] => single
+            .iter()
+            .map(|item| version(run, *item, None))
+            .collect(),
+        several => several.iter().map(sibling).collect(),
     }
 }
 

@@ -54,27 +54,27 @@ pub(super) const LAGGING_REPLICA: WrittenAccount = WrittenAccount::new(&["write-
 /// all replicas.
 fn lagging(world: &dyn World) -> Option<NodeId> {
     let scenario = world.scenario();
-    let own = settings(&scenario.settings, &scenario.membership);
+    let config = settings(&scenario.settings, &scenario.membership);
     let mut faults = scenario.script.iter().filter(|action| action.is_failure());
     let slow = faults.next()?;
     let is_plain = slow.fault.name == names::SLOW
         && slow.until.is_none()
         && faults.next().is_none()
-        && own.read_first
-        && !(own.primary || own.exact || own.write_back);
+        && config.read_first
+        && !(config.primary || config.exact || config.write_back);
     slow.args.node("to").filter(|_| is_plain)
 }
 
 /// Returns the last read, if one client writes, reads, writes and reads, each after the previous
 /// request has ended.
 fn last_read(world: &dyn World) -> Option<&RequestRecord> {
-    let all = Vec::from_iter(issued_requests(world));
-    let reads = all.iter().map(|request| request.op.read);
-    let is_sequential = all.windows(2).all(|pair| {
+    let requests = Vec::from_iter(issued_requests(world));
+    let reads = requests.iter().map(|request| request.op.read);
+    let is_sequential = requests.windows(2).all(|pair| {
         (pair[0].op.client, pair[0].op.key) == (pair[1].op.client, pair[1].op.key)
             && pair[0].response.is_some_and(|(at, _)| at <= pair[1].at)
     });
-    (reads.eq([false, true, false, true]) && is_sequential).then(|| all[3])
+    (reads.eq([false, true, false, true]) && is_sequential).then(|| requests[3])
 }
 
 fn is_reply_of_lagging(event: &Event, world: &dyn World) -> bool {
@@ -84,8 +84,8 @@ fn is_reply_of_lagging(event: &Event, world: &dyn World) -> bool {
 /// Returns whether no write has reached the lagging replica yet.
 fn has_stored_nothing(StepContext { world, event, .. }: StepContext<'_>) -> bool {
     let node = lagging(world);
-    let all = world.event_log().events.iter();
-    let mut earlier = all.take_while(|other| other.id < event.id);
+    let events = world.event_log().events.iter();
+    let mut earlier = events.take_while(|other| other.id < event.id);
     !earlier.any(|other| Some(other.node) == node && applies_rule(other, "store"))
 }
 
@@ -93,12 +93,12 @@ fn has_stored_nothing(StepContext { world, event, .. }: StepContext<'_>) -> bool
 /// the sentence does not name.
 fn step(StepContext { world, at, .. }: StepContext<'_>, template: &str) -> Option<AccountStep> {
     let scenario = world.scenario();
-    let own = settings(&scenario.settings, &scenario.membership);
+    let config = settings(&scenario.settings, &scenario.membership);
     let fields = Fields::new(&scenario.membership)
         .node("who", last_read(world)?.op.client)
         .node("node", lagging(world)?)
-        .number("r", own.r)
-        .number("w", own.w);
+        .number("r", config.r)
+        .number("w", config.w);
     Some(AccountStep::new(at, say(template, &fields).text))
 }
 
@@ -106,17 +106,17 @@ fn step(StepContext { world, at, .. }: StepContext<'_>, template: &str) -> Optio
 /// missed each other.
 fn ending(world: &dyn World) -> Option<AccountStep> {
     let scenario = world.scenario();
-    let own = settings(&scenario.settings, &scenario.membership);
+    let config = settings(&scenario.settings, &scenario.membership);
     let read = last_read(world)?;
     let (at, result) = read.response?;
     let quorums = schematic::build(world, &[])?;
-    let mut shared = quorums.read;
-    shared.retain(|node| quorums.written.contains(node));
+    let mut overlap = quorums.read;
+    overlap.retain(|node| quorums.written.contains(node));
     let mut properties = world.properties().iter();
     let fresh = properties
         .find(|status| status.promise.name == properties::FRESH.name && status.checked)?;
-    let must_overlap = own.r + own.w > own.replicas;
-    let template = match (must_overlap, shared.is_empty(), fresh.holds()) {
+    let must_overlap = config.r + config.w > config.replicas;
+    let template = match (must_overlap, overlap.is_empty(), fresh.holds()) {
         (true, false, true) => text!(
             "With R + W > N, read and write quorums always overlap, here in {who}. So the read returns the latest value, {value}."
         ),
@@ -126,7 +126,7 @@ fn ending(world: &dyn World) -> Option<AccountStep> {
         _ => return None,
     };
     let fields = Fields::new(&scenario.membership)
-        .nodes("who", &shared)
+        .nodes("who", &overlap)
         .text("value", Operations::of(world).result(read.op, result)?);
     Some(AccountStep::new(at, say(template, &fields).text))
 }

@@ -48,13 +48,13 @@ fn skew(world: &dyn World) -> Option<(&FaultInjection, Span)> {
 /// Returns the three requests of the account: a write by the client with the fast clock, a write by
 /// another client, and a read.
 fn requests(world: &dyn World) -> Option<[&RequestRecord; 3]> {
-    let all = Vec::from_iter(issued_requests(world));
-    let read = *all.iter().find(|request| request.op.read)?;
-    let writes = all.iter().copied().filter(|request| !request.op.read);
+    let issued = Vec::from_iter(issued_requests(world));
+    let read = *issued.iter().find(|request| request.op.read)?;
+    let writes = issued.iter().copied().filter(|request| !request.op.read);
     let first = writes.clone().min_by_key(|write| write.at)?;
     let second = writes.max_by_key(|write| write.at)?;
     let (action, _) = skew(world)?;
-    let is_in_turn = all.len() == 3
+    let is_in_turn = issued.len() == 3
         && action.at <= first.at
         && first.response?.0 <= second.at
         && second.response?.0 <= read.at

@@ -62,17 +62,17 @@ fn first_sides(world: &dyn World) -> Option<[Side<'_>; 2]> {
         let replicas = group
             .iter()
             .filter(|node| !scenario.membership.is_client(**node));
-        Some(Vec::from_iter(replicas.copied())).filter(|all| !all.is_empty() && !write.op.read)
+        Some(Vec::from_iter(replicas.copied())).filter(|nodes| !nodes.is_empty() && !write.op.read)
     };
-    let one = side(first)?;
-    let other = side(second)?;
+    let first_replicas = side(first)?;
+    let second_replicas = side(second)?;
     let is_plain = partition.until.is_none()
         && partition.at <= first.at
         && first.op.key == second.op.key
-        && one != other
-        && one.len() + other.len() == usize::from(scenario.servers())
+        && first_replicas != second_replicas
+        && first_replicas.len() + second_replicas.len() == usize::from(scenario.servers())
         && scenario.settings.name(settings::MODE.name) == Some("quorum");
-    let both = [(first, one), (second, other)];
+    let both = [(first, first_replicas), (second, second_replicas)];
     is_plain.then(|| both.map(|(write, replicas)| Side { write, replicas }))
 }
 
@@ -90,20 +90,20 @@ fn write(StepContext { world, .. }: StepContext<'_>, index: usize) -> Option<Acc
 
 /// Builds the conclusion, which depends on how many sides confirmed their write.
 fn ending(world: &dyn World) -> Option<AccountStep> {
-    let both = sides(world)?;
-    let n = usize::from(world.scenario().servers());
+    let two_sides = sides(world)?;
+    let replica_count = usize::from(world.scenario().servers());
     let is_confirmed = |side: &Side<'_>| side.write.response.is_some();
-    let sentence = match Vec::from_iter(both.iter().filter(|side| is_confirmed(side)))[..] {
+    let sentence = match Vec::from_iter(two_sides.iter().filter(|side| is_confirmed(side)))[..] {
         [_, _] => t!(
             "Split brain: both sides confirm their write, and neither knows of the other's value."
         ),
-        [side] if 2 * side.replicas.len() > n => t!(
+        [side] if 2 * side.replicas.len() > replica_count => t!(
             "Only the side with a majority confirms its write. The other write fails, so there is no split brain."
         ),
         [] => t!("Neither side has a write quorum, so both writes fail."),
         _ => return None,
     };
-    let [first, second] = both.map(|side| side.write.end());
+    let [first, second] = two_sides.map(|side| side.write.end());
     Some(AccountStep::new(first?.max(second?), sentence))
 }
 

@@ -27,8 +27,8 @@ fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
         return Guarantee::Never(t(why).into());
     }
     // If quorums need not overlap, `why_stale` reports that more basic cause.
-    let overlap = settings.r + settings.w > settings.replicas;
-    if !settings.primary && !settings.write_back && overlap {
+    let quorums_overlap = settings.r + settings.w > settings.replicas;
+    if !settings.primary && !settings.write_back && quorums_overlap {
         let why = "Without write-back, one read may return a write in progress, and a later read the old value.";
         return Guarantee::Never(t(why).into());
     }

@@ -51,6 +51,7 @@ fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
             "The replication interval is at least half the client timeout, so writes may time out.";
         return Guarantee::Never(t(why).into());
     }
+    // An operation has up to two phases. With a primary, one more round trip is allowed.
     let round_trips = 2 + u64::from(settings.primary);
     let slowest = assumptions.max_latency.unwrap_or_default();
     if slowest.times(2 * round_trips) > settings.timeout {
@@ -62,8 +63,8 @@ fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     } else {
         settings.r.max(settings.w).into()
     };
-    let left = assumptions.largest_connected;
-    if left < needed {
+    let connected = assumptions.largest_connected;
+    if connected < needed {
         let why = if settings.primary {
             t!("Some replica is unreachable, and it may be the primary.").into()
         } else {
@@ -75,7 +76,7 @@ fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
         };
         return Guarantee::NotNow(why);
     }
-    if left < needed + u32::from(settings.fallbacks) {
+    if connected < needed + u32::from(settings.fallbacks) {
         let why = "The reachable replicas may be fallback replicas, which serve no reads.";
         return Guarantee::NotNow(t(why).into());
     }
@@ -151,11 +152,15 @@ impl AvailabilityChecker {
         let up = self.up;
         let (replies, acks) = settings.quorums(op.read);
         // A write may wait once for its version, and once for acks.
-        let in_time = |hint: Span| hint.times(2) + self.max_latency < settings.timeout;
-        let hinted = self.fallbacks_up && settings.hint.is_some_and(in_time);
-        let acks = if hinted { 0 } else { acks };
-        let waits = settings.read_first && !settings.hint.is_some_and(in_time);
-        let replies = if waits { settings.r } else { replies };
+        let fits_timeout = |hint: Span| hint.times(2) + self.max_latency < settings.timeout;
+        let can_use_hints = self.fallbacks_up && settings.hint.is_some_and(fits_timeout);
+        let acks = if can_use_hints { 0 } else { acks };
+        let waits_for_version = settings.read_first && !settings.hint.is_some_and(fits_timeout);
+        let replies = if waits_for_version {
+            settings.r
+        } else {
+            replies
+        };
         let needed = replies.max(acks);
         if settings.primary && up < settings.replicas {
             return Some(Exemption::Down);
@@ -170,11 +175,15 @@ impl AvailabilityChecker {
         if self.max_latency >= settings.timeout {
             return Some(Exemption::Latency);
         }
-        let recent =
+        // A fault excuses the timeout if it is active or ended only recently, unless this client
+        // has had its quorums for long enough.
+        let is_too_recent =
             |stable_since: Time| stable_since > Time::ZERO && began <= stable_since + self.recovery;
-        let own = self.quorate_since.iter().find(|entry| entry.0 == op.client);
-        let is_quorate = !own.and_then(|entry| entry.1).is_none_or(recent);
-        (self.stable_since.is_none_or(recent) && !is_quorate).then_some(Exemption::Fault)
+        let client_entry = self.quorate_since.iter().find(|entry| entry.0 == op.client);
+        let is_quorate = !client_entry
+            .and_then(|entry| entry.1)
+            .is_none_or(is_too_recent);
+        (self.stable_since.is_none_or(is_too_recent) && !is_quorate).then_some(Exemption::Fault)
     }
 }
 

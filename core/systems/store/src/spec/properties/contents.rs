@@ -31,9 +31,11 @@ impl ReplicaContents {
     /// Returns the writes to a key that a replica stores.
     pub(super) fn writes_to(&self, replica: usize, key: u32) -> impl Iterator<Item = Write> {
         let stored = &self.replicas[replica];
-        let (Ok(first) | Err(first)) = stored.find_index(&(key, None));
-        let from = (first..).map_while(|index| stored.get_indexed(index));
-        from.map_while(move |((other, _), write)| (*other == key).then_some(*write))
+        // `(key, None)` sorts before every other entry of the key, so the search finds where its
+        // entries begin.
+        let (Ok(start) | Err(start)) = stored.find_index(&(key, None));
+        let entries = (start..).map_while(|index| stored.get_indexed(index));
+        entries.map_while(move |((other, _), write)| (*other == key).then_some(*write))
     }
 
     pub(super) fn on_claim(&mut self, claim: &Claim, context: &CheckContext<'_>) {

@@ -68,14 +68,14 @@ struct ConvergenceChecker {
 impl ConvergenceChecker {
     fn new(scenario: &Scenario) -> Self {
         let settings = settings::read(&scenario.settings, &scenario.membership);
-        let hop = scenario.p999_delay();
-        let round = if !settings.primary {
+        let message_delay = scenario.p999_delay();
+        let repair_time = if !settings.primary {
             settings
                 .anti_entropy_interval
                 .map(|interval| interval.times(u64::from(settings.replicas) * 2))
         } else if settings
             .failover
-            .is_some_and(|timeout| hop.times(4) >= timeout)
+            .is_some_and(|timeout| message_delay.times(4) >= timeout)
         {
             // If heartbeats are about as slow as the failover timeout, failovers never end.
             None
@@ -86,14 +86,15 @@ impl ConvergenceChecker {
                 + settings.replication_interval;
             Some(timeout.times(2 * u64::from(settings.replicas)) + replication)
         };
-        let round = round.or((settings.replicas == 1).then_some(Span::ZERO));
+        let repair_time = repair_time.or((settings.replicas == 1).then_some(Span::ZERO));
         Self {
             replicas: settings.replicas.into(),
             contents: ReplicaContents::new(scenario),
             primary: settings.primary,
             stable_since: Some(Time::ZERO),
             last_change: Time::ZERO,
-            limit: round.map(|round| round + hop.times(16) + settings.timeout),
+            limit: repair_time
+                .map(|repair_time| repair_time + message_delay.times(16) + settings.timeout),
         }
     }
 }
@@ -103,9 +104,9 @@ impl ConvergenceChecker {
     /// both.
     fn witness(&self, other: usize, at: Time, context: &EvaluationContext<'_>) -> Option<Witness> {
         let only = |one: usize, other: usize| -> Option<(usize, usize, Write)> {
-            let theirs: &StoredWrites = &self.contents.replicas[other];
-            let mut own = self.contents.replicas[one].iter();
-            let (_, write) = own.find(|(key, write)| theirs.get(key) != Some(write))?;
+            let other_writes: &StoredWrites = &self.contents.replicas[other];
+            let mut entries = self.contents.replicas[one].iter();
+            let (_, write) = entries.find(|(key, write)| other_writes.get(key) != Some(write))?;
             Some((one, other, *write))
         };
         let (has, lacks, write) = only(0, other).or_else(|| only(other, 0))?;
@@ -156,12 +157,13 @@ impl Checker for ConvergenceChecker {
         };
         let replicas = &self.contents.replicas[..self.replicas];
         let first = &replicas[0];
-        let other = replicas.iter().position(|contents| contents != first);
+        let differing = replicas.iter().position(|contents| contents != first);
         let deadline = stable_since.max(self.last_change) + limit;
-        if context.now <= deadline && (other.is_some() || first.is_empty()) {
+        // Before the deadline, the only possible verdict is that the replicas agree on some data.
+        if context.now <= deadline && (differing.is_some() || first.is_empty()) {
             return Some(Evaluation::default());
         }
-        let violation = other.and_then(|other| self.witness(other, deadline, context));
+        let violation = differing.and_then(|differing| self.witness(differing, deadline, context));
         Some(Evaluation {
             checked: true,
             violations: violation.into_iter().collect(),

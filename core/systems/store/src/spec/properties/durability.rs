@@ -142,6 +142,7 @@ impl Checker for Durability {
             ),
         };
         let violations: Vec<Witness> = lost.take(MAX_WITNESSES).map(witness).collect();
+        // A Byzantine replica may hold the missing write, so no verdict is possible.
         if self.has_byzantine && !violations.is_empty() {
             return Some(Evaluation::default());
         }

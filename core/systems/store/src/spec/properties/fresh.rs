@@ -46,7 +46,7 @@ impl Checker for StaleReadChecker {
         if has_siblings(*result) {
             self.siblings = true;
         } else {
-            self.register.claim(claim, context)
+            self.register.claim(claim, context);
         }
     }
 
