@@ -59,8 +59,8 @@ impl Tally {
 
     #[inline]
     fn voters_mut(&mut self, digest: u64) -> &mut Voters {
-        let known = self.values.iter().position(|value| value.0 == digest);
-        let index = known.unwrap_or_else(|| {
+        let existing_index = self.values.iter().position(|value| value.0 == digest);
+        let index = existing_index.unwrap_or_else(|| {
             self.values.push((digest, Voters::default()));
             self.values.len() - 1
         });

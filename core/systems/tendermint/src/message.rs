@@ -7,6 +7,8 @@
 //!
 //! The `Message` implementation at the end is not part of the protocol. It tells the simulator how
 //! to label, measure and display each message.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/tendermint.md`.
 
 use crate::kinds::{self, KINDS};
 use crate::log::{Decided, Round, Rounds, Tally};
@@ -159,11 +161,11 @@ impl Proposal {
     }
 
     fn size(&self, has_value: bool, sizes: &Sizes) -> u64 {
-        let polka = self
+        let polka_bytes = self
             .polka
             .as_ref()
             .map_or(0, |polka| sizes.certificate(&polka.1));
-        SIGNED + u64::from(has_value) * sizes.requests(self.value.batch.len()) + polka
+        SIGNED + u64::from(has_value) * sizes.requests(self.value.batch.len()) + polka_bytes
     }
 
     fn describe(&self) -> Json {
@@ -262,18 +264,18 @@ impl Message for Msg {
             }
             Self::Gossip(height, gossip) => {
                 let rounds = &gossip.rounds;
-                let earlier = (rounds.end() as usize).saturating_sub(MAX_LISTED);
+                let omitted = (rounds.end() as usize).saturating_sub(MAX_LISTED);
                 let last = rounds
                     .iter()
-                    .skip(earlier)
+                    .skip(omitted)
                     .map(|(number, round)| describe_round(number, round));
                 object!({ "height": height, "rounds": last.collect::<Vec<_>>() })
             }
             Self::Decision(first, body) => {
                 let all = &body.all;
-                let earlier = all.len().saturating_sub(MAX_LISTED);
+                let omitted = all.len().saturating_sub(MAX_LISTED);
                 let last = all
-                    .since(earlier.max(*first as usize - 1))
+                    .since(omitted.max(*first as usize - 1))
                     .map(describe_decision);
                 object!({ "height": first, "last_height": all.len() as u64,
                     "decisions": last.collect::<Vec<_>>() })
@@ -290,10 +292,10 @@ fn listed(voters: &Voters) -> Vec<NodeId> {
 
 fn describe_round(number: u32, round: &Round) -> Json {
     let votes = |tally: &Tally| {
-        let each = tally.iter();
-        let each =
-            each.map(|(digest, by)| object!({ "digest": digest_name(digest), "from": listed(by) }));
-        each.collect::<Vec<_>>()
+        let entries = tally.iter();
+        let entries = entries
+            .map(|(digest, by)| object!({ "digest": digest_name(digest), "from": listed(by) }));
+        entries.collect::<Vec<_>>()
     };
     object!({ "round": number,
         "proposals": round.proposals().map(Proposal::describe).collect::<Vec<_>>(),
@@ -301,7 +303,7 @@ fn describe_round(number: u32, round: &Round) -> Json {
 }
 
 fn describe_decision(decided: &Decided) -> Json {
-    let mut all = decided.proposal.body().describe();
-    all["precommits"] = decided.voters.iter().map(|voter| voter.0).collect();
-    all
+    let mut json = decided.proposal.body().describe();
+    json["precommits"] = decided.voters.iter().map(|voter| voter.0).collect();
+    json
 }

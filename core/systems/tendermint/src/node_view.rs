@@ -131,9 +131,9 @@ fn open_cell(validator: &Validator) -> Option<LogSlot> {
 
 /// Lists the votes in a tally as pairs of voter and digest, sorted by voter.
 fn votes(tally: &Tally) -> Vec<(NodeId, u64)> {
-    let of = |signer| {
-        let own = tally.iter().filter(move |votes| votes.1.contains(signer));
-        own.map(move |tally| (signer, tally.0))
+    let votes_of = |signer| {
+        let matching = tally.iter().filter(move |votes| votes.1.contains(signer));
+        matching.map(move |tally| (signer, tally.0))
     };
-    tally.signers.iter().flat_map(of).collect()
+    tally.signers.iter().flat_map(votes_of).collect()
 }

@@ -78,12 +78,12 @@ fn leadership(past: &dyn World, event: &Event) -> Option<Leadership> {
     if rule.name == rules::START_ROUND.name {
         let proposer = proposer(label.sequence, label.view, past.scenario().servers().into());
         // A traitor can vote in any round, so it always counts towards the quorum.
-        let present = validators(past).filter(|validator| {
+        let in_round = validators(past).filter(|validator| {
             validator.height == label.sequence && validator.round >= label.view
                 || !past.node_status(validator.context.id()).honest
         });
         let has_begun =
-            label.view == 0 || present.count() >= past.scenario().votes().quorum as usize;
+            label.view == 0 || in_round.count() >= past.scenario().votes().quorum as usize;
         return has_begun.then_some(Leadership::Entered(label.view, proposer));
     }
     TIMED_OUT
@@ -94,36 +94,36 @@ fn leadership(past: &dyn World, event: &Event) -> Option<Leadership> {
 /// Returns a sentence about what the most advanced correct validator is waiting for. Returns `None`
 /// if nothing is unusual: the locks agree, and the validator is in round 0 with a working proposer.
 fn awaited(world: &dyn World) -> Option<String> {
-    let working = validators(world).filter(|validator| {
+    let busy = validators(world).filter(|validator| {
         NodeCondition::of(world, validator.context.id()).is_correct()
             && validator.step != Step::Idle
     });
-    let foremost = working
+    let most_advanced = busy
         .clone()
         .max_by_key(|validator| (validator.height, validator.round))?;
-    let peers = working.filter(|validator| validator.height == foremost.height);
+    let peers = busy.filter(|validator| validator.height == most_advanced.height);
     let mut locks = peers.filter_map(|peer| Some(peer.locked.as_ref()?.value.digest));
-    let is_split = locks
+    let have_different_locks = locks
         .next()
         .is_some_and(|first| locks.any(|lock| lock != first));
-    let status = world.node_status(foremost.proposer());
-    let step = foremost.context.settings.timeout_step;
-    let template = if is_split {
+    let status = world.node_status(most_advanced.proposer());
+    let step = most_advanced.context.settings.timeout_step;
+    let template = if have_different_locks {
         "The validators are locked on different values, and up to round {round} no proposal has \
             united a quorum."
     } else if !status.honest {
         "The validators wait in round {round}, whose proposer, {who}, is a traitor."
     } else if !status.up {
         "The validators wait in round {round}, whose proposer, {who}, is down."
-    } else if foremost.round == 0 {
+    } else if most_advanced.round == 0 {
         return None;
     } else if step == Span::ZERO {
         "The validators have reached round {round}, and their timeouts do not grow."
     } else {
         "The validators have reached round {round}; each failed round adds {time} to their timeouts."
     };
-    let fields = (fields(world).node("who", foremost.proposer()))
-        .number("round", foremost.round)
+    let fields = (fields(world).node("who", most_advanced.proposer()))
+        .number("round", most_advanced.round)
         .text("time", duration(step));
     Some(say(template, &fields).text)
 }

@@ -104,13 +104,13 @@ fn state(run: &Run<'_>, node: NodeId) -> Json {
 /// Returns the label of a message in flight: its kind and its subject, such as `PREVOTE m3`. The
 /// label has the colour of that value, or is grey if the message names no value.
 fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
-    let (about, hue) = match msg {
+    let (subject, hue) = match msg {
         Msg::Request(op) | Msg::Reply(op, _) => name_and_hue(run.world, &[*op]),
         Msg::Proposal(proposal) => name_and_hue(run.world, &proposal.body().value.batch),
         Msg::Vote(_, vote) => voted_for(run, transit.from, *vote),
         Msg::Gossip(height, _) | Msg::Decision(height, _) => (format!("h{height}"), Hue::SLATE),
     };
-    let mut text = format!("{} {about}", run.world.default_label(transit).text.full);
+    let mut text = format!("{} {subject}", run.world.default_label(transit).text.full);
     if let Msg::Vote(VoteKind::Prevote, vote @ Label { digest: NIL, .. }) = msg
         && let Some(why) =
             round_at(run, transit.from, *vote).and_then(|round| round.why_nil.as_ref())
@@ -119,7 +119,7 @@ fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
     }
     MessageLabel {
         hue: Some(hue),
-        text: Text::from(text).or(about),
+        text: Text::from(text).or(subject),
         faint: matches!(msg, Msg::Gossip(..)),
     }
 }

@@ -9,6 +9,8 @@
 //! writes the resulting messages and timers to `out`. The other submodules check what peers send
 //! (`guards`), repair message loss (`gossip`), simulate restarts (`disk`) and implement Byzantine
 //! behaviour (`lies`).
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/tendermint.md`.
 
 mod algorithm;
 mod disk;
@@ -188,10 +190,10 @@ impl Validator {
             out.record_rule(rules::FALSE_POLKA, proposal.label());
         }
         // An attached polka also adds prevotes to an earlier round.
-        let first = proposal
+        let first_round = proposal
             .valid_round()
             .map_or(round, |valid_round| valid_round.min(round));
-        self.on_logged(height, first..round + 1, out);
+        self.on_logged(height, first_round..round + 1, out);
     }
 
     #[inline(always)]

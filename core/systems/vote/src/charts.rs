@@ -3,6 +3,8 @@
 //! The *valence* of a round says which values can still be decided. A round is *bivalent* if the
 //! order of messages can still lead to either value, and *univalent* otherwise. An endless run
 //! shows up as a vote that stays bivalent in every round.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/vote.md`.
 
 use crate::spec::settings;
 use crate::spec::stages::index::BEGINS_FOR_1;
@@ -40,7 +42,7 @@ const MAX_ROUNDS: usize = 40;
 fn plot(world: &dyn World) -> Plot {
     let membership = &world.scenario().membership;
     let nodes = (0..membership.total()).map(NodeId);
-    let votes: Vec<_> = nodes
+    let histories: Vec<_> = nodes
         .map(|node| {
             let log = world.details(node).log;
             let estimates = log
@@ -49,14 +51,14 @@ fn plot(world: &dyn World) -> Plot {
             (node, estimates.collect::<Vec<_>>())
         })
         .collect();
-    let last = votes
+    let round_count = histories
         .iter()
         .map(|(_, estimates)| estimates.len())
         .max()
         .unwrap_or(0);
-    let first = last.saturating_sub(MAX_ROUNDS);
+    let first_shown = round_count.saturating_sub(MAX_ROUNDS);
     let of = |estimates: &[Option<u8>], round: usize| estimates.get(round).copied().flatten();
-    let mut rows: Vec<(Head, Vec<Option<u8>>)> = votes
+    let mut rows: Vec<(Head, Vec<Option<u8>>)> = histories
         .iter()
         .map(|(node, estimates)| {
             let summary = world.summary(*node);
@@ -73,19 +75,21 @@ fn plot(world: &dyn World) -> Plot {
             };
             (
                 head,
-                (first..last).map(|round| of(estimates, round)).collect(),
+                (first_shown..round_count)
+                    .map(|round| of(estimates, round))
+                    .collect(),
             )
         })
         .collect();
     let coin = world.scenario().settings.flag(settings::COIN.name);
     // A round's valence is known only once every process has begun the round.
     let possible = |round: usize| {
-        let all = votes.iter().map(|(_, estimates)| of(estimates, round));
-        possible(&all.collect::<Option<Vec<u8>>>()?, coin)
+        let estimates_of_round = histories.iter().map(|(_, estimates)| of(estimates, round));
+        possible(&estimates_of_round.collect::<Option<Vec<u8>>>()?, coin)
     };
-    let possible: Vec<Option<u8>> = (first..last).map(possible).collect();
-    let now = possible.iter().rev().flatten().next().copied();
-    let decided = votes
+    let possible: Vec<Option<u8>> = (first_shown..round_count).map(possible).collect();
+    let latest_valence = possible.iter().rev().flatten().next().copied();
+    let decided = histories
         .iter()
         .filter(|(node, _)| world.summary(*node).done > 0);
     let decided = decided.count();
@@ -102,12 +106,12 @@ fn plot(world: &dyn World) -> Plot {
         ..Head::default()
     };
     Plot {
-        caption: caption(decided, votes.len(), now, last),
+        caption: caption(decided, histories.len(), latest_valence, round_count),
         shape: ChartShape::Matrix(Matrix {
             of: (text!("process"), text!("round")),
             states: STATES,
             rows,
-            columns: (first..last).map(column).collect(),
+            columns: (first_shown..round_count).map(column).collect(),
         }),
     }
 }
@@ -127,17 +131,17 @@ pub(super) fn possible(votes: &[u8], coin: bool) -> Option<u8> {
 
 /// Returns the chart's caption: how many processes have decided or, if none has, the last round's
 /// valence.
-fn caption(decided: usize, all: usize, valence: Option<u8>, last: usize) -> String {
+fn caption(decided: usize, total: usize, valence: Option<u8>, round: usize) -> String {
     match (decided, valence) {
         (0, Some(BOTH)) => t!(
             "In round {last} the configuration is still bivalent: either value can be decided.",
-            last
+            last = round
         ),
         (0, Some(value)) => t!(
             "The configuration is univalent: only {value} can be decided, whatever the message order.",
             value
         ),
         (0, None) => t!("The first round has begun.").into(),
-        (some, _) => t!("{some} of {all} have decided.", some, all),
+        (count, _) => t!("{some} of {all} have decided.", some = count, all = total),
     }
 }

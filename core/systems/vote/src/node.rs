@@ -7,6 +7,8 @@
 //!
 //! In each phase, a process waits for only n - f messages, because the other f senders may have
 //! crashed. The order of arrival thus determines what it sees.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/vote.md`.
 
 use crate::labels::{decided_stage, initial_stage, reached, round_label};
 use crate::message::Msg;
@@ -171,9 +173,9 @@ impl Voter {
     /// Counts a message unless its phase is over. Only the first n - f - 1 from other processes
     /// count, since the rest might have crashed [18].
     fn receive(&mut self, from: AuthenticatedSender, msg: &Msg) {
-        let late = (msg.round, msg.proposes) < (self.round, self.proposed);
+        let is_late = (msg.round, msg.proposes) < (self.round, self.proposed);
         let phase = |proposes| 1 + u32::from(proposes);
-        if late
+        if is_late
             && !skips!(
                 self.context,
                 flaw::COUNTS_LATE,
@@ -189,30 +191,33 @@ impl Voter {
         {
             return;
         }
-        let phase_key = if late {
+        // Only a deliberate bug lets a late message get this far, and then counts it in the current
+        // phase.
+        let phase_key = if is_late {
             (self.round, self.proposed)
         } else {
             (msg.round, msg.proposes)
         };
-        let value = msg.value.map_or(2, usize::from);
-        let own = self.context.id();
+        // Index 2 stands for "?".
+        let value_index = msg.value.map_or(2, usize::from);
+        let own_id = self.context.id();
         let n = u32::from(self.context.membership.total());
-        let waits_for = n - self.context.settings.f - 1;
+        let awaited_from_others = n - self.context.settings.f - 1;
         let tally = self.tally_mut(phase_key);
-        let has_own = tally.senders.iter().any(|voters| voters.contains(own));
-        if tally.total() - u32::from(has_own) < waits_for {
-            tally.senders[value].insert(from);
+        let has_own = tally.senders.iter().any(|voters| voters.contains(own_id));
+        if tally.total() - u32::from(has_own) < awaited_from_others {
+            tally.senders[value_index].insert(from);
         }
     }
 
     /// Returns the tally for a round and phase, which is created if there is none yet.
     fn tally_mut(&mut self, phase_key: (u32, bool)) -> &mut Tally {
         let (round, proposals) = phase_key;
-        let known = self
+        let existing_index = self
             .tallies
             .iter()
             .position(|tally| (tally.round, tally.proposals) == (round, proposals));
-        let place = known.unwrap_or_else(|| {
+        let index = existing_index.unwrap_or_else(|| {
             self.tallies.push(Tally {
                 round,
                 proposals,
@@ -220,7 +225,7 @@ impl Voter {
             });
             self.tallies.len() - 1
         });
-        &mut self.tallies[place]
+        &mut self.tallies[index]
     }
 
     /// Starts the next round and broadcasts REPORT.
@@ -248,9 +253,9 @@ impl Voter {
     /// message.
     fn broadcast(&mut self, value: Option<bool>, out: &mut Out<Self>) {
         let phase_key = (self.round, self.proposed);
-        let own = value.map_or(2, usize::from);
+        let value_index = value.map_or(2, usize::from);
         let sender = self.context.sender();
-        self.tally_mut(phase_key).senders[own].insert(sender);
+        self.tally_mut(phase_key).senders[value_index].insert(sender);
         out.multicast(Msg {
             round: phase_key.0,
             proposes: phase_key.1,
@@ -264,13 +269,13 @@ impl Voter {
         loop {
             let phase_key = (self.round, self.proposed);
             let n = u32::from(self.context.membership.total());
-            let enough = n - self.context.settings.f;
+            let needed = n - self.context.settings.f;
             let tally = self.tally_mut(phase_key);
-            if tally.total() < enough {
+            if tally.total() < needed {
                 return;
             }
             debug_assert!(
-                tally.total() == enough,
+                tally.total() == needed,
                 "a phase counts exactly n - f messages"
             );
             let counts = [0, 1].map(|value| tally.senders[value].count());
@@ -313,6 +318,7 @@ impl Voter {
                 || self.context.flawed(flaw::COUNTS_LATE),
             "at most one value is proposed in a round"
         );
+        // At most one value has proposals. If neither has, `count` is 0.
         let value = counts[1] > 0;
         let count = counts[usize::from(value)];
         if count > self.context.settings.f && self.decided.is_none() {

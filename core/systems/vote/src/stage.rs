@@ -66,10 +66,10 @@ impl Voter {
     /// is empty, returns the previous round's instead.
     fn tally(&self, proposals: bool) -> &Tally {
         let phase_key = (self.last_round(), proposals);
-        let mut open = self.tallies.iter();
-        let open =
-            open.find(|tally| (tally.round, tally.proposals) == phase_key && tally.total() > 0);
-        open.unwrap_or(&self.counted[usize::from(proposals)])
+        let mut in_progress = self.tallies.iter();
+        let in_progress = in_progress
+            .find(|tally| (tally.round, tally.proposals) == phase_key && tally.total() > 0);
+        in_progress.unwrap_or(&self.counted[usize::from(proposals)])
     }
 }
 
@@ -83,10 +83,10 @@ fn arrangement(run: &Run<'_>) -> Arrangement {
 fn headline(run: &Run<'_>) -> Headline {
     let coin = run.node(NodeId(0)).context.settings.coin;
     let name = if coin { "Ben-Or" } else { "FLP" };
-    let count = run.node(NodeId(0)).context.settings.f + 1;
+    let proposals_needed = run.node(NodeId(0)).context.settings.f + 1;
     let rule = t!(
         "a decision takes {count:# proposal|# proposals} of one value",
-        count
+        count = proposals_needed
     );
     let title = Text::from(format!("{name} · {rule}"));
     let latest = run.nodes.iter().map(Voter::last_round).max().unwrap_or(0);
@@ -102,10 +102,19 @@ fn headline(run: &Run<'_>) -> Headline {
     };
     let round = voters().map(Voter::last_round).max().unwrap_or(0);
     let decided = voters().filter(|voter| voter.decided.is_some());
-    let some = decided.count();
-    let all = voters().count();
-    let tone = if some == all { Tone::Good } else { Tone::Plain };
-    let decided = Text::from(t!("{some} of {all}", some, all)).toned(tone);
+    let decided_count = decided.count();
+    let voter_count = voters().count();
+    let tone = if decided_count == voter_count {
+        Tone::Good
+    } else {
+        Tone::Plain
+    };
+    let decided = Text::from(t!(
+        "{some} of {all}",
+        some = decided_count,
+        all = voter_count
+    ))
+    .toned(tone);
     Headline {
         title,
         figures: vec![
@@ -125,6 +134,7 @@ fn valence(run: &Run<'_>, round: u32, coin: bool) -> u8 {
     if let Some(value) = run.nodes.iter().find_map(|voter| voter.decided) {
         return value.into();
     }
+    // Here `round` is an index into `estimates`, and so counts from 0.
     for round in round.saturating_sub(2)..round {
         let [low, high] = [false, true].map(|unknown| {
             let estimate = |voter: &Voter| *voter.estimates.get(round as usize).unwrap_or(&unknown);
@@ -163,13 +173,13 @@ fn stall(run: &Run<'_>) -> Option<Text> {
     if waiting == 0 || run.world.in_flight_count() > 0 {
         return None;
     }
-    let all = run.nodes.len();
+    let total = run.nodes.len();
     let needed = run.node(NodeId(0)).quorum();
     Some(if up < needed {
         Text::from(t!(
             "Only {up} of {all} processes can vote, but a quorum needs {needed}",
             up,
-            all,
+            all = total,
             needed
         ))
         .or(t!("Stalled: no quorum"))
@@ -201,10 +211,10 @@ fn card(run: &Run<'_>, node: NodeId) -> Card {
 
 /// Says where the estimate of an undecided process came from.
 fn origin(voter: &Voter) -> &'static str {
-    let last = &voter.counted[1];
-    let is_proposed = |value: bool| last.senders[usize::from(value)].count() > 0;
+    let last_proposals = &voter.counted[1];
+    let is_proposed = |value: bool| last_proposals.senders[usize::from(value)].count() > 0;
     match () {
-        () if last.round == 0 => t!("initial value"),
+        () if last_proposals.round == 0 => t!("initial value"),
         () if is_proposed(voter.estimate) => t!("from a proposal"),
         // A removed rule has let the process ignore a proposal.
         () if is_proposed(!voter.estimate) => "",
@@ -221,8 +231,8 @@ fn tally_row(voter: &Voter, proposes: bool) -> Row {
     let me = voter.context.id();
     let round = tally.round;
     let mut cells = Vec::new();
-    let earlier = round < voter.last_round();
-    let fill = if earlier {
+    let is_from_earlier_round = round < voter.last_round();
+    let fill = if is_from_earlier_round {
         Fill::Tentative
     } else {
         Fill::Solid
@@ -235,32 +245,37 @@ fn tally_row(voter: &Voter, proposes: bool) -> Row {
             value,
         };
         for sender in senders.iter() {
-            let what = t!(
+            let description = t!(
                 "{text} from {sender}",
                 text,
                 sender = voter.context.membership.name(sender)
             );
             let cell = Cell {
                 key: Some(sender.0.into()),
-                ..Cell::new(text, crate::SPEC.kind_hue(msg.kind() as u8), fill, what)
+                ..Cell::new(
+                    text,
+                    crate::SPEC.kind_hue(msg.kind() as u8),
+                    fill,
+                    description,
+                )
             };
             cells.insert(if sender == me { 0 } else { cells.len() }, cell);
         }
     }
-    let some = tally.total();
+    let held = tally.total();
     let all = needed;
     let missing = Cell::new(" ", Hue::SLATE, Fill::Empty, t!("nothing").into());
     cells.resize(cells.len().max(needed as usize), missing);
     let majority =
         |senders: &Voters| 2 * senders.count() > u32::from(voter.context.membership.total());
-    let is_open = proposes && voter.decided.is_none();
-    let count = voter.context.settings.f + 1;
+    let is_undecided = proposes && voter.decided.is_none();
+    let proposals_needed = voter.context.settings.f + 1;
     let note = match () {
         () if round == 0 => Text::default(),
-        () if earlier && is_open => t!("no decision").into(),
-        () if earlier => t!("last round").into(),
-        () if is_open => t!("needs {count} equal", count).into(),
-        () if some < all || proposes => t!("{some} of {all}", some, all).into(),
+        () if is_from_earlier_round && is_undecided => t!("no decision").into(),
+        () if is_from_earlier_round => t!("last round").into(),
+        () if is_undecided => t!("needs {count} equal", count = proposals_needed).into(),
+        () if held < all || proposes => t!("{some} of {all}", some = held, all).into(),
         () if tally.senders.iter().any(majority) => t!("majority").into(),
         () => Text::from(t!("no majority")).or(t(text!("card" | "split"))),
     };

@@ -90,6 +90,8 @@ impl DefenceReader {
 
 /// Returns the reason why agreement held, or `None` if nothing in the run put it to the test.
 pub(super) async fn explain(world: &dyn World) -> Option<Reason> {
+    // If a traitor has ignored its lock, the locks of the others are the defence, and no replay is
+    // needed.
     let amnesic = validators(world).filter(|validator| validator.strategy.has_ignored_lock());
     let amnesic = Vec::from_iter(amnesic.map(|validator| validator.context.id()));
     if !amnesic.is_empty() {
@@ -101,25 +103,33 @@ pub(super) async fn explain(world: &dyn World) -> Option<Reason> {
     let now = world.now();
     let mut traitors = scenario.byzantine_by(now);
     let has_liar = traitors.any(|node| scenario.behaviour_of(node, now) != Some(SILENT.name));
+    // Without a liar or a second round, nothing has put agreement to the test.
     if !has_liar && highest_round(world)? == 0 {
         return None;
     }
     let mut reader = DefenceReader::default();
-    let past = replay(world, &mut |past, events| {
-        events.iter().for_each(|event| reader.read(past, event));
+    let replayed = replay(world, &mut |replayed, events| {
+        events.iter().for_each(|event| reader.read(replayed, event));
         until(false)
     })
     .await;
+    // Prefer two values that competed in one round, then a check that rejected a lie, and last a
+    // lock that refused a proposal.
     let contest = reader
         .contests
-        .first(&|digest| named(past.as_ref(), digest));
-    if let Some(((round, slot), both)) = contest.filter(|_| has_liar) {
+        .first(&|digest| named(replayed.as_ref(), digest));
+    if let Some(((round, slot), sides)) = contest.filter(|_| has_liar) {
         let heading = t!(
             "Prevotes at height {slot} in round {round}, from",
             slot,
             round
         );
-        return Some(contest::reason(past.as_ref(), heading, &both, &WORDING));
+        return Some(contest::reason(
+            replayed.as_ref(),
+            heading,
+            &sides,
+            &WORDING,
+        ));
     }
     if let Some(guard) = guards::explain(world, GUARDS) {
         return Some(guard);
@@ -128,12 +138,12 @@ pub(super) async fn explain(world: &dyn World) -> Option<Reason> {
     let fields = (fields(world).nodes("who", &Vec::from_iter(reader.refusers)))
         .text(
             "value",
-            (WORDING.shown)(&named(past.as_ref(), lock.digest).1),
+            (WORDING.shown)(&named(replayed.as_ref(), lock.digest).1),
         )
         .number("slot", lock.sequence);
     let fact =
         "{Who} {who:was|were} locked on {value} at height {slot}, and refused another proposal.";
-    let decided = past.event_log().decided.get(&lock.sequence)?;
+    let decided = replayed.event_log().decided.get(&lock.sequence)?;
     if decided.digest == lock.digest {
         return Some(by_locks(world, fact, fields));
     }

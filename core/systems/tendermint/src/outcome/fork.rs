@@ -32,22 +32,23 @@ pub(super) async fn explain(
     // Collect the decisions during the replay. A validator that loses its disk decides again, so
     // the final state may lack a decision.
     let mut decisions: Vec<(NodeId, Decided)> = Vec::new();
-    let past = replay(world, &mut |past, events| {
+    let replayed = replay(world, &mut |replayed, events| {
         for event in events.iter().filter(|event| witness.nodes.contains(&event.node)) {
             if matches!(event.kind, EventKind::Claimed(Claim::Applied { label, .. }) if label.sequence == slot)
             {
-                let holder = validators(past).nth(event.node.index());
+                let holder = validators(replayed).nth(event.node.index());
                 let decided = holder.and_then(|holder| holder.decisions.get(slot as usize - 1));
                 decisions.extend(decided.map(|decided| (event.node, decided.clone())));
             }
         }
         until(
-            past.properties()
+            replayed.properties()
                 .iter()
                 .any(|status| status.promise.name == property.name && !status.holds()),
         )
     }).await;
     let digest = |decision: &(NodeId, Decided)| decision.1.proposal.body().value.digest;
+    // Take the decision that broke agreement, and the latest one that conflicts with it.
     let second = decisions.last()?;
     let first = decisions
         .iter()
@@ -57,15 +58,16 @@ pub(super) async fn explain(
     } else {
         kinds::PRECOMMIT.title
     };
-    let mut both = [first, second].map(|decision| {
-        let (rank, name) = named(past.as_ref(), digest(decision));
+    // Build the two sides of the table, in the order of the values' ranks.
+    let mut sides = [first, second].map(|decision| {
+        let (rank, name) = named(replayed.as_ref(), digest(decision));
         let voters = decision.1.voters.iter().collect();
         (decision.0, Side { rank, name, voters })
     });
-    if both[1].1.rank < both[0].1.rank {
-        both.swap(0, 1);
+    if sides[1].1.rank < sides[0].1.rank {
+        sides.swap(0, 1);
     }
-    let [(who, first), (peer, second)] = &both;
+    let [(who, first), (peer, second)] = &sides;
     let fields = (fields(world).node("who", *who))
         .node("peer", *peer)
         .number("slot", slot)
@@ -76,7 +78,7 @@ pub(super) async fn explain(
         &fields,
     );
     let heading = t!("{kind} at height {slot}, from", kind, slot);
-    let table = fork::table(past.as_ref(), heading, &both, &|count, name| {
+    let table = fork::table(replayed.as_ref(), heading, &sides, &|count, name| {
         t!("{count:# vote|# votes}: decides {name}", count, name)
     });
     Some(Reason::two_quorums(world, fact.text, table))

@@ -110,11 +110,16 @@ fn hide_first_decision(scenario: &Scenario) -> Vec<serde_json::Value> {
     if outsiders.is_empty() {
         return Vec::new();
     }
-    let first = [
+    // Nodes n and n + 1 are the two clients. Each client's first request misses one of the first
+    // two proposers.
+    let common_cuts = [
         json!({ "do": "cut", "from": n, "to": 1, "until_ms": 1 }),
         json!({ "do": "cut", "from": n + 1, "to": 0, "until_ms": 1 }),
         json!({ "do": "cut", "from": 0, "kinds": ["precommit"], "until_ms": HIDDEN_MS }),
     ];
-    let unaware = |to| json!({ "do": "cut", "from": 0, "to": to, "kinds": ["proposal"], "until_ms": HIDDEN_MS });
-    first.into_iter().chain(outsiders.map(unaware)).collect()
+    let cut_proposal_to = |to| json!({ "do": "cut", "from": 0, "to": to, "kinds": ["proposal"], "until_ms": HIDDEN_MS });
+    common_cuts
+        .into_iter()
+        .chain(outsiders.map(cut_proposal_to))
+        .collect()
 }

@@ -69,11 +69,12 @@ pub(crate) const CLOSED_FORMS: &[ClosedForm] = &[
 /// Returns the expected number of messages per request, or `None` unless the run has no fault,
 /// retransmission or gossip.
 fn messages(scenario: &Scenario) -> Option<f64> {
-    let own = settings::read(&scenario.settings);
-    let request = Span((latency(scenario)? * 1000.0).round() as u64);
+    let config = settings::read(&scenario.settings);
+    // Convert the latency from milliseconds to microseconds.
+    let request_time = Span((latency(scenario)? * 1000.0).round() as u64);
     let is_calm = scenario.script.is_empty()
-        && request < own.client_timeout
-        && own.gossip.is_none_or(|interval| request < interval);
+        && request_time < config.client_timeout
+        && config.gossip.is_none_or(|interval| request_time < interval);
     let decision = scenario.spec.decision.filter(|_| is_calm)?;
     Some((decision.messages)(scenario.servers()))
 }
@@ -86,7 +87,7 @@ fn latency(scenario: &Scenario) -> Option<f64> {
     /// The most requests to sum over. The limit is needed because sweeps evaluate the formula at
     /// every point.
     const MAX_REQUESTS: u64 = 100_000;
-    let own = settings::read(&scenario.settings);
+    let config = settings::read(&scenario.settings);
     let sizes = scenario.votes();
     let Latency::Constant(delay) = scenario.latency else {
         return None;
@@ -98,6 +99,7 @@ fn latency(scenario: &Scenario) -> Option<f64> {
             .node("node")
             .filter(|node| is_dead && node.0 < scenario.servers())
     });
+    // Any action other than an initial crash of a validator makes the formula inapplicable.
     let dead: Vec<NodeId> = crashed.collect::<Option<_>>()?;
     let requests = scenario.workload.number("requests")?.unsigned_abs();
     let is_plain = removable::removed(&scenario.settings).is_none()
@@ -105,21 +107,22 @@ fn latency(scenario: &Scenario) -> Option<f64> {
         && scenario.workload.name("arrivals") == Some("closed")
         && (1..=MAX_REQUESTS).contains(&requests)
         && Span::ZERO < delay
-        && delay < own.propose_timeout
+        && delay < config.propose_timeout
         && sizes.quorum >= 3
         && dead.len() as u32 + sizes.quorum.max(sizes.weak()) <= sizes.n;
     let dead = &dead;
     // The time lost in each round of a height before the first round with a running proposer.
-    let failed = |height| {
+    let failed_round_times = |height| {
         let rounds =
             (0..sizes.n).take_while(move |round| dead.contains(&proposer(height, *round, sizes.n)));
         rounds.map(|round| {
-            own.propose_timeout_in(round) + own.vote_timeout_in(round) + delay.times(2)
+            config.propose_timeout_in(round) + config.vote_timeout_in(round) + delay.times(2)
         })
     };
+    // Each request takes one height. The `?` returns `None` unless the scenario is plain.
     let heights = 1..=is_plain.then_some(requests)?;
     let total = heights
-        .flat_map(failed)
+        .flat_map(failed_round_times)
         .fold(delay.times(5 * requests), |sum, lost| sum + lost);
     let end = Time::ZERO + total + scenario.workload.span("gap_ms")?.times(requests);
     (end < scenario.until).then(|| total.ms() / requests as f64)

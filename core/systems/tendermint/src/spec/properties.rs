@@ -96,7 +96,7 @@ pub(super) fn answers_within(scenario: &Scenario) -> Option<Span> {
     let spread = spread(&settings, delay, has_traitor);
     let shortest = settings.propose_timeout.min(settings.vote_timeout);
     // The number of rounds that may fail before the timeouts have grown long enough.
-    let hasty = match settings.timeout_step.0 {
+    let short_rounds = match settings.timeout_step.0 {
         0 => (latency.upper_bound().is_some() && suffices(&settings, spread)).then_some(0)?,
         step => (spread.times(2).0 + 1)
             .saturating_sub(shortest.0)
@@ -110,15 +110,16 @@ pub(super) fn answers_within(scenario: &Scenario) -> Option<Span> {
     // A lock that only its holder knows blocks every round until that validator proposes.
     let n = u64::from(scenario.servers());
     let f = u64::from(scenario.votes().f);
-    let contested = height(hasty + n + f + 2);
-    let later = if hasty > 0 || has_traitor {
-        contested
+    let contested_height = height(short_rounds + n + f + 2);
+    let later_height = if short_rounds > 0 || has_traitor {
+        contested_height
     } else {
         height(f + 2)
     };
-    let heights = backlog(scenario) * (2 * u64::from(scenario.clients()) + f);
+    let heights_ahead = backlog(scenario) * (2 * u64::from(scenario.clients()) + f);
     let recovery = settings.client_timeout.times(2) + (gossip + delay).times(3);
-    Some(recovery + contested + later.times(heights)).filter(|bound| *bound < Span::MAX)
+    Some(recovery + contested_height + later_height.times(heights_ahead))
+        .filter(|bound| *bound < Span::MAX)
 }
 
 /// Returns the most requests that can be waiting at one client.
@@ -127,7 +128,7 @@ fn backlog(scenario: &Scenario) -> u64 {
         .script
         .iter()
         .filter(|action| action.fault.family == Family::Control);
-    let planned = match scenario.workload.name("arrivals") {
+    let from_workload = match scenario.workload.name("arrivals") {
         Some("closed") => 1,
         _ => scenario
             .workload
@@ -135,5 +136,5 @@ fn backlog(scenario: &Scenario) -> u64 {
             .unwrap_or(0)
             .unsigned_abs(),
     };
-    planned + scripted.count() as u64
+    from_workload + scripted.count() as u64
 }

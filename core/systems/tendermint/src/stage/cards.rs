@@ -24,7 +24,7 @@ pub(super) fn card(run: &Run<'_>, node: NodeId) -> Card {
     let Some(validator) = run.node(node).replica() else {
         return client_card(run.world, node);
     };
-    let up = run.world.node_status(node).up;
+    let is_up = run.world.node_status(node).up;
     let slot = validator.height;
     let round = validator.round;
     let tone = if validator.is_proposer() {
@@ -37,17 +37,17 @@ pub(super) fn card(run: &Run<'_>, node: NodeId) -> Card {
         0 => t!("height {height}", height = slot),
         _ => t!("round {round}", round),
     };
-    let level = run.timeout_left(node).filter(|_| up);
+    let time_left = run.timeout_left(node).filter(|_| is_up);
     let timer = Row::Meter {
-        label: if up { t(validator.step.name()) } else { "" }.into(),
-        level,
+        label: if is_up { t(validator.step.name()) } else { "" }.into(),
+        level: time_left,
         tone: Tone::Plain,
-        note: level.map_or("", |_| t!("timeout")).into(),
+        note: time_left.map_or("", |_| t!("timeout")).into(),
     };
     let proposer = run.membership().short(validator.proposer());
     Card {
         tag: tag.or(brief).toned(tone),
-        central: up && validator.is_proposer(),
+        central: is_up && validator.is_proposer(),
         rows: vec![
             progress(run, validator),
             values(run, validator, BEHIND),
@@ -67,6 +67,8 @@ fn progress(run: &Run<'_>, validator: &Validator) -> Row {
         _ => last_decided(run, validator),
     };
     let mut gauge = vote_gauge(run.world, node, text);
+    // After a nil prevote, show its reason in place of the count, unless the round has had a polka
+    // after all.
     let why = validator.current().and_then(|round| round.why_nil.as_ref());
     if let (Row::Arc { held, of, text, .. }, Some(why)) = (&mut gauge, why)
         && validator
@@ -93,8 +95,8 @@ fn last_decided(run: &Run<'_>, validator: &Validator) -> Text {
 
 /// Returns a row of cells: the last `count` decisions, which are solid, and then the lock.
 pub(super) fn values(run: &Run<'_>, validator: &Validator, count: usize) -> Row {
-    let more = validator.decisions.len().saturating_sub(count);
-    let decided = validator.decisions.since(more).map(|decided| {
+    let hidden = validator.decisions.len().saturating_sub(count);
+    let decided = validator.decisions.since(hidden).map(|decided| {
         let proposal = decided.proposal.body();
         Cell {
             flag: conflict(run, validator.context.id(), proposal),
@@ -110,8 +112,8 @@ pub(super) fn values(run: &Run<'_>, validator: &Validator, count: usize) -> Row 
     let mut cells = Vec::from_iter(decided);
     let note = match &validator.locked {
         Some(Polka { value, round }) => {
-            let since = t!("locked in round {round}", round);
-            cells.push(cell(run, validator.height, value, Fill::Tentative, &since));
+            let status = t!("locked in round {round}", round);
+            cells.push(cell(run, validator.height, value, Fill::Tentative, &status));
             Text::from(t!("lock r{round}", round)).or(format!("r{round}"))
         }
         None if cells.is_empty() => t!("no lock").into(),
@@ -119,7 +121,7 @@ pub(super) fn values(run: &Run<'_>, validator: &Validator, count: usize) -> Row 
     };
     Row::Cells(Cells {
         cells,
-        more,
+        more: hidden,
         note,
         keep_last: true,
         ..Cells::default()
@@ -138,24 +140,26 @@ fn cell(run: &Run<'_>, height: u64, value: &Value, fill: Fill, status: &str) -> 
 }
 
 /// Returns a warning if another correct validator has decided differently from the correct
-/// validator `node` at the height of `own`. Both validators get a flag, because neither is
+/// validator `node` at the height of `own_decision`. Both validators get a flag, because neither is
 /// authoritative.
-fn conflict(run: &Run<'_>, node: NodeId, own: &Proposal) -> Option<String> {
+fn conflict(run: &Run<'_>, node: NodeId, own_decision: &Proposal) -> Option<String> {
     let is_correct = |node| run.world.node_status(node).honest;
     let mut validators = run.nodes.iter().filter_map(Node::replica);
     validators.find_map(|other| {
         let value = &other
             .decisions
-            .get(own.height as usize - 1)?
+            .get(own_decision.height as usize - 1)?
             .proposal
             .body()
             .value;
         let id = other.context.id();
-        (value.digest != own.value.digest && is_correct(id) && is_correct(node)).then(|| {
-            let name = run.membership().short(id);
-            let request = batch_name(run.world, &value.batch);
-            t!("{name} executed {request} here", name, request)
-        })
+        (value.digest != own_decision.value.digest && is_correct(id) && is_correct(node)).then(
+            || {
+                let name = run.membership().short(id);
+                let request = batch_name(run.world, &value.batch);
+                t!("{name} executed {request} here", name, request)
+            },
+        )
     })
 }
 

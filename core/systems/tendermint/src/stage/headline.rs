@@ -14,12 +14,12 @@ use quorumscope_engine::shared::stage::{Connectivity, followed};
 use quorumscope_engine::t;
 
 pub(super) fn headline(run: &Run<'_>) -> Headline {
-    let Some(shown) = typical(run) else {
+    let Some(median) = typical(run) else {
         return run.world.default_headline();
     };
-    let needed = shown.quorum();
-    let all = shown.context.quorums.n;
-    let tone = if shown.round > 0 {
+    let needed = median.quorum();
+    let validator_count = median.context.quorums.n;
+    let tone = if median.round > 0 {
         Tone::Warn
     } else {
         Tone::Plain
@@ -27,27 +27,34 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
     Headline {
         title: "Tendermint".into(),
         figures: vec![
-            HeadlineMetric::new(t!("height"), shown.height.to_string()),
-            HeadlineMetric::new(t!("round"), Text::from(shown.round.to_string()).toned(tone)),
-            HeadlineMetric::new(t!("proposer"), run.membership().short(shown.proposer())),
-            HeadlineMetric::new(t!("quorum"), t!("{needed} of {all}", needed, all)),
+            HeadlineMetric::new(t!("height"), median.height.to_string()),
+            HeadlineMetric::new(
+                t!("round"),
+                Text::from(median.round.to_string()).toned(tone),
+            ),
+            HeadlineMetric::new(t!("proposer"), run.membership().short(median.proposer())),
+            HeadlineMetric::new(
+                t!("quorum"),
+                t!("{needed} of {all}", needed, all = validator_count),
+            ),
         ],
-        alert: stall(run, shown),
+        alert: stall(run, median),
     }
 }
 
 /// Returns a correct, running validator in the latest round that more than half of them have
 /// reached. If none is running, returns the most advanced.
 fn typical<'a>(run: &Run<'a>) -> Option<&'a Validator> {
-    let all = run.nodes.iter().filter_map(Node::replica);
+    let validators = run.nodes.iter().filter_map(Node::replica);
     let is_followed = followed(run.world);
-    let all = all.filter(|validator| is_followed(validator.context.id()));
+    let validators = validators.filter(|validator| is_followed(validator.context.id()));
     let mut running = Vec::from_iter(
-        all.clone()
+        validators
+            .clone()
             .filter(|validator| run.world.node_status(validator.context.id()).up),
     );
     if running.is_empty() {
-        return all.max_by_key(|validator| (validator.height, validator.round));
+        return validators.max_by_key(|validator| (validator.height, validator.round));
     }
     let middle = (running.len() - 1) / 2;
     Some(
@@ -74,7 +81,7 @@ fn stall(run: &Run<'_>, validator: &Validator) -> Option<Text> {
     }
     let proposer = validator.proposer();
     let name = membership.short(proposer);
-    let full = if validator
+    let reason = if validator
         .current()
         .is_some_and(|round| !round.proposals.is_empty())
     {
@@ -86,5 +93,5 @@ fn stall(run: &Run<'_>, validator: &Validator) -> Option<Text> {
     } else {
         return None;
     };
-    Some(Text::from(full).or(t!("Stalled")))
+    Some(Text::from(reason).or(t!("Stalled")))
 }

@@ -23,15 +23,18 @@ use quorumscope_engine::world::World;
 /// or else for the first validator among them.
 pub(crate) fn vote_table(world: &dyn World, candidates: &[NodeId]) -> Option<VoteTable> {
     let nodes = world.node_states::<Node>()?;
-    let mut all = candidates
+    let mut validators = candidates
         .iter()
         .filter_map(|candidate| nodes.get(candidate.index())?.replica());
-    let refuses = |validator: &&Validator| last_refusal(Height::shown(validator).log).is_some();
-    let validator = all.clone().find(refuses).or_else(|| all.next())?;
+    let has_refused = |validator: &&Validator| last_refusal(Height::shown(validator).log).is_some();
+    let validator = validators
+        .clone()
+        .find(has_refused)
+        .or_else(|| validators.next())?;
     let mut table = VoteTable::default();
     let id = validator.context.id();
     let membership = &world.scenario().membership;
-    let reader = ValidatorDescriber { world, validator };
+    let describer = ValidatorDescriber { world, validator };
     table.title = Text::from(t!("Votes held by {node}", node = membership.name(id)))
         .or(t!("Votes held by {node}", node = membership.short(id)));
     (table.node, table.quorum) = (id, validator.quorum());
@@ -51,16 +54,17 @@ pub(crate) fn vote_table(world: &dyn World, candidates: &[NodeId]) -> Option<Vot
         ));
     }
     if world.node_status(id).up {
-        table.note = reader.note();
+        table.note = describer.note();
         table.description.push(table.note.full.clone());
     }
+    // Add the rounds. Only the pinned ones are also described in words.
     for (height, number, is_pinned) in rounds(validator) {
-        let mut round = reader.round(height, number);
+        let mut round = describer.round(height, number);
         if is_pinned {
             round.is_pinned = true;
             table
                 .description
-                .extend(reader.describe(&round, height, number));
+                .extend(describer.describe(&round, height, number));
         }
         table.rounds.push(round);
     }
@@ -134,23 +138,26 @@ fn last_refusal(log: &Rounds) -> Option<u32> {
 fn rounds(validator: &Validator) -> Vec<(Height<'_>, u32, bool)> {
     let shown = Height::shown(validator);
     let lock = validator.locked.as_ref();
-    let cause = lock
+    // The explaining round is that of an earlier lock, or else that of the last refusal.
+    let explaining_round = lock
         .map(|lock| lock.round)
         .filter(|round| *round < shown.round);
-    let cause = cause.or_else(|| last_refusal(shown.log).filter(|round| *round < shown.round));
-    let first = (shown.round + 1).saturating_sub(VoteTable::ROUNDS as u32 - 1);
-    let numbers = cause
-        .filter(|cause| *cause < first)
+    let explaining_round =
+        explaining_round.or_else(|| last_refusal(shown.log).filter(|round| *round < shown.round));
+    // Show the latest rounds, and leave one place for an explaining round that is older.
+    let first_recent = (shown.round + 1).saturating_sub(VoteTable::ROUNDS as u32 - 1);
+    let numbers = explaining_round
+        .filter(|explaining_round| *explaining_round < first_recent)
         .into_iter()
-        .chain(first..=shown.round);
-    let is_pinned = |number| number == shown.round || Some(number) == cause;
-    let mut all = Vec::from_iter(numbers.map(|number| (shown, number, is_pinned(number))));
+        .chain(first_recent..=shown.round);
+    let is_pinned = |number| number == shown.round || Some(number) == explaining_round;
+    let mut entries = Vec::from_iter(numbers.map(|number| (shown, number, is_pinned(number))));
     if shown.round == 0 && shown.number < validator.height {
-        all.push((Height::current(validator), 0, false));
+        entries.push((Height::current(validator), 0, false));
     } else if let Some(previous) = Height::previous(validator).filter(|_| shown.round == 0) {
-        all.insert(0, (previous, previous.round, false));
+        entries.insert(0, (previous, previous.round, false));
     }
-    all
+    entries
 }
 
 /// Puts the state of a validator into words.
@@ -169,8 +176,8 @@ impl ValidatorDescriber<'_> {
     fn round(&self, height: Height<'_>, round: u32) -> VoteRound {
         let mut shown = VoteRound::default();
         let slot = height.number;
-        let empty = Round::default();
-        let held = height.log.get(round).unwrap_or(&empty);
+        let no_messages = Round::default();
+        let held = height.log.get(round).unwrap_or(&no_messages);
         let node = self.proposer(slot, round);
         shown.title = Text::from(t!("height {slot}, round {round}", slot, round)).or(t!(
             "h{slot}, round {round}",
@@ -197,12 +204,12 @@ impl ValidatorDescriber<'_> {
         for (digest, voters) in votes.iter() {
             let value = (digest != NIL).then(|| self.value(height.log, number, digest));
             let voters = Vec::from_iter(voters.iter());
-            let place = tally
+            let position = tally
                 .votes
                 .partition_point(|vote| vote.1.len() >= voters.len());
-            tally.votes.insert(place, (value, voters));
+            tally.votes.insert(position, (value, voters));
         }
-        let held = votes.best();
+        let best_count = votes.best();
         let nil = votes.count(NIL);
         let needed = validator.quorum();
         let is_current = height.number == validator.height;
@@ -211,7 +218,7 @@ impl ValidatorDescriber<'_> {
             VoteKind::Prevote => Text::from(t!("prevote")).or(t!("prev.")),
             VoteKind::Precommit => Text::from(t!("precommit")).or(t!("prec.")),
         };
-        tally.is_framed = held >= needed;
+        tally.is_framed = best_count >= needed;
         tally.note = if tally.is_framed {
             if is_prevote {
                 t!("polka").into()
@@ -220,10 +227,11 @@ impl ValidatorDescriber<'_> {
             } else {
                 Text::from(t!("quorum")).or("Q")
             }
-        } else if nil > held {
+        } else if nil > best_count {
             Text::from(format!("{nil} nil"))
         } else {
-            Text::from(t!("{held} of {needed}", held, needed)).or(format!("{held}/{needed}"))
+            Text::from(t!("{held} of {needed}", held = best_count, needed))
+                .or(format!("{best_count}/{needed}"))
         };
         let locked_round = validator.locked.as_ref().map(|lock| lock.round);
         tally.has_lock = is_current && !is_prevote && locked_round == Some(number);
@@ -344,6 +352,7 @@ impl ValidatorDescriber<'_> {
                 value
             ),
         }];
+        // The first tally holds the prevotes, and the second the precommits.
         for (index, tally) in shown.tallies.iter().enumerate() {
             for (value, voters) in &tally.votes {
                 let is_quorum = value.is_some() && voters.len() >= self.validator.quorum() as usize;

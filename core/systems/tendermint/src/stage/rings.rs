@@ -109,8 +109,8 @@ fn counted_value(validator: &Validator, votes: &Tally) -> Option<u64> {
     let mut values = votes.iter();
     let with_quorum = values.find(|(_, voters)| voters.count() >= validator.quorum());
     let mut values = votes.iter();
-    let own = values.find(|(_, voters)| voters.contains(validator.context.id()));
-    with_quorum.or(own).map(|(digest, _)| digest)
+    let own_vote = values.find(|(_, voters)| voters.contains(validator.context.id()));
+    with_quorum.or(own_vote).map(|(digest, _)| digest)
 }
 
 /// Returns the rings of prevotes and precommits for the two labels. A quorum that was restored from

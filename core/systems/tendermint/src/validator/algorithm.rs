@@ -111,9 +111,12 @@ impl Validator {
                 let voters = self
                     .log
                     .get(*round)
-                    .and_then(|held| held.prevotes.voters(value.digest));
+                    .and_then(|polka_round| polka_round.prevotes.voters(value.digest));
                 debug_assert!(voters.is_some_and(|voters| voters.count() >= self.quorum()));
-                (value.clone(), voters.map(|voter| (*round, voter.clone())))
+                (
+                    value.clone(),
+                    voters.map(|polka_voters| (*round, polka_voters.clone())),
+                )
             }
             None => {
                 let value = self.new_value();
@@ -167,6 +170,7 @@ impl Validator {
         let (Some(round), quorum) = (self.current(), self.quorum()) else {
             return false;
         };
+        // Prevote on the first justified proposal, if there is one.
         if self.step == Step::Propose {
             let proposal = round
                 .proposals()
@@ -174,9 +178,10 @@ impl Validator {
             let proposal =
                 proposal.map(|proposal| (proposal.value.clone(), proposal.valid_round()));
             return proposal
-                .map(|(value, since)| self.prevote(&value, since, out))
+                .map(|(value, valid_round)| self.prevote(&value, valid_round, out))
                 .is_some();
         }
+        // Act on a polka for a valid proposal, once in each round.
         if !self.has_seen_polka()
             && let Some((proposal, voters)) = round.backed(VoteKind::Prevote, quorum)
             && self.is_valid(&proposal.body().value)
@@ -263,13 +268,13 @@ impl Validator {
 
     /// Sends and counts this validator's vote, and moves on to the step of the same name.
     pub(super) fn vote(&mut self, kind: VoteKind, digest: u64, out: &mut Out<Node>) {
-        let (from, to) = match kind {
+        let (required_step, next_step) = match kind {
             VoteKind::Prevote => (Step::Propose, Step::Prevote),
             VoteKind::Precommit => (Step::Prevote, Step::Precommit),
         };
-        debug_assert_eq!(self.step, from, "one vote of each kind in a round");
+        debug_assert_eq!(self.step, required_step, "one vote of each kind in a round");
         self.stop_step_timer(out);
-        self.step = to;
+        self.step = next_step;
         let label = self.label(digest);
         self.count(self.context.sender(), kind, label);
         out.multicast(Msg::Vote(kind, label));
@@ -416,6 +421,8 @@ impl Validator {
                 let node = self.proposer();
                 let view = self.round;
                 out.inform(&Suspects { node, view });
+                // A justified proposal would already have ended this step, so any proposal in the
+                // log claims a polka that is missing.
                 let round = self.log.entry(self.round);
                 round.why_nil = Some(if round.proposals.is_empty() {
                     WhyNil::Timeout

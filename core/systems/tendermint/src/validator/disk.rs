@@ -6,6 +6,8 @@
 //! A scenario can make a restart lose the last few writes, or all of them. The validator then
 //! returns to an earlier round or height, where it may contradict the votes that it has already
 //! sent.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/tendermint.md`.
 
 use super::{Step, Validator};
 use crate::flaw;
@@ -21,24 +23,26 @@ impl Validator {
     pub(crate) fn rebooted(&self, kept: DiskState) -> Self {
         // The number of rounds written at this height. Lost writes come from these first, and then
         // from the decisions.
-        let rounds = self.round + u32::from(self.step != Step::Idle);
-        let mut after = match kept {
+        let written_rounds = self.round + u32::from(self.step != Step::Idle);
+        let mut restarted = match kept {
             DiskState::Everything | DiskState::Image(_) => self.clone(),
-            DiskState::AllBut(lost) if lost < rounds => self.before_round(rounds - lost),
+            DiskState::AllBut(lost) if lost < written_rounds => {
+                self.before_round(written_rounds - lost)
+            }
             DiskState::AllBut(lost) => self.after_decisions(
                 self.decisions
                     .len()
-                    .saturating_sub((lost - rounds) as usize),
+                    .saturating_sub((lost - written_rounds) as usize),
             ),
             DiskState::Nothing => self.after_decisions(0),
         };
-        after.pending.clear();
-        (after.awaits_polka, after.awaits_decision) = (false, false);
-        after.quorums_on_disk = after.quorums();
-        if let Some(previous) = &mut after.previous {
+        restarted.pending.clear();
+        (restarted.awaits_polka, restarted.awaits_decision) = (false, false);
+        restarted.quorums_on_disk = restarted.quorums();
+        if let Some(previous) = &mut restarted.previous {
             previous.has_own_votes = false;
         }
-        after
+        restarted
     }
 
     /// Returns every quorum of votes in the log of the current height.
@@ -65,11 +69,11 @@ impl Validator {
         let locked = log.iter().rev().find_map(|(round, held)| {
             let (proposal, _) = held.backed(VoteKind::Prevote, self.quorum())?;
             let value = proposal.body().value.clone();
-            let own = held
+            let has_precommitted = held
                 .precommits
                 .voters(value.digest)?
                 .contains(self.context.id());
-            own.then_some(Polka { value, round })
+            has_precommitted.then_some(Polka { value, round })
         });
         Self {
             round,
@@ -84,7 +88,7 @@ impl Validator {
     /// Returns the validator with only its first `count` decisions. The service's state is rebuilt
     /// by executing them again.
     fn after_decisions(&self, count: usize) -> Self {
-        let mut after = Self {
+        let mut restored = Self {
             height: count as u64 + 1,
             decisions: self.decisions.clone(),
             highest_round: self.highest_round,
@@ -92,11 +96,13 @@ impl Validator {
             has_rolled_back: self.has_rolled_back || count < self.decisions.len(),
             ..Self::new(self.context.clone())
         };
-        after.decisions.truncate(count);
-        for decided in after.decisions.iter() {
-            after.service.execute(&decided.proposal.body().value.batch);
+        restored.decisions.truncate(count);
+        for decided in restored.decisions.iter() {
+            restored
+                .service
+                .execute(&decided.proposal.body().value.batch);
         }
-        after
+        restored
     }
 
     /// Starts or restarts the validator: reports any lost decisions to the checkers, sets the

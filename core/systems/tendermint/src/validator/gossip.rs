@@ -8,6 +8,8 @@
 //!
 //! Answers can be large, so they are numbered, and each announcement says which answers have
 //! arrived. A peer gets a new answer only after it has confirmed the previous answer.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/tendermint.md`.
 
 use super::Validator;
 use crate::log::Rounds;
@@ -77,14 +79,14 @@ impl Validator {
     fn supply_proposals(
         &mut self,
         to: NodeId,
-        held: &Rounds,
+        peer_log: &Rounds,
         received: &Answers,
         out: &mut Out<Node>,
     ) {
         let mut missing = Rounds::default();
         for (_, round) in self.log.iter() {
             if let Some((proposal, _)) = round.backed(VoteKind::Prevote, self.quorum())
-                && !held.holds(proposal.body())
+                && !peer_log.holds(proposal.body())
             {
                 missing.add_proposal(proposal);
             }
@@ -103,7 +105,7 @@ impl Validator {
         &mut self,
         to: NodeId,
         height: u64,
-        held: &Rounds,
+        peer_log: &Rounds,
         received: &Answers,
         out: &mut Out<Node>,
     ) {
@@ -111,7 +113,8 @@ impl Validator {
             && let Some(number) = self.begin_answer(to, received, out)
         {
             let first = self.decisions.get(height as usize - 1);
-            let holds_first = first.is_some_and(|decision| held.holds(decision.proposal.body()));
+            let holds_first =
+                first.is_some_and(|decision| peer_log.holds(decision.proposal.body()));
             let body = Decisions {
                 all: self.decisions.clone(),
                 values_from: height + u64::from(holds_first),
@@ -166,9 +169,15 @@ impl Validator {
                 votes.merge(label.digest, &decided.voters);
             }
         }
-        let height = self.height;
+        let height_before = self.height;
         self.apply_rules(0..self.log.end(), out);
-        if let Some(previous) = self.previous.as_mut().filter(|_| self.height > height) {
+        // Any height decided just now rests on the peer's votes, not on votes that this validator
+        // has counted.
+        if let Some(previous) = self
+            .previous
+            .as_mut()
+            .filter(|_| self.height > height_before)
+        {
             previous.has_own_votes = false;
         }
     }

@@ -3,6 +3,8 @@
 //! The simulator rules out forged signatures, but a traitor can still sign anything in its own
 //! name. It can propose out of turn, claim a polka that never happened, or propose requests that no
 //! client has signed. The handlers and rules use these predicates to reject such messages.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/tendermint.md`.
 
 #[cfg(test)]
 mod tests;

@@ -114,7 +114,7 @@ impl Validator {
     /// Returns the messages that this validator sends in place of `msg`. `name` selects the lie,
     /// and `bits` decides the order of two conflicting proposals.
     pub(crate) fn lie(&self, name: &str, msg: &Msg, bits: u64) -> Vec<Msg> {
-        let other = match name {
+        let conflicting = match name {
             "corrupt-reply" if matches!(msg, Msg::Reply(..)) => {
                 return Vec::from_iter(self.alternative("false-result", msg));
             }
@@ -123,11 +123,11 @@ impl Validator {
             "double-vote" => self.alternative("other-digest", msg),
             _ => None,
         };
-        let mut all = Vec::from_iter([msg.clone()].into_iter().chain(other));
+        let mut messages = Vec::from_iter([msg.clone()].into_iter().chain(conflicting));
         if name == "equivocate" && bits & 1 == 1 {
-            all.reverse();
+            messages.reverse();
         }
-        all
+        messages
     }
 
     /// Returns another message that this validator could sign in place of `msg`, or `None` if

@@ -22,7 +22,7 @@ fn every_planted_bug_violates_a_property() {
         flaw::ALL,
         &[
             (flaw::NO_LOCK, |bug| {
-                caught(bug, "agreement", preset("lock"))
+                caught(bug, "agreement", preset("lock"));
             }),
             (flaw::FORGET_LOCK, |bug| {
                 caught(bug, "agreement", preset("restart"));

@@ -20,21 +20,21 @@ fn split_start(world: &dyn World) -> Option<AccountStep> {
     let scenario = world.scenario();
     let settings = settings::read(&scenario.settings, &scenario.membership);
     let nodes = (0..scenario.membership.total()).map(NodeId);
-    let all = nodes.len();
+    let total = nodes.len();
     let ones = nodes.clone().filter(|node| settings.initial_value(*node));
     let ones = ones.count();
     // A process's state is 0 until it decides, and then one more than its decision.
     let mut decisions = nodes.map(|node| world.summary(node).state.checked_sub(1));
     let value = decisions.next()??;
     let is_agreed = decisions.all(|other| other == Some(value));
-    let is_split = (1..all).contains(&ones);
+    let is_split = (1..total).contains(&ones);
     if !scenario.script.is_empty() || !is_agreed || !is_split {
         return None;
     }
     let sentence = t!(
         "{ones} of {all} processes {ones:starts|start} with 1, and the rest with 0. All decide {value}.",
         ones,
-        all,
+        all = total,
         value
     );
     Some(AccountStep::new(world.now(), sentence))

@@ -119,7 +119,7 @@ struct Termination {
 
 impl Termination {
     fn new(scenario: &Scenario) -> Self {
-        let lossy = scenario.script.iter().filter(|action| {
+        let lossy_actions = scenario.script.iter().filter(|action| {
             !matches!(action.fault.family, Family::Timing | Family::Control)
                 && !matches!(
                     action.fault.name,
@@ -132,7 +132,7 @@ impl Termination {
             decided: vec![false; scenario.total_nodes().into()],
             down: Vec::new(),
             byzantine: Vec::new(),
-            lossy: lossy.map(|action| action.at).min(),
+            lossy: lossy_actions.map(|action| action.at).min(),
             round: 0,
             now: Time::ZERO,
         }
@@ -140,11 +140,12 @@ impl Termination {
 
     /// Counts the correct processes that are up and have not decided.
     fn waiting(&self) -> usize {
-        let all = (0..).map(NodeId).zip(&self.decided);
-        all.filter(|(node, decided)| {
-            !**decided && !self.down.contains(node) && !self.byzantine.contains(node)
-        })
-        .count()
+        let processes = (0..).map(NodeId).zip(&self.decided);
+        processes
+            .filter(|(node, decided)| {
+                !**decided && !self.down.contains(node) && !self.byzantine.contains(node)
+            })
+            .count()
     }
 }
 
@@ -185,9 +186,9 @@ impl Checker for Termination {
     fn why_unchecked(&self) -> Option<String> {
         let waiting = self.waiting();
         let round = self.round;
-        let all = self.decided.len();
-        let up = all - self.down.len();
-        let needed = all - self.settings.f as usize;
+        let total = self.decided.len();
+        let up = total - self.down.len();
+        let needed = total - self.settings.f as usize;
         if waiting == 0 || round == 0 {
             return Some(no_decision());
         }
@@ -201,7 +202,7 @@ impl Checker for Termination {
                 "Each phase needs {needed} of the {all} processes, but only {up:one is|# are} up: more \
                     have crashed than the algorithm tolerates.",
                 needed,
-                all,
+                all = total,
                 up
             )
         } else if self.lossy.is_some_and(|since| since <= self.now) {

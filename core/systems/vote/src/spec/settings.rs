@@ -1,4 +1,6 @@
 //! The settings of the FLP vote: their definitions and their parsed values.
+//!
+//! Numbers in brackets refer to the rules in `docs/systems/vote.md`.
 
 use quorumscope_engine::declare;
 use quorumscope_engine::model::parameter::{

@@ -14,7 +14,7 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     };
     let zeros = deciders(false);
     let ones = deciders(true);
-    let all = run.nodes.len() as u64;
+    let total = run.nodes.len() as u64;
     let template = match (zeros, ones) {
         (0, 0) => text!("None of the {all} processes has decided"),
         (0, _) | (_, 0) => text!(
@@ -26,12 +26,12 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     };
     let mut fields = Fields::new(run.membership())
         .number("count", zeros + ones)
-        .number("all", all)
+        .number("all", total)
         .number("zeros", zeros)
         .number("ones", ones)
         .number("value", ones > 0);
-    if zeros + ones < all {
-        fields = fields.number("open", all - zeros - ones);
+    if zeros + ones < total {
+        fields = fields.number("open", total - zeros - ones);
     }
     Some(say(template, &fields).text)
 }

@@ -118,6 +118,7 @@ fn undecided(world: &dyn World) -> Option<AccountStep> {
         if world.summary(node).done > 0 || log.iter().any(|round| round.stage != initial) {
             return None;
         }
+        // The last round in the log has begun, but is not complete.
         rounds = rounds.min(log.len() - 1);
     }
     let sentence = t!(
