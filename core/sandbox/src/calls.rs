@@ -14,6 +14,7 @@ const MAX_CANDIDATES: usize = 3;
 /// Returns the names that may have been called at a line and column, both counted from 1. The
 /// innermost call comes first.
 pub(crate) fn candidates(text: &str, line: u32, column: usize) -> Vec<String> {
+    // Convert the line and the column to an index among the characters.
     let earlier = text.split_inclusive('\n').take(line as usize - 1);
     let start = earlier.flat_map(str::chars).count() + column.saturating_sub(1);
     let source: Vec<char> = text.chars().collect();
@@ -25,9 +26,10 @@ pub(crate) fn candidates(text: &str, line: u32, column: usize) -> Vec<String> {
     brackets
         .chain(enclosing_brackets(&code[..start]))
         .map(|bracket| {
-            let chain = &source[callee_start(&code[..bracket])..bracket];
-            let chain = String::from_iter(chain);
-            let lines = chain.lines().filter_map(|line| line.split("//").next());
+            let callee = &source[callee_start(&code[..bracket])..bracket];
+            let callee = String::from_iter(callee);
+            // The callee may span several lines, so join them and drop their comments.
+            let lines = callee.lines().filter_map(|line| line.split("//").next());
             let name = String::from_iter(lines.map(str::trim));
             name.trim_matches(['.', '?']).to_owned()
         })
@@ -40,18 +42,22 @@ pub(crate) fn candidates(text: &str, line: u32, column: usize) -> Vec<String> {
 /// quote.
 fn without_literals(source: &[char]) -> Vec<char> {
     let mut code = source.to_vec();
-    let mut end = None;
+    // Inside a string or a comment, this holds the character that ends it. Only a template literal
+    // continues past a line break.
+    let mut terminator = None;
     let mut is_escaped = false;
     for (index, &character) in source.iter().enumerate() {
-        match (end, character) {
+        match (terminator, character) {
             (None, '"' | '\'' | '`') => {
-                end = Some(character);
+                terminator = Some(character);
                 continue;
             }
-            (None, '/') if source.get(index + 1) == Some(&'/') => end = Some('\n'),
+            (None, '/') if source.get(index + 1) == Some(&'/') => terminator = Some('\n'),
             (None, _) => continue,
             (Some('`'), '\n') => {}
-            _ if character == '\n' || end == Some(character) && !is_escaped => end = None,
+            _ if character == '\n' || terminator == Some(character) && !is_escaped => {
+                terminator = None;
+            }
             _ => {}
         }
         is_escaped = character == '\\' && !is_escaped;
@@ -77,7 +83,7 @@ fn own_bracket(code: &[char], start: usize) -> Option<usize> {
 /// Returns the positions of the round brackets that are open at the end of `code`, within its last
 /// statement.
 fn enclosing_brackets(code: &[char]) -> Vec<usize> {
-    let mut found = Vec::new();
+    let mut open_brackets = Vec::new();
     let mut depth = 0;
     let mut is_last_argument = true;
     for (index, character) in code.iter().enumerate().rev() {
@@ -86,6 +92,8 @@ fn enclosing_brackets(code: &[char]) -> Vec<usize> {
                 .iter()
                 .rfind(|earlier| !earlier.is_whitespace())
         };
+        // Scan backwards and skip balanced brackets. Stop at a semicolon, or at the start of a
+        // block or of an arrow function's body.
         match character {
             ')' | ']' | '}' => depth += 1,
             '(' | '[' | '{' if depth > 0 => depth -= 1,
@@ -95,13 +103,13 @@ fn enclosing_brackets(code: &[char]) -> Vec<usize> {
             '>' if is_last_argument && before() == Some(&'=') => break,
             ',' => is_last_argument = false,
             '(' | '[' | '{' => {
-                found.extend((*character == '(').then_some(index));
+                open_brackets.extend((*character == '(').then_some(index));
                 is_last_argument = true;
             }
             _ => {}
         }
     }
-    found
+    open_brackets
 }
 
 /// Returns where the chain of names and indices at the end of `code` starts, as in `peers[0].send`.

@@ -125,9 +125,11 @@ impl Engine {
 
     /// Initialises QuickJS, evaluates the runtime, and returns the resulting image.
     fn boot(&mut self) -> Result<Image, Abort> {
+        // Reload the module's initial memory, which also sets the size that the engine sees.
         let pages = self.call("sandbox_real_pages", &[])?;
         let initial = self.read(0, pages as usize * PAGE_BYTES)?;
         self.load(&initial)?;
+        // Boot with unlimited ticks and 16 MB of memory.
         self.begin(i32::MAX, 16, 0)?;
         self.call("_initialize", &[])?;
         self.call("qjs_init", &[])?;
@@ -135,6 +137,7 @@ impl Engine {
         self.call("qjs_set_promise_rejection_handler", &[1])?;
         self.call("qjs_set_module_loader", &[1])?;
         self.call("qjs_set_max_stack_size", &[STACK_BYTES])?;
+        // The runtime evaluates to an array of its entry points.
         let exports = self.eval("<runtime>", &runtime::source())?;
         for index in 0..self.entries.len() {
             self.entries[index] =
@@ -149,8 +152,9 @@ impl Engine {
             .saturating_add(micros)
             .max(0)
             .saturating_mul(1000);
-        // The module's stack takes a megabyte that the program cannot use.
+        // The module's stack takes a megabyte that the program cannot use. A megabyte is 16 pages.
         let pages = (memory_mb.min(1024) as i32 + 1) * 16;
+        // The clock is passed as two 32-bit halves, the low half first.
         self.call(
             "sandbox_begin",
             &[ticks, pages, nanos as i32, (nanos >> 32) as i32],
@@ -236,6 +240,8 @@ impl Engine {
     /// Runs all promise jobs and the callbacks of `process.nextTick` in turns, then throws the
     /// earliest rejection that is still unhandled.
     pub(crate) fn run_jobs(&mut self) -> Result<(), Abort> {
+        // The result is 0 if no job is pending, positive if a job has run, and negative if a job
+        // has thrown.
         loop {
             match self.call("qjs_execute_pending_job", &[])? {
                 0 => {

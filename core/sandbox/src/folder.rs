@@ -43,13 +43,15 @@ pub fn main_file(files: &[(String, String)]) -> Option<&str> {
             .chain(&SCRIPTS)
             .map(move |extension| format!("{stem}{extension}"))
     });
+    // Returns `None` if there is no script at this level, and `Some(None)` if there are several.
     let only = |is_nested: bool| {
         let is_candidate = |name: &str| is_script(name) && name.contains('/') == is_nested;
-        let mut all = files
+        let mut scripts = files
             .iter()
             .filter(|file| is_candidate(&file.0) && !file.0.contains(".config."));
-        all.next()
-            .map(|first| all.next().is_none().then_some(first))
+        scripts
+            .next()
+            .map(|first| scripts.next().is_none().then_some(first))
     };
     let found = names.find_map(|name| file(&name));
     let found = found.or_else(|| only(false).or_else(|| only(true))?);
@@ -70,6 +72,7 @@ pub fn foreign_file(paths: &[String]) -> Option<&str> {
         Some(crate::foreign::TYPESCRIPT) => !path.ends_with(".d.ts"),
         language => language.is_some() && !has_scripts,
     });
+    // Prefer a main file, and put shell scripts last. In the key, `false` sorts first.
     let rank = |path: &&String| {
         (
             !path.contains("main.") && !path.contains("index."),

@@ -53,8 +53,8 @@ pub fn language_of(name: &str) -> Option<&'static str> {
 }
 
 fn language_called(word: &str) -> Option<&'static str> {
-    let mut all = LANGUAGES.iter();
-    let found = all.find(|(_, words, _)| words.split(' ').any(|part| part == word));
+    let mut languages = LANGUAGES.iter();
+    let found = languages.find(|(_, words, _)| words.split(' ').any(|part| part == word));
     found.map(|(language, ..)| *language)
 }
 
@@ -62,7 +62,7 @@ fn language_called(word: &str) -> Option<&'static str> {
 /// `bundle.mjs`.
 #[must_use]
 pub fn bundle_command(main: &str) -> String {
-    let is_plain = |sign: char| sign.is_alphanumeric() || "._-/".contains(sign);
+    let is_plain = |character: char| character.is_alphanumeric() || "._-/".contains(character);
     let is_safe = main.chars().all(is_plain) && !main.starts_with('-');
     let main = if is_safe { main } else { "FILE" };
     format!(
@@ -102,16 +102,20 @@ pub(crate) fn explain(program: &Program, failure: &Failure) -> Option<String> {
     if is_syntax && text.contains('\0') {
         return refusal(name, &[0]);
     }
+    // Recognise another language by the file's name or interpreter or, after a syntax error, by its
+    // typical lines.
     let language = language_of(name).or_else(|| interpreter(text));
     let language = language.or_else(|| language_in(text).filter(|_| is_syntax));
     if let Some(language) = language.filter(|language| *language != TYPESCRIPT) {
         return Some(other_language(name, language));
     }
-    let missing = message.strip_prefix("Error: Cannot find module '");
+    // The remaining causes are TypeScript, an assignment that strict mode forbids, another runtime,
+    // and an npm package.
+    let missing_module = message.strip_prefix("Error: Cannot find module '");
     let line = text.lines().nth(failure.line.unwrap_or(1) as usize - 1);
     let main = &*program.main;
-    let stop = if message.ends_with('.') { "" } else { "." };
-    let cause = if language.is_some() && (is_syntax || missing.is_some()) {
+    let full_stop = if message.ends_with('.') { "" } else { "." };
+    let cause = if language.is_some() && (is_syntax || missing_module.is_some()) {
         let runtime = runtime_in(text).unwrap_or_default();
         format!("{runtime}{name} is TypeScript. {}", bundle(main, ""))
     } else if is_syntax && is_typescript(text, line.unwrap_or_default()) {
@@ -131,13 +135,13 @@ pub(crate) fn explain(program: &Program, failure: &Failure) -> Option<String> {
         "Declare it with let or const: strict mode, which an ES module or a bundle always has, forbids assigning to an undeclared name.".into()
     } else if let Some(runtime) = runtime_in(&message.replace(" is not defined", ".")) {
         runtime.trim_end().into()
-    } else if missing?.starts_with(['.', '/']) || missing?.contains(':') {
+    } else if missing_module?.starts_with(['.', '/']) || missing_module?.contains(':') {
         return None;
     } else {
         let advice = bundle(main, "");
         format!("Your own files start with ./, and npm packages are not installed here. {advice}")
     };
-    Some(format!("{message}{stop} {cause}"))
+    Some(format!("{message}{full_stop} {cause}"))
 }
 
 /// Returns whether a line fails only in strict mode, because it would create a global.
@@ -167,14 +171,16 @@ fn interpreter(text: &str) -> Option<&'static str> {
     let line = text.trim_start_matches('\u{feff}').lines().next()?;
     let words = line.strip_prefix("#!")?.split(' ');
     let names = words.filter_map(|word| word.rsplit('/').next());
-    let mut names = names.map(|name| name.trim_end_matches(|sign: char| !sign.is_alphabetic()));
+    let mut names =
+        names.map(|name| name.trim_end_matches(|character: char| !character.is_alphabetic()));
     names.find_map(language_called)
 }
 
 fn language_in(text: &str) -> Option<&'static str> {
     let lines = || text.lines().filter(|line| !line.contains(" from "));
-    let mut all = LANGUAGES.iter().skip(1);
-    let found = all.find(|(.., patterns)| lines().any(|line| starts_like(line, patterns)));
+    // Skip TypeScript, which has no patterns in the table.
+    let mut languages = LANGUAGES.iter().skip(1);
+    let found = languages.find(|(.., patterns)| lines().any(|line| starts_like(line, patterns)));
     found.map(|(language, ..)| *language)
 }
 
@@ -190,13 +196,15 @@ fn starts_like(line: &str, patterns: &str) -> bool {
 /// Returns whether a file declares a type, or the `line` of its syntax error contains one.
 fn is_typescript(text: &str, line: &str) -> bool {
     let declares = |line: &str| starts_like(line.trim_start_matches("export "), DECLARATIONS);
+    // Splitting at quotes leaves the code in every second part.
     let outside_strings = line.split(['\'', '"', '`']).step_by(2);
     let code = outside_strings.collect::<String>();
     let code = code.split("//").next().unwrap_or_default().trim();
-    let is_annotated = code.char_indices().any(|(index, sign)| {
+    let is_annotated = code.char_indices().any(|(index, character)| {
         let (before, after) = code.split_at(index);
-        starts_like(after, ANNOTATIONS) || sign == ':' && is_typed_name(before, &after[1..])
+        starts_like(after, ANNOTATIONS) || character == ':' && is_typed_name(before, &after[1..])
     });
+    // "port " rules out `import` and `export`, where `as` is plain JavaScript.
     let casts = code.contains(" as ") && !code.contains("port ") && code.contains(['=', '(']);
     is_annotated || casts || declares(code) || text.lines().any(declares)
 }
@@ -204,12 +212,16 @@ fn is_typescript(text: &str, line: &str) -> bool {
 /// Returns whether the colon between `before` and `after` is a type annotation, as in `let x: T`,
 /// `(x: T` or `f(): T {`.
 fn is_typed_name(before: &str, after: &str) -> bool {
-    let lead = before.trim_end_matches(|sign: char| sign.is_alphanumeric() || "_$?".contains(sign));
+    let before_name = before.trim_end_matches(|character: char| {
+        character.is_alphanumeric() || "_$?".contains(character)
+    });
     let is_type = after.trim_start().starts_with(char::is_uppercase);
     ["const ", "let ", "var "]
         .iter()
-        .any(|keyword| lead.ends_with(keyword))
+        .any(|keyword| before_name.ends_with(keyword))
         || is_type
-            && (lead.ends_with(['(', ')']) && !lead.contains('?')
-                || lead.ends_with(", ") && !lead.contains('{') && lead.contains('('))
+            && (before_name.ends_with(['(', ')']) && !before_name.contains('?')
+                || before_name.ends_with(", ")
+                    && !before_name.contains('{')
+                    && before_name.contains('('))
 }

@@ -119,11 +119,13 @@ type Export = Box<dyn Fn(&mut Store<()>, &[i32]) -> wasmtime::Result<i32>>;
 fn wrap(function: Func, store: &Store<()>, arguments: usize) -> Option<Export> {
     match arguments {
         0 => typed(function, store, |_| ()),
-        1 => typed(function, store, |a| a[0]),
-        2 => typed(function, store, |a| (a[0], a[1])),
-        3 => typed(function, store, |a| (a[0], a[1], a[2])),
-        4 => typed(function, store, |a| (a[0], a[1], a[2], a[3])),
-        _ => typed(function, store, |a| (a[0], a[1], a[2], a[3], a[4])),
+        1 => typed(function, store, |args| args[0]),
+        2 => typed(function, store, |args| (args[0], args[1])),
+        3 => typed(function, store, |args| (args[0], args[1], args[2])),
+        4 => typed(function, store, |args| (args[0], args[1], args[2], args[3])),
+        _ => typed(function, store, |args| {
+            (args[0], args[1], args[2], args[3], args[4])
+        }),
     }
 }
 

@@ -13,6 +13,8 @@ pub(crate) fn following(text: &str, line: u32) -> Option<u32> {
         return None;
     }
     let depth = indentation(before.last()?)?;
+    // A loop counts if it is nested in the reported line's block, or is indented no deeper than
+    // that line.
     let mut in_own_block = true;
     for (number, line) in (line + 1..).zip(after) {
         let Some(indent) = indentation(line) else {
@@ -33,6 +35,7 @@ pub(crate) fn following(text: &str, line: u32) -> Option<u32> {
 /// indentation.
 fn ends_in_loop(lines: &[&str]) -> bool {
     let mut depth = usize::MAX;
+    // Going upwards, each line with less indentation than all before it opens an enclosing block.
     lines.iter().rev().any(|line| match indentation(line) {
         Some(indent) if indent < depth => {
             depth = indent;

@@ -53,8 +53,11 @@ fn mentions(source: &str, trigger: &str) -> bool {
     let is_name = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'_' || byte == b'$';
     let byte = |index: usize| source.as_bytes().get(index).copied().unwrap_or(b' ');
     source.match_indices(word).any(|(start, _)| {
+        // At the start of the text the index wraps around, and so reads as a space.
         let before = byte(start.wrapping_sub(1));
         let after = byte(start + word.len());
+        // A plain trigger must be a whole word. A module's name must stand in quotes, possibly
+        // after `node:` or before a slash.
         if word.len() == trigger.len() {
             !is_name(before) && !is_name(after)
         } else {
@@ -82,10 +85,13 @@ pub(crate) fn files_for(program: &[(String, String)]) -> Result<Vec<(String, Str
         return Ok(Vec::new());
     }
     let joined = joined().ok_or_else(unavailable)?;
-    let all = joined.split(SEPARATOR).skip(1);
-    let all: Vec<_> = all.filter_map(|file| file.split_once('\n')).collect();
+    let polyfill_files = joined.split(SEPARATOR).skip(1);
+    let polyfill_files: Vec<_> = polyfill_files
+        .filter_map(|file| file.split_once('\n'))
+        .collect();
+    // Go backwards, so that each file is visited after all files that may require it.
     let mut chosen: Vec<(String, String)> = Vec::new();
-    for &(name, text) in all.iter().rev() {
+    for &(name, text) in polyfill_files.iter().rev() {
         let calls = [format!("require('{name}')"), format!("require(\"{name}\")")];
         let requires = |(_, text): &(_, String)| calls.iter().any(|call| text.contains(call));
         if names.iter().any(|wanted| wanted == name) || chosen.iter().any(requires) {

@@ -59,6 +59,7 @@ impl Process {
         let step = match recorded {
             Some(entry) if entry.now == now && entry.input == input => Rc::clone(&entry.step),
             other => {
+                // The input differs from the recorded one, so this clone needs a record of its own.
                 if other.is_some() {
                     self.fork();
                 }

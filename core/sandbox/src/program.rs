@@ -101,8 +101,8 @@ impl Program {
     /// If the program was `interrupted`, the line is corrected to that of the loop.
     pub(crate) fn locate(&self, stack: &str, interrupted: bool) -> Option<(String, u32)> {
         let place = stack.lines().find_map(|frame| self.place(frame))?;
-        let head = interrupted.then(|| loops::following(place.text, place.line));
-        Some((place.name.into(), head.flatten().unwrap_or(place.line)))
+        let loop_line = interrupted.then(|| loops::following(place.text, place.line));
+        Some((place.name.into(), loop_line.flatten().unwrap_or(place.line)))
     }
 
     /// Returns what the innermost frame of a stack trace may have called, if that frame lies in the
@@ -127,11 +127,11 @@ impl Program {
                 .is_some_and(|rest| rest.ends_with('(') || rest.trim() == "at")
         })?;
         // An unclosed bracket is noticed in the module wrapper, after the last line.
-        let last = text.lines().count().max(1) as u32;
+        let last_line = text.lines().count().max(1) as u32;
         Some(Place {
             name,
             text: text.trim_start_matches('\u{feff}'),
-            line: line.parse::<u32>().ok()?.clamp(1, last),
+            line: line.parse::<u32>().ok()?.clamp(1, last_line),
             column: column.trim_end_matches(')').parse().unwrap_or(0),
         })
     }

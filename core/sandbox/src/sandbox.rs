@@ -94,6 +94,7 @@ impl Sandbox {
             .begin(COMPILE_TICKS, self.program.limits.memory_mb, 0)?;
         for (name, text) in self.program.files.iter() {
             let text = text.trim_start_matches('\u{feff}');
+            // Turn a `#!` line into a comment, which keeps the line numbers.
             let comment = if text.starts_with("#!") { "//" } else { "" };
             let file = self.engine.string(&format!("{name}\n{comment}{text}"))?;
             self.engine.run(EntryPoint::Define, file)?;
@@ -116,6 +117,7 @@ impl Sandbox {
                 self.salvage_output(),
             ),
         };
+        // Parse the output. An earlier failure takes precedence over any problem with it.
         if text.len() > MAX_OUTPUT_BYTES {
             failure.get_or_insert(Failure::new(FailureKind::Message, TOO_MUCH_OUTPUT));
         }
@@ -128,6 +130,7 @@ impl Sandbox {
             };
             outputs.push(output);
         }
+        // A step that exceeds a limit has no effects, and keeps only its last log lines.
         if failure.as_ref().is_some_and(exceeds_limit) {
             outputs.retain(|output| matches!(output, Output::Log(_)));
             outputs = outputs.split_off(outputs.len().saturating_sub(LOG_LINES_AFTER_LIMIT));
@@ -163,12 +166,18 @@ impl Sandbox {
             ..
         } = *start;
         self.cluster = Cluster { servers, clients };
-        let mut seen = BTreeSet::new();
-        let latest = start.disk.iter().rev().filter(|(key, _)| seen.insert(key));
+        // Keep only the latest value of each key on the disk.
+        let mut seen_keys = BTreeSet::new();
+        let latest = start
+            .disk
+            .iter()
+            .rev()
+            .filter(|(key, _)| seen_keys.insert(key));
         let disk: Vec<[&str; 2]> = latest.map(|(key, value)| [&**key, &**value]).collect();
         let main = &*self.program.main;
         let entry = &*self.program.entry;
         let setup = json!([main, entry, index, servers, clients, restarts, disk]);
+        // The 64-bit secret is passed as two 32-bit halves.
         let high = (start.secret >> 32) as i32;
         let low = start.secret as i32;
         self.deliver(now, &format!(r#""secret",{high},{low}"#), "")?;
@@ -226,6 +235,7 @@ impl Sandbox {
         if self.engine.was_refused_memory() {
             return shortage::report();
         }
+        // Read both limits before `allow_report` resets the ticks and the memory limit.
         let out_of_ticks = self.engine.ticks_left() < 0;
         let out_of_memory = self.engine.out_of_memory();
         let report = self
@@ -236,6 +246,7 @@ impl Sandbox {
                 Abort::Trapped(_) => self.engine.query(EntryPoint::Backtrace, None),
             })
             .unwrap_or_default();
+        // The report has three fields, separated by NUL characters.
         let mut fields = report.splitn(3, '\0');
         let [origin, stack, message] = [(); 3].map(|()| fields.next().unwrap_or_default());
         let message: String = message.chars().take(MAX_MESSAGE_CHARS).collect();
@@ -258,6 +269,7 @@ impl Sandbox {
             "" => Failure::new(thrown, "It failed with an error that has no description."),
             _ => Failure::new(thrown, message),
         };
+        // Add the place in the program, and a likely cause if the program is not plain JavaScript.
         let interrupted = failure.kind == FailureKind::Steps && matches!(abort, Abort::Thrown(_));
         (failure.file, failure.line) = self.program.locate(stack, interrupted).unzip();
         if let Some(message) = foreign::explain(&self.program, &failure) {

@@ -65,6 +65,7 @@ pub fn scenarios_with(
 /// Adds an action that corrupts one node's messages undetected, for up to three seconds. `bits`
 /// decides the details. A random action hardly ever has the arguments that this takes.
 pub(crate) fn with_corruption(mut scenario: Scenario, bits: u64) -> Scenario {
+    // Derive several independent random numbers from the same bits, one for each purpose.
     let draw = |purpose: u64, count: u64| below(mix(bits ^ purpose), count);
     let direction = ["send", "receive"][draw(1, 2) as usize];
     let action = json!({ "do": "omit", "cause": "corruption", "checksum": false,
@@ -163,18 +164,19 @@ fn settings(
         .map(|parameter| (parameter, "workload"));
     // Skip the setting `broken`: with a rule removed, a protocol has no guarantees to test.
     let is_correct = |parameter: &&Parameter| parameter.name != removable::SETTING;
-    let all = spec
+    let parameters = spec
         .parameters
         .iter()
         .filter(is_correct)
         .map(place)
         .chain(workload);
-    all.map(|(parameter, object)| {
-        let values = value(parameter, None, spec, membership);
-        let placed = move |(name, value)| ((object, name), value);
-        values.prop_map(move |given| given.map(placed)).boxed()
-    })
-    .collect()
+    parameters
+        .map(|(parameter, object)| {
+            let values = value(parameter, None, spec, membership);
+            let placed = move |(name, value)| ((object, name), value);
+            values.prop_map(move |given| given.map(placed)).boxed()
+        })
+        .collect()
 }
 
 /// Adds a setting to the document, unless that makes it invalid.
@@ -253,10 +255,10 @@ fn action_of(
         .parameters
         .iter()
         .any(|parameter| parameter.value_type == ParameterType::Behaviour);
-    let more = behaviour
+    let behaviour_parameters = behaviour
         .filter(|_| is_byzantine)
-        .map_or(&[][..], |lie| lie.parameters);
-    let parameters = fault.parameters.iter().chain(more);
+        .map_or(&[][..], |chosen| chosen.parameters);
+    let parameters = fault.parameters.iter().chain(behaviour_parameters);
     let parameters: Vec<_> = parameters
         .map(|parameter| value(parameter, behaviour, spec, membership))
         .collect();
@@ -361,12 +363,13 @@ fn kinds(spec: &Spec, picks: &[Index]) -> Value {
 }
 
 fn some_nodes(total: u16) -> impl Strategy<Value = Vec<u16>> {
-    let all: Vec<u16> = (0..total).collect();
-    proptest::sample::subsequence(all, 1..=usize::from(total))
+    let nodes: Vec<u16> = (0..total).collect();
+    proptest::sample::subsequence(nodes, 1..=usize::from(total))
 }
 
 /// Generates up to three groups that share no node. Some nodes may be in no group.
 fn groups(total: u16) -> impl Strategy<Value = Value> {
+    // Give each node one of four sides. The fourth side is no group.
     vec(0..4usize, usize::from(total)).prop_map(|sides| {
         let group = |side| -> Vec<usize> {
             (0..sides.len())

@@ -61,8 +61,8 @@ pub fn failed(world: &dyn World, client: u16) -> usize {
 #[must_use]
 pub fn guarantee(world: &dyn World, name: &str) -> Guarantee {
     let assumptions = FaultAssumptions::of(world);
-    let mut all = world.properties().iter();
-    let status = all.find(|status| status.promise.name == name);
+    let mut statuses = world.properties().iter();
+    let status = statuses.find(|status| status.promise.name == name);
     assumptions.guarantee(status.expect(name).promise)
 }
 
@@ -97,9 +97,9 @@ pub fn assert_guarantees_in(
 /// Runs the cases of [`assert_guarantees_in`]. This function is not generic, so that proptest's
 /// runner is compiled once for all test programs.
 fn check_guarantees(spec: &Spec, scenarios: &BoxedStrategy<Scenario>, cases: u32, exempt: &[&str]) {
-    let applied = vec![Cell::new(0); spec.properties.len()];
+    let checked_counts = vec![Cell::new(0); spec.properties.len()];
     let mut rng = TestRng::deterministic_rng(RngAlgorithm::ChaCha);
-    let mut left = cases;
+    let mut cases_left = cases;
     // If no corrupted message can be parsed, corruption is only another kind of loss, so try it
     // less often.
     let corrupts_one_in = if spec.delivers_corruption() { 2 } else { 8 };
@@ -107,15 +107,15 @@ fn check_guarantees(spec: &Spec, scenarios: &BoxedStrategy<Scenario>, cases: u32
     // enough.
     loop {
         let config = Config {
-            cases: left.min(sample::count(spec.name, cases)),
+            cases: cases_left.min(sample::count(spec.name, cases)),
             failure_persistence: None,
             ..Config::default()
         };
-        left -= config.cases;
+        cases_left -= config.cases;
         let mut runner = TestRunner::new_with_rng(config, rng);
         let outcome = runner.run(scenarios, |scenario| {
             let world = run(&scenario);
-            check_run(&*world, &applied)?;
+            check_run(&*world, &checked_counts)?;
             // Use the trace's hash as the source of randomness, so that each system's own strategy
             // needs no change.
             let hash = world.trace_hash();
@@ -129,7 +129,7 @@ fn check_guarantees(spec: &Spec, scenarios: &BoxedStrategy<Scenario>, cases: u32
         });
         outcome.unwrap_or_else(|failure| panic!("{failure}"));
         rng = runner.rng().clone();
-        let counts = spec.properties.iter().zip(&applied);
+        let counts = spec.properties.iter().zip(&checked_counts);
         let rare: Vec<_> = counts
             .map(|(property, count)| (property.name, count.get()))
             .filter(|(name, count)| *count < MIN_CASES && !exempt.contains(name))
@@ -138,18 +138,19 @@ fn check_guarantees(spec: &Spec, scenarios: &BoxedStrategy<Scenario>, cases: u32
             return;
         }
         assert!(
-            left > 0,
+            cases_left > 0,
             "guaranteed and checked in too few of {cases} cases: {rare:?}"
         );
     }
 }
 
 /// Fails if a guaranteed property is violated. Counts each guaranteed property that holds in
-/// `applied`.
-fn check_run(world: &dyn World, applied: &[Cell<u32>]) -> Result<(), TestCaseError> {
+/// `checked_counts`.
+fn check_run(world: &dyn World, checked_counts: &[Cell<u32>]) -> Result<(), TestCaseError> {
     let scenario = world.scenario();
-    let all = scenario.properties().zip(verdicts(world)).enumerate();
-    for (index, (property, verdict)) in all.filter(|(_, (_, one))| one.given.is_guaranteed()) {
+    let judged = scenario.properties().zip(verdicts(world)).enumerate();
+    for (index, (property, verdict)) in judged.filter(|(_, (_, entry))| entry.given.is_guaranteed())
+    {
         let violated = verdict.status == Status::Violated;
         prop_assert!(
             !violated,
@@ -157,7 +158,7 @@ fn check_run(world: &dyn World, applied: &[Cell<u32>]) -> Result<(), TestCaseErr
             property.name,
             scenario.canonical()
         );
-        if let Some(count) = applied.get(index) {
+        if let Some(count) = checked_counts.get(index) {
             count.set(count.get() + u32::from(verdict.status == Status::Holds));
         }
     }
@@ -170,9 +171,9 @@ pub type FlawCase = (&'static str, fn(&'static str));
 /// Runs the tests of a system's planted bugs.
 ///
 /// # Panics
-/// If a case fails, or if a flaw in `all` has no case.
-pub fn run_flaw_cases(all: &[&str], cases: &[FlawCase]) {
-    for flaw in all {
+/// If a case fails, or if one of the `flaws` has no case.
+pub fn run_flaw_cases(flaws: &[&str], cases: &[FlawCase]) {
+    for flaw in flaws {
         assert!(
             cases.iter().any(|case| case.0 == *flaw),
             "{flaw} has no test"
@@ -220,10 +221,10 @@ pub fn assert_flaw_detected(
 pub fn assert_presets(presets: &[&Preset], shows: impl Fn(&str, &dyn World) -> bool) {
     let mut failures = Vec::new();
     for preset in presets {
-        let own = preset.scenario();
-        for seed in [own.seed]
+        let scenario = preset.scenario();
+        for seed in [scenario.seed]
             .into_iter()
-            .chain(sample::seeds(own.spec.name, 100..120))
+            .chain(sample::seeds(scenario.spec.name, 100..120))
         {
             let why = unmet_expectation(preset, seed, &shows);
             failures.extend(why.map(|why| format!("{} with {seed}: {why}", preset.name)));
@@ -247,6 +248,7 @@ fn unmet_expectation(
     let answered = (ANSWERED.measure)(world).unwrap_or_default() as usize;
     let breaks = broken(world);
     let (min, max) = expects.answered;
+    // Tests whether the run has dropped no message for this reason.
     let lost = |reason: &&DropReason| world.stats().dropped[**reason as usize] == 0;
     if breaks != expects.breaks {
         return Some(format!("breaks {breaks:?}"));

@@ -75,11 +75,11 @@ pub fn figures(world: &dyn World) -> Vec<String> {
 
 /// Returns the distinct labels of the messages in flight, sorted.
 pub fn labels(world: &dyn World) -> Vec<String> {
-    let mut all = Vec::new();
-    world.in_flight(&mut |flight| all.push(world.visuals().label(&flight.transit).text.full));
-    all.sort();
-    all.dedup();
-    all
+    let mut texts = Vec::new();
+    world.in_flight(&mut |flight| texts.push(world.visuals().label(&flight.transit).text.full));
+    texts.sort();
+    texts.dedup();
+    texts
 }
 
 /// A small random number generator, whose choices are reproducible from its seed.
@@ -119,6 +119,7 @@ impl SimpleRng {
         let at = self.below(300);
         let span = 1 + self.below(150);
         let from = self.below(nodes);
+        // The recipient differs from the sender, unless there is only one node.
         let to = (from + 1 + self.below(nodes.max(2) - 1)) % nodes;
         let kind = self.pick(kinds);
         let until = at + 1 + self.below(150);

@@ -113,9 +113,9 @@ impl<P: Protocol> Reaction<P> {
 /// Returns a set of voters that holds these nodes.
 #[must_use]
 pub fn voters(nodes: &[u16]) -> Voters {
-    let mut all = Voters::default();
+    let mut voter_set = Voters::default();
     for node in nodes {
-        all.insert(AuthenticatedSender::forged(NodeId(*node)));
+        voter_set.insert(AuthenticatedSender::forged(NodeId(*node)));
     }
-    all
+    voter_set
 }

@@ -109,7 +109,8 @@ pub fn expected(system: &str) -> Expected {
 /// configurations whose channels, roles or picture differ from the default.
 #[must_use]
 pub fn configurations(system: &str) -> Vec<Value> {
-    let all = std::iter::once(json!({})).chain(expected(system).variants);
-    all.map(|fields| with(fields, &json!({ "protocol": system })))
+    let variants = std::iter::once(json!({})).chain(expected(system).variants);
+    variants
+        .map(|fields| with(fields, &json!({ "protocol": system })))
         .collect()
 }

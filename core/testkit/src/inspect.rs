@@ -39,9 +39,9 @@ pub fn alert(world: &dyn World) -> String {
 /// Returns the labels of the messages in flight.
 pub fn labels(world: &dyn World) -> Vec<String> {
     let visuals = world.visuals();
-    let mut all = Vec::new();
-    world.in_flight(&mut |flight| all.push(visuals.label(&flight.transit).text.full));
-    all
+    let mut texts = Vec::new();
+    world.in_flight(&mut |flight| texts.push(visuals.label(&flight.transit).text.full));
+    texts
 }
 
 /// Returns the latency of each answered request, in milliseconds.

@@ -26,14 +26,14 @@ fn documents(system: &str, fields: &str) -> Vec<Value> {
         json!({ "latency": { "model": "uniform", "min_ms": 1, "max_ms": 90 } }),
         json!({ "latency": { "model": "exponential", "mean_ms": 30 } }),
     ];
-    let mut all = Vec::new();
+    let mut documents = Vec::new();
     for network in networks {
         for fifo in [false, true] {
             let base = with(json!({ "protocol": system, "fifo": fifo }), &network);
-            all.push(with(base, &fields));
+            documents.push(with(base, &fields));
         }
     }
-    all
+    documents
 }
 
 /// Runs a scenario on both simulators, and checks that they agree.

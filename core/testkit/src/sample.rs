@@ -50,8 +50,8 @@ pub fn presets() -> Vec<&'static Preset> {
 }
 
 fn presets_of(system: &'static str) -> impl Iterator<Item = &'static Preset> {
-    let all = registry::system(system).presets();
-    let mut chosen = Vec::from_iter(part(system, all).map(|preset| preset.name));
+    let all_presets = registry::system(system).presets();
+    let mut chosen = Vec::from_iter(part(system, all_presets).map(|preset| preset.name));
     chosen.extend(registry::system(system).opening().preset);
     chosen.extend(
         registry::system(system)
@@ -59,7 +59,8 @@ fn presets_of(system: &'static str) -> impl Iterator<Item = &'static Preset> {
             .iter()
             .map(|demo| demo.name),
     );
-    all.iter()
+    all_presets
+        .iter()
         .copied()
         .filter(move |preset| chosen.contains(&preset.name))
 }

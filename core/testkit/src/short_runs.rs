@@ -71,8 +71,10 @@ pub fn metrics(report: &Value, names: &[&str]) -> Value {
 
 /// Returns the status of a property in a report, and whether the property is guaranteed.
 pub fn verdict<'a>(report: &'a Value, property: &str) -> (&'a str, bool) {
-    let mut all = report["properties"].as_array().into_iter().flatten();
-    let found = all.find(|entry| entry["name"] == property).expect(property);
+    let mut entries = report["properties"].as_array().into_iter().flatten();
+    let found = entries
+        .find(|entry| entry["name"] == property)
+        .expect(property);
     let status = found["status"].as_str().expect("a status");
     (status, found["guaranteed"] == true)
 }

@@ -45,8 +45,8 @@ impl<'a> Original<'a> {
                     }
                 }
                 Payload::ExportSection(exports) => {
-                    let all = exports.into_iter().flatten();
-                    original.exports = all.map(|export| (export.name, export.index)).collect();
+                    let entries = exports.into_iter().flatten();
+                    original.exports = entries.map(|export| (export.name, export.index)).collect();
                 }
                 Payload::CodeSectionEntry(body) => original.bodies.push(body),
                 _ => {}
@@ -92,6 +92,8 @@ pub(crate) fn instrument(wasm: &[u8]) -> Result<Vec<u8>> {
         let Some((id, range)) = payload.as_section() else {
             continue;
         };
+        // Encode the entries to insert before and after the section's own, and count them. Imports
+        // and custom sections are dropped.
         let mut before = Vec::new();
         let mut after = Vec::new();
         let added = match payload {
@@ -109,6 +111,7 @@ pub(crate) fn instrument(wasm: &[u8]) -> Result<Vec<u8>> {
                 helpers.len()
             }
             Payload::FunctionSection(_) => {
+                // The former imports come first, so that every function keeps its index.
                 original
                     .imports
                     .iter()
@@ -157,6 +160,7 @@ pub(crate) fn instrument(wasm: &[u8]) -> Result<Vec<u8>> {
 /// or grow the memory size. `grow` is the index of the helper that grows the memory.
 fn rewrite(wasm: &[u8], body: &FunctionBody<'_>, grow: u32) -> Result<Vec<u8>> {
     let mut operators = body.get_operators_reader()?;
+    // Copy the declarations of the locals, which precede the instructions.
     let mut out =
         wasm[body.range().start as usize..operators.original_position() as usize].to_vec();
     support::tick(&mut InstructionSink::new(&mut out));

@@ -29,6 +29,8 @@ pub(crate) fn replace_import(name: &str, exports: &Exports<'_>) -> Result<Option
         "host_module_load" => load,
         _ => return Ok(None),
     };
+    // Each replacement gets the same locals after its parameters: three of type `i32` and one of
+    // type `i64`.
     let mut function = Function::new([(3, ValType::I32), (1, ValType::I64)]);
     write(&mut Code {
         sink: function.instructions(),
@@ -71,6 +73,7 @@ impl<'a> Code<'a> {
 
     /// Pushes the handle of an argument of `host_call`.
     fn handle(&mut self, index: u64) -> &mut InstructionSink<'a> {
+        // Local 4 is the parameter `handles`, which points to an array of 4-byte addresses.
         self.sink.local_get(4).i32_load(at(index * 4))
     }
 
@@ -92,6 +95,7 @@ impl<'a> Code<'a> {
 fn ask_hook(code: &mut Code<'_>, count: u32) -> Result<()> {
     const ANSWER: u32 = 2;
     const TEXT: u32 = 3;
+    // Convert each C string to a JavaScript string, and store its handle as an argument.
     for index in 0..count {
         code.sink.local_get(index);
         code.call_with("strlen", index)?;
@@ -99,6 +103,7 @@ fn ask_hook(code: &mut Code<'_>, count: u32) -> Result<()> {
         code.sink.i32_const(WORDS).local_get(index);
         code.sink.i32_store(at(u64::from(index) * 4));
     }
+    // Call the hook, which also serves as its own `this`, and then free the arguments.
     for _ in ["function", "this"] {
         code.sink.i32_const(HOOK).i32_load(at(0));
     }
@@ -107,10 +112,12 @@ fn ask_hook(code: &mut Code<'_>, count: u32) -> Result<()> {
     for index in 0..count {
         code.call_with("qjs_free_value", index)?;
     }
+    // Return null if the hook has thrown.
     code.call_with("qjs_is_exception", ANSWER)?;
     code.sink.if_(BlockType::Empty);
     code.call_with("qjs_free_value", ANSWER)?;
     code.sink.i32_const(0).return_().end();
+    // Copy the answer into a new C string.
     code.call_with("qjs_get_string", ANSWER)?.local_set(TEXT);
     code.call_with("qjs_free_value", ANSWER)?;
     code.call_with("strdup", TEXT)?.local_set(ANSWER);
@@ -196,6 +203,7 @@ fn operate(code: &mut Code<'_>) -> Result<()> {
         operation(code)?;
         code.sink.local_set(RESULT).end();
     }
+    // Allocate eight bytes for the result, and return their address as its handle.
     code.sink.i32_const(8);
     code.call("malloc")?.local_tee(HANDLE);
     code.sink.local_get(RESULT).i64_store(at(0));

@@ -160,6 +160,7 @@ fn append(text: &mut String, name: &str, source: &str) {
     text.extend(["\n//// ", name]);
     let mut is_in_comment = false;
     for line in source.lines().map(str::trim) {
+        // Keep only what follows the end of a block comment. `None` means that the comment goes on.
         let code = if is_in_comment || line.starts_with("/*") {
             line.split_once("*/").map(|(_, rest)| rest.trim())
         } else {

@@ -88,6 +88,8 @@ pub(crate) fn tick_bytes(code: &mut InstructionSink<'_>) {
 }
 
 fn subtract_ticks(code: &mut InstructionSink<'_>) {
+    // Subtract the amount on the stack from the ticks, and trap once the grace period is used up
+    // too.
     code.i32_sub().global_set(TICKS);
     code.global_get(TICKS).i32_const(-GRACE_TICKS).i32_lt_s();
     code.if_(Empty).unreachable().end();
@@ -96,6 +98,8 @@ fn subtract_ticks(code: &mut InstructionSink<'_>) {
 /// Writes a replacement for `memory.grow` that traps beyond the limit, so that no program can catch
 /// the error.
 fn grow(code: &mut InstructionSink<'_>) {
+    // Record the reason before each check that may trap. First check the new size against the
+    // limit.
     code.i32_const(1).global_set(OUT_OF_MEMORY);
     code.global_get(PAGES)
         .local_get(0)
@@ -103,6 +107,7 @@ fn grow(code: &mut InstructionSink<'_>) {
         .global_set(TEMPORARY);
     code.global_get(TEMPORARY).global_get(PAGE_LIMIT).i32_gt_u();
     code.if_(Empty).unreachable().end();
+    // Grow the real memory, if it is smaller than the new size.
     code.i32_const(2).global_set(OUT_OF_MEMORY);
     code.global_get(TEMPORARY).memory_size(0).i32_gt_u();
     code.if_(Empty);
@@ -113,13 +118,14 @@ fn grow(code: &mut InstructionSink<'_>) {
     code.i32_const(0);
     code.local_get(0).i32_const(PAGE_BITS).i32_shl();
     code.memory_fill(0);
+    // Clear the reason, store the new size, and return the old size as `memory.grow` does.
     code.i32_const(0).global_set(OUT_OF_MEMORY);
     code.global_get(PAGES);
     code.global_get(TEMPORARY).global_set(PAGES);
 }
 
-/// Returns the added exports. `first` is the function index that the first of them will have.
-pub(crate) fn helpers(first: u32) -> Vec<Helper> {
+/// Returns the added exports. `first_index` is the function index that the first of them will have.
+pub(crate) fn helpers(first_index: u32) -> Vec<Helper> {
     let getter = |name, global| {
         helper(name, 0, |code| {
             code.global_get(global);
@@ -133,7 +139,7 @@ pub(crate) fn helpers(first: u32) -> Vec<Helper> {
             code.i32_const(0).global_set(REJECTIONS);
             code.i32_const(0).global_set(PAGES);
             code.local_get(0).global_set(PAGE_LIMIT);
-            code.local_get(0).call(first);
+            code.local_get(0).call(first_index);
         }),
         helper("sandbox_begin", 4, |code| {
             for (parameter, global) in (0..).zip([TICKS, PAGE_LIMIT, CLOCK_LOW, CLOCK_HIGH]) {
@@ -161,6 +167,8 @@ pub(crate) fn replace_import(name: &str, malloc: u32) -> Function {
             code.global_get(TICKS).i32_const(0).i32_lt_s();
         }
         "host_promise_rejection" => {
+            // Allocate an entry of four words, store the three parameters in it, and put it at the
+            // head of the list.
             code.i32_const(16).call(malloc).global_set(TEMPORARY);
             for index in 0..3 {
                 code.global_get(TEMPORARY)
