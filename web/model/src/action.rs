@@ -90,11 +90,13 @@ impl Edit {
             change: Rc::new(move |scenario, sliders| {
                 let changed = reconciled(change(scenario), &id);
                 let field = Field::named(scenario.spec, &id);
-                let is_main = field.is_some_and(|field| Field::primary(scenario).contains(&field))
+                let is_main_setting = field
+                    .is_some_and(|field| Field::primary(scenario).contains(&field))
                     || Presentation::of(scenario)
                         .text
                         .is_some_and(|text| *text.name == *id);
-                if is_main {
+                // A main setting goes through the sliders, like the edits made by `moving`.
+                if is_main_setting {
                     return sliders.moved(scenario, &Move::Other(changed.into()));
                 }
                 Ok(Edited::plain(scenario, changed))

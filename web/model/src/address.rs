@@ -120,8 +120,8 @@ pub(crate) fn hash_prefix(hash: u64) -> u32 {
 #[must_use]
 pub fn is_plain(address: &str) -> bool {
     let query = address.split_once('?').map_or("", |(_, query)| query);
-    let language = |pair: &str| pair.is_empty() || pair.starts_with("lang=");
-    !address.contains('#') && query.split('&').all(language)
+    let is_language_or_empty = |pair: &str| pair.is_empty() || pair.starts_with("lang=");
+    !address.contains('#') && query.split('&').all(is_language_or_empty)
 }
 
 /// The query parameters of the course.
@@ -145,10 +145,10 @@ pub fn has_course_fragment(address: &str) -> bool {
 /// Returns whether an address opens the course.
 #[must_use]
 pub fn is_lesson(address: &str) -> bool {
-    let is_named = query_of(address)
+    let has_course_parameter = query_of(address)
         .iter()
         .any(|(name, _)| COURSE_PARAMETERS.contains(&&*name.to_ascii_lowercase()));
-    has_course_fragment(address) || is_named && find_in(address).is_none()
+    has_course_fragment(address) || has_course_parameter && find_in(address).is_none()
 }
 
 /// Returns whether an address names or contains an instructor's own lessons.
@@ -169,8 +169,8 @@ pub fn lesson_path(address: &str) -> Option<String> {
 /// The result has the query `tool`, and the query and fragment of `link`. View options are always
 /// kept. The run's parameters are kept only if `same_run` is true.
 pub(crate) fn of_place(address: &str, tool: &str, link: &str, same_run: bool) -> String {
-    let plain = address.split('#').next().unwrap_or_default();
-    let (own, fragment) = link.split_at(link.find('#').unwrap_or(link.len()));
+    let without_fragment = address.split('#').next().unwrap_or_default();
+    let (link_query, fragment) = link.split_at(link.find('#').unwrap_or(link.len()));
     // The parameters of an assignment belong to its lessons, and leave with them. Without a lesson,
     // the keyword applies to the built-in course, so it stays.
     let has_lesson = is_lesson(link) || is_lesson(address);
@@ -181,21 +181,23 @@ pub(crate) fn of_place(address: &str, tool: &str, link: &str, same_run: bool) ->
             || has_lesson && ASSIGNMENT_PARAMETERS.contains(&name)
             || !same_run && (is_parameter(name) || RUN_PARAMETERS.contains(&name)))
     };
-    let added = [tool, own.trim_start_matches('?')].map(String::from);
-    with_query(plain, &stays, &added) + fragment
+    let added = [tool, link_query.trim_start_matches('?')].map(String::from);
+    with_query(without_fragment, &stays, &added) + fragment
 }
 
 /// Rewrites the query of `address`: keeps the parameters whose lower-case name passes `stays`, and
 /// appends `added`.
 fn with_query(address: &str, stays: &dyn Fn(&str) -> bool, added: &[String]) -> String {
-    let (plain, fragment) = address.split_at(address.find('#').unwrap_or(address.len()));
-    let (base, query) = plain.split_once('?').unwrap_or((plain, ""));
+    let (without_fragment, fragment) = address.split_at(address.find('#').unwrap_or(address.len()));
+    let (base, query) = without_fragment
+        .split_once('?')
+        .unwrap_or((without_fragment, ""));
     let name = |pair: &str| pair.split('=').next().unwrap_or("").to_ascii_lowercase();
     let kept = query.split('&').filter(|pair| stays(&name(pair)));
     let pairs = kept.chain(added.iter().map(String::as_str));
     let pairs: Vec<&str> = pairs.filter(|pair| !pair.is_empty()).collect();
-    let mark = if pairs.is_empty() { "" } else { "?" };
-    format!("{base}{mark}{}{fragment}", pairs.join("&"))
+    let question_mark = if pairs.is_empty() { "" } else { "?" };
+    format!("{base}{question_mark}{}{fragment}", pairs.join("&"))
 }
 
 /// Parses the run from a URL's encoded fragment or its query parameters.
@@ -205,6 +207,7 @@ fn with_query(address: &str, stays: &dyn Fn(&str) -> bool, added: &[String]) -> 
 pub fn read(address: &str) -> Result<RequestedRun, Problem> {
     let query = query_of(address);
     let mut view = options::options(&query).view;
+    // A packed link holds the whole run in its fragment.
     if let Some(code) = find_in(address) {
         let (scenario, extras) = decode(code)?;
         view.unpack(&extras, &scenario);
@@ -229,21 +232,24 @@ pub fn read(address: &str) -> Result<RequestedRun, Problem> {
     if has_stray_code(address) && !has_course_fragment(address) {
         return Err(damaged());
     }
+    // An address that describes no run opens the default one.
     if is_plain(address) || is_lesson(address) && !query.iter().any(|pair| is_parameter(&pair.0)) {
         return Ok(RequestedRun {
             view,
             ..RequestedRun::bare()
         });
     }
+    // Any other address is a typed link.
     let (scenario, notices) = read_query(&query);
     let opening = registry::system(scenario.spec.name).opening();
-    let names = |(key, value): &(String, String)| {
+    let is_preset_with_speed = |(key, value): &(String, String)| {
         key == "preset" && has_opening_speed(scenario.spec.name, value)
     };
-    let keeps_pace = query.iter().any(names) && query.iter().all(|pair| pair.0 != "latency");
+    let uses_opening_speed =
+        query.iter().any(is_preset_with_speed) && query.iter().all(|pair| pair.0 != "latency");
     Ok(RequestedRun {
         scenario,
-        speed: opening.speed.filter(|_| keeps_pace),
+        speed: opening.speed.filter(|_| uses_opening_speed),
         fingerprint: None,
         view,
         has_tabs: false,

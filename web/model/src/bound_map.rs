@@ -99,6 +99,7 @@ pub struct Survey {
 
 impl PartialEq for Survey {
     fn eq(&self, other: &Self) -> bool {
+        // Results are only ever appended, so their number identifies the state of a survey.
         Rc::ptr_eq(&self.map, &other.map) && self.done() == other.done()
     }
 }
@@ -116,6 +117,8 @@ impl Survey {
 
     fn empty(map: BoundMap) -> Self {
         let sizes = map.sizes();
+        // The table is indexed by n from 0. Sizes below the map's smallest repeat the value for the
+        // smallest.
         let tolerated = |n| map.tolerated_in_theory(u16::max(n, *sizes.start()));
         Self {
             tolerated: (0..=*sizes.end()).map(tolerated).collect(),
@@ -145,6 +148,7 @@ impl Survey {
         let task = BoundMap::clone(&self.map).into_task();
         while !self.is_complete() {
             let mut job = task(self.done() as u64);
+            // Each call runs one slice of the job, and the last call returns the result.
             let result = loop {
                 pause().await;
                 if let Some(result) = job() {
@@ -210,7 +214,7 @@ impl Survey {
     #[must_use]
     pub fn is_within_bound(&self, cell: Cell) -> bool {
         let tolerated = self.tolerated.get(usize::from(cell.n));
-        tolerated.is_some_and(|most| cell.f <= *most)
+        tolerated.is_some_and(|max_traitors| cell.f <= *max_traitors)
     }
 
     /// Returns whether the line of the bound runs between `cell`, inside the bound, and

@@ -113,16 +113,16 @@ pub fn history(view: &View) -> Vec<Command> {
 /// the menu, because its header has no room for all sections.
 pub fn sections(view: &View) -> Vec<Command> {
     let ui = &view.ui;
-    let all = [
+    let sections = [
         (Section::Explore, text!("Explore")),
         (Section::Course, text!("Course")),
         (Section::Labs, text!("Labs")),
     ];
     let is_listed = ui.viewport.narrow && !ui.mode.locked;
-    let others = all
+    let other_sections = sections
         .into_iter()
         .filter(|entry| is_listed && entry.0 != ui.place.section());
-    others
+    other_sections
         .map(|(section, title)| Command::new(title, Change::Study(CourseAction::GoTo(section))))
         .collect()
 }
@@ -144,8 +144,11 @@ pub(crate) fn panel_list(view: &View) -> Vec<Command> {
 /// Returns the links at the foot of the overview. The panels are tabs of one another, so a single
 /// link is enough when all of them are offered.
 pub fn panel_links(view: &View) -> Vec<Command> {
-    let named = [Panel::Settings, Panel::Faults, Panel::Presets];
-    if !named.into_iter().all(|panel| view.ui.offers(panel)) {
+    let panels_in_title = [Panel::Settings, Panel::Faults, Panel::Presets];
+    if !panels_in_title
+        .into_iter()
+        .all(|panel| view.ui.offers(panel))
+    {
         return panel_list(view);
     }
     vec![Command {
@@ -174,7 +177,7 @@ pub fn tour(view: &View) -> Command {
 /// Returns the available tools that work on the current run.
 pub fn tools(view: &View) -> Vec<Command> {
     let ui = &view.ui;
-    let edits = view.ui.mode.offers_editors();
+    let can_edit = view.ui.mode.offers_editors();
     available(vec![
         Command::dialog(
             view,
@@ -189,10 +192,10 @@ pub fn tools(view: &View) -> Vec<Command> {
             UiAction::PartitionTool(!ui.tools.partitioning),
         )
         .checked(ui.tools.partitioning)
-        .enabled(edits),
+        .enabled(can_edit),
         Command::panel(view, Panel::Comparison)
             .keywords(text!("compare, comparison"))
-            .enabled(edits),
+            .enabled(can_edit),
         sweep(view),
         bound_map(view),
         audit(view),
@@ -222,15 +225,17 @@ pub fn game(view: &View) -> Command {
 /// Returns the command that opens the table of failure models. In the course, the command first
 /// switches to Explore.
 pub fn failure_table(view: &View) -> Command {
-    let show = UiAction::ShowBottomPanel(BottomPanel::Failures);
+    let show_table = UiAction::ShowBottomPanel(BottomPanel::Failures);
     let mode = &view.ui.mode;
     let title = BottomPanel::Failures.title();
     let command = if view.ui.place.study.is_some() {
         let explore = Change::Study(CourseAction::GoTo(Section::Explore));
-        let is_open = mode.offers_editors() && mode.hidden.is_empty();
-        Command::new(title, explore).then(show).enabled(is_open)
+        let is_available = mode.offers_editors() && mode.hidden.is_empty();
+        Command::new(title, explore)
+            .then(show_table)
+            .enabled(is_available)
     } else {
-        Command::new(title, show).enabled(view.offers(BottomPanel::Failures))
+        Command::new(title, show_table).enabled(view.offers(BottomPanel::Failures))
     };
     command.then(UiAction::ScrollTo(PageRegion::Bottom)).keywords(text!(
         "types, kinds, classes, failures, faults, compare, comparison, difference, table, fail-stop, fail-restart, fail-silent, omission, timing, partition, Byzantine"
@@ -251,25 +256,26 @@ pub fn bound_map(view: &View) -> Command {
 /// Returns the command that reopens this scenario's last parameter sweep. If there was none, the
 /// command sweeps over the cluster size.
 fn sweep(view: &View) -> Command {
-    let last = view
+    let previous_sweep = view
         .ui
         .dialogs
         .sweep
         .clone()
         .filter(|sweep| sweep.scenario == view.scenario);
-    let request = last.unwrap_or_else(|| {
-        let roles: Vec<_> = view
+    let request = previous_sweep.unwrap_or_else(|| {
+        let server_roles: Vec<_> = view
             .scenario
             .spec
             .roles
             .iter()
             .filter(|role| role.serves)
             .collect();
-        let largest = roles
+        // With several server roles, vary the one that allows the most nodes.
+        let largest_role = server_roles
             .iter()
             .max_by_key(|role| role.bounds.1)
-            .filter(|_| roles.len() > 1);
-        let field = largest.map_or("nodes".into(), |role| format!("cast.{}", role.plural));
+            .filter(|_| server_roles.len() > 1);
+        let field = largest_role.map_or("nodes".into(), |role| format!("cast.{}", role.plural));
         SweepRequest::new(
             Rc::clone(&view.scenario),
             json!({ "vary": [{ "field": field }] }),
@@ -349,7 +355,8 @@ pub const STEP_UNITS: [(StepUnit, &str, [&str; 2]); 4] = [
 
 /// Returns the playback commands other than play and step.
 pub fn playback(view: &View) -> Vec<Command> {
-    let (from, to) = view.ui.timeline.loop_range;
+    let (loop_start, loop_end) = view.ui.timeline.loop_range;
+    // Choosing a loop mark that is already set clears the loop.
     let mark = |title, is_set, mark| {
         Command::new(
             title,
@@ -361,8 +368,8 @@ pub fn playback(view: &View) -> Vec<Command> {
         Command::new(text!("Give each event equal time"), Pacing::TogglePace)
             .checked(view.clock.pace == Pace::Events)
             .enabled(!view.ui.mode.hidden.contains(&Part::Speed)),
-        mark(text!("Loop from here"), from.is_some(), LoopMark::In),
-        mark(text!("Loop to here"), to.is_some(), LoopMark::Out),
+        mark(text!("Loop from here"), loop_start.is_some(), LoopMark::In),
+        mark(text!("Loop to here"), loop_end.is_some(), LoopMark::Out),
         Command::new(text!("Back to the start"), Navigation::Restart),
         Command::new(text!("To the end"), Navigation::End),
     ])
@@ -394,7 +401,7 @@ fn more_formats(view: &View) -> Command {
 /// Returns the commands that are in no menu, because they have a button or a key of their own.
 fn unlisted(view: &View) -> Vec<Command> {
     let editor = |title, start| Command::dialog(view, title, Dialog::Editor(start));
-    let mut all = vec![
+    let mut commands = vec![
         editor(text!("Edit scenario"), EditorStart::Source)
             .keywords(text!("editor, source, script, YAML, JSON")),
         editor(text!("Add a title or notes"), EditorStart::Form)
@@ -437,16 +444,16 @@ fn unlisted(view: &View) -> Vec<Command> {
             .into_iter()
             .zip([StepDirection::Back, StepDirection::Forward])
         {
-            all.push(
+            commands.push(
                 Command::new(title, Navigation::Step(unit, direction, 1))
                     .keywords(text!("Step by")),
             );
         }
     }
     for (code, name) in LANGUAGES {
-        all.push(Command::new(name, UiAction::SetLanguage(code)).keywords(text!("Language")));
+        commands.push(Command::new(name, UiAction::SetLanguage(code)).keywords(text!("Language")));
     }
-    all
+    commands
 }
 
 /// Returns every available command without duplicates, for Search.
@@ -454,26 +461,26 @@ pub fn all(view: &View) -> Vec<Command> {
     let groups = [
         unlisted, panel_list, history, tools, teaching, page, playback,
     ];
-    let mut all: Vec<Command> = Vec::new();
+    let mut commands: Vec<Command> = Vec::new();
     for command in groups.into_iter().flat_map(|group| group(view)) {
-        if command.enabled && !all.contains(&command) {
-            all.push(command);
+        if command.enabled && !commands.contains(&command) {
+            commands.push(command);
         }
     }
     for (panel, title) in view.bottom_panels() {
         let command = Command::new(title, UiAction::ShowBottomPanel(panel));
         // A view with runs of its own may already have a command with keywords. Such a view can
         // also be open without being offered, as in a step of the course.
-        if !panel.has_own_runs() || view.offers(panel) && !all.contains(&command) {
-            all.push(command);
+        if !panel.has_own_runs() || view.offers(panel) && !commands.contains(&command) {
+            commands.push(command);
         }
         if panel == BottomPanel::SpaceTime {
-            all.extend(
+            commands.extend(
                 diagram(view)
                     .into_iter()
                     .map(|command| command.then(UiAction::ShowBottomPanel(panel))),
             );
         }
     }
-    all
+    commands
 }

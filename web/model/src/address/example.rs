@@ -25,9 +25,9 @@ impl Example {
     #[must_use]
     pub fn of(term: &Term) -> Option<Self> {
         let figure = term.section()?.figures().next()?;
-        let own = term.preset?;
-        let link = match figure.split_once(&format!("&twin={own}&")) {
-            Some((_, rest)) => format!("?preset={own}&{rest}"),
+        let term_preset = term.preset?;
+        let link = match figure.split_once(&format!("&twin={term_preset}&")) {
+            Some((_, later_parameters)) => format!("?preset={term_preset}&{later_parameters}"),
             None => figure.into(),
         };
         Some(Self {

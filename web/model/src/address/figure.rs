@@ -85,8 +85,9 @@ impl Figure {
     pub(super) fn read_positions(&mut self, value: &str) {
         let entries = value.split(',').map(str::trim);
         let entries = entries.filter(|entry| !entry.is_empty());
-        let short = |entry: &str| String::from_iter(entry.chars().take(80)).to_ascii_lowercase();
-        self.positions = entries.take(MAX_POSITIONS + 1).map(short).collect();
+        let normalise =
+            |entry: &str| String::from_iter(entry.chars().take(80)).to_ascii_lowercase();
+        self.positions = entries.take(MAX_POSITIONS + 1).map(normalise).collect();
     }
 
     /// Returns the fields that the figure's settings control in `scenario`, or a message that says
@@ -130,21 +131,24 @@ impl Figure {
         if !entries.iter().any(|entry| entry.contains('-')) {
             return Vec::new();
         }
-        let mut all = buttons(scenario);
-        all.retain(|button| entries.contains(&button_name(button)));
-        all
+        let mut experiments = buttons(scenario);
+        experiments.retain(|button| entries.contains(&button_name(button)));
+        experiments
     }
 
     /// Returns a warning for each range that [`Self::offered`] cuts or leaves out.
     #[must_use]
     pub fn warnings(&self, scenario: &Scenario) -> Vec<String> {
         let requested = self.requested(scenario).unwrap_or_default();
-        let all = choices(scenario);
-        let warning = |(asked, given): (&Offered, Offered)| {
-            let [from, to] = asked.range.filter(|_| asked.range != given.range)?;
-            let (name, _) = all.iter().find(|(_, field)| *field == asked.field)?;
+        let available = choices(scenario);
+        let warning = |(written, clamped): (&Offered, Offered)| {
+            // A range that was left as written needs no warning.
+            let [from, to] = written.range.filter(|_| written.range != clamped.range)?;
+            let (name, _) = available
+                .iter()
+                .find(|(_, field)| *field == written.field)?;
             let entry = format!("{name}:{from}..{to}");
-            Some(match given.range {
+            Some(match clamped.range {
                 Some([from, to]) => t!(
                     "figure={entry} exceeds the setting's limits, and is cut to {from}..{to}.",
                     entry,
@@ -164,39 +168,43 @@ impl Figure {
     /// Resolves the names of the figure's settings, and keeps their ranges as the author wrote
     /// them.
     fn requested(&self, scenario: &Scenario) -> Result<Vec<Offered>, String> {
-        let all = choices(scenario);
+        let available = choices(scenario);
+        // Without a list, the figure offers the first setting that affects its picture.
         let Some(entries) = &self.settings else {
-            let first = all
+            let default_setting = available
                 .iter()
                 .find(|(_, field)| self.is_moved_by(*field))
                 .map(|&(_, field)| Offered { field, range: None });
-            return Ok(Vec::from_iter(first));
+            return Ok(Vec::from_iter(default_setting));
         };
-        let mut fields: Vec<Offered> = Vec::new();
-        let pressed = Vec::from_iter(self.named_buttons(scenario).into_iter().map(button_name));
-        for entry in entries.iter().filter(|entry| !pressed.contains(entry)) {
+        let mut settings: Vec<Offered> = Vec::new();
+        let button_names =
+            Vec::from_iter(self.named_buttons(scenario).into_iter().map(button_name));
+        for entry in entries.iter().filter(|entry| !button_names.contains(entry)) {
             let (name, range) = split_range(entry)?;
-            let Some(field) = named_setting(&all, name, scenario) else {
-                let mut known = Vec::from_iter(all.iter().map(|(name, _)| name.clone()));
-                known.extend(buttons(scenario).into_iter().map(button_name));
-                let known = known.join(", ");
+            let Some(field) = named_setting(&available, name, scenario) else {
+                let mut valid_names =
+                    Vec::from_iter(available.iter().map(|(name, _)| name.clone()));
+                valid_names.extend(buttons(scenario).into_iter().map(button_name));
+                let valid_names = valid_names.join(", ");
                 return Err(t!(
                     "figure={name} is no setting of this run. It has: {names}.",
                     name,
-                    names = known
+                    names = valid_names
                 ));
             };
-            if self.is_moved_by(field) && fields.iter().all(|earlier| earlier.field != field) {
-                fields.push(Offered { field, range });
+            // Skip duplicates, and settings that do not affect the picture.
+            if self.is_moved_by(field) && settings.iter().all(|earlier| earlier.field != field) {
+                settings.push(Offered { field, range });
             }
         }
-        if fields.len() + pressed.len() > MAX_SETTINGS {
+        if settings.len() + button_names.len() > MAX_SETTINGS {
             return Err(t!(
                 "A figure has at most {count} settings.",
                 count = MAX_SETTINGS
             ));
         }
-        Ok(fields)
+        Ok(settings)
     }
 }
 
@@ -207,14 +215,14 @@ pub(crate) fn named_setting(
     name: &str,
     scenario: &Scenario,
 ) -> Option<Field> {
-    let is_meant = |(own, field): &&(String, Field)| {
-        let long = match field {
-            Field::Script(_) => own,
+    let has_name = |(short_name, field): &&(String, Field)| {
+        let full_name = match field {
+            Field::Script(_) => short_name,
             _ => field.name(scenario.spec),
         };
-        own == name || long == name || long.strip_suffix("_ms") == Some(name)
+        short_name == name || full_name == name || full_name.strip_suffix("_ms") == Some(name)
     };
-    choices.iter().find(is_meant).map(|(_, field)| *field)
+    choices.iter().find(has_name).map(|(_, field)| *field)
 }
 
 /// Cuts the range of each setting to the values that the setting can take. A range with fewer than
@@ -223,12 +231,12 @@ fn within_limits(settings: &[Offered], scenario: &Scenario) -> Vec<Offered> {
     let spec = scenario.spec;
     // Another slider of the figure may add servers, which makes room for more traitors or a larger
     // quorum. The limits therefore assume the largest cluster.
-    let mut servers = u32::from(scenario.servers());
+    let mut max_servers = u32::from(scenario.servers());
     for setting in settings {
         if let Field::Count(role) = setting.field
             && spec.roles[role].serves
         {
-            servers += u32::from(
+            max_servers += u32::from(
                 spec.roles[role]
                     .bounds
                     .1
@@ -238,7 +246,7 @@ fn within_limits(settings: &[Offered], scenario: &Scenario) -> Vec<Offered> {
     }
     let cut = |setting: &Offered| {
         let [from, to] = setting.range?;
-        let [min, max] = limits::field_limits(setting.field, scenario, servers)?;
+        let [min, max] = limits::field_limits(setting.field, scenario, max_servers)?;
         let ends = [from.max(min.ceil() as u32), to.min(max as u32)];
         (ends[0] < ends[1]).then_some(ends)
     };
@@ -278,8 +286,8 @@ pub fn buttons(scenario: &Scenario) -> Vec<&'static Experiment> {
         }
         plan => plan.is_some(),
     };
-    let all = presentation.experiments().iter();
-    Vec::from_iter(all.chain(presentation.recoveries()).filter(fits))
+    let experiments = presentation.experiments().iter();
+    Vec::from_iter(experiments.chain(presentation.recoveries()).filter(fits))
 }
 
 /// Returns a button's name in links, which is derived from its English title, as in
@@ -303,9 +311,9 @@ pub fn choices(scenario: &Scenario) -> Vec<(String, Field)> {
         }
     }
     // A list of nodes or of weights does not fit into one control.
-    let is_single = |takes: ParameterType| {
+    let is_single = |value_type: ParameterType| {
         matches!(
-            takes,
+            value_type,
             ParameterType::Votes
                 | ParameterType::Number { .. }
                 | ParameterType::Span
@@ -323,7 +331,7 @@ pub fn choices(scenario: &Scenario) -> Vec<(String, Field)> {
     let name = |field: Field| match field {
         Field::Count(role) if role == spec.main_role() => "n".into(),
         Field::Byzantine => "f".into(),
-        Field::Script(own) => own.name(),
+        Field::Script(script_field) => script_field.name(),
         _ => field.name(spec).into(),
     };
     Vec::from_iter(fields.into_iter().map(|field| (name(field), field)))

@@ -113,8 +113,10 @@ impl LinkView {
     #[must_use]
     pub fn of(ui: &Ui, scenario: &Scenario, clock: &Clock, now: Time) -> Self {
         let by_events = clock.pace == Pace::Events;
-        let has_rate = by_events && (clock.rate - Playback::default().rate()).abs() > 1e-6;
+        let has_custom_rate = by_events && (clock.rate - Playback::default().rate()).abs() > 1e-6;
         Self {
+            // The start is the default position, unless playback stands between two events of that
+            // instant.
             moment: Some(now).filter(|moment| *moment > Time::ZERO || clock.within.is_some()),
             event: clock.within,
             rest: clock.rest.filter(|_| now > Time::ZERO),
@@ -122,7 +124,7 @@ impl LinkView {
             language: ui.preferences.language,
             speed: clock.is_chosen.then_some(clock.speed),
             by_events,
-            rate: has_rate.then_some(clock.rate),
+            rate: has_custom_rate.then_some(clock.rate),
             comparison: ui.comparison.clone(),
             selected: ui.selection.current,
             tabs: Tabs::of(ui, scenario),
@@ -164,9 +166,9 @@ impl LinkView {
 
     /// Returns the query parameters that accompany a packed run.
     pub(super) fn parameters(&self) -> Vec<String> {
-        let mut all = self.pacing();
-        all.extend(self.language.map(|code| format!("lang={code}")));
-        all
+        let mut parameters = self.pacing();
+        parameters.extend(self.language.map(|code| format!("lang={code}")));
+        parameters
     }
 
     /// Returns the query parameters for the speed and the pace, omitting defaults.
@@ -189,17 +191,25 @@ impl LinkView {
     /// Returns the parameters that append this view to a typed (readable) link, or `None` if only a
     /// packed link can hold the view.
     pub(crate) fn typed(&self) -> Option<String> {
-        let unsaid = Self {
-            rest: self.rest.filter(|rest| rest.action.is_some()),
+        // A typed link can carry the event count and a plain rest. Only a packed link can carry
+        // whatever is left to pack without them.
+        let remainder = Self {
+            rest: self
+                .rest
+                .filter(|rest_parameter| rest_parameter.action.is_some()),
             event: None,
             ..self.clone()
         };
-        let rest = if self.rest.is_some() { "&rest=1" } else { "" };
-        let event = self
-            .event
-            .map_or(String::new(), |event| format!("&event={event}"));
-        let moment = (self.moment).map(|at| format!("&t={}{event}{rest}", millionths(at.0)));
-        unsaid.pack().is_empty().then(|| moment.unwrap_or_default())
+        let rest_parameter = if self.rest.is_some() { "&rest=1" } else { "" };
+        let event_parameter = self.event.map_or(String::new(), |event_parameter| {
+            format!("&event={event_parameter}")
+        });
+        let moment = (self.moment)
+            .map(|at| format!("&t={}{event_parameter}{rest_parameter}", millionths(at.0)));
+        remainder
+            .pack()
+            .is_empty()
+            .then(|| moment.unwrap_or_default())
     }
 
     /// Returns the selection and the viewpoint. Each is dropped if it refers to a node that a run
@@ -225,6 +235,7 @@ impl LinkView {
         (bottom.request, bottom.aligned) = (tabs.request, tabs.aligned);
         bottom.failing = tabs.failing;
         bottom.cost = tabs.cost;
+        // The reason for the outcome would reveal hidden faults.
         if shows_faults {
             bottom.reason = tabs.reason;
         }
@@ -258,19 +269,22 @@ impl Tabs {
     fn of(ui: &Ui, scenario: &Scenario) -> Self {
         let bottom = &ui.bottom;
         let is_compared = ui.comparison.is_some();
-        let is_named =
-            |panel: &Panel| panel.code().is_some() && (*panel != Panel::Comparison || is_compared);
-        let panel = Some(bottom.panel).filter(|panel| *panel != BottomPanel::default_for(scenario));
+        let is_linkable = |non_default_panel: &Panel| {
+            non_default_panel.code().is_some()
+                && (*non_default_panel != Panel::Comparison || is_compared)
+        };
+        let non_default_panel = Some(bottom.panel)
+            .filter(|non_default_panel| *non_default_panel != BottomPanel::default_for(scenario));
         let window = bottom.window;
         let has_diagram = bottom.panel.has(BottomPanel::SpaceTime);
         let is_zoomed = has_diagram && (window.default_span.is_none() || !window.follow);
         Self {
-            side: Some(ui.side.panel).filter(is_named),
-            bottom: panel,
+            side: Some(ui.side.panel).filter(is_linkable),
+            bottom: non_default_panel,
             reason: match bottom.reason {
                 // The reason appears automatically only in place of the default panel. With another
                 // panel open, a dismissal need not be recorded.
-                ReasonMode::Dismissed if panel.is_some() => ReasonMode::Automatic,
+                ReasonMode::Dismissed if non_default_panel.is_some() => ReasonMode::Automatic,
                 mode => mode,
             },
             zoom: is_zoomed.then(|| zoom(window.span, (!window.follow).then_some(window.from))),
@@ -299,6 +313,7 @@ impl Tabs {
             Content::Analysis | Content::OwnRuns => !is_exercise,
             Content::Editor => false,
         };
+        // The diagram is shown if the visitor has adjusted it, even if the view names no panel.
         let bottom = match self
             .bottom
             .or(is_adjusted.then_some(BottomPanel::SpaceTime))

@@ -136,9 +136,9 @@ impl Options {
     /// names one of its tabs, or if there is nothing else to show.
     #[must_use]
     pub fn shows_bottom_panel(&self) -> bool {
-        let alone =
+        let is_only_content =
             self.hidden.contains(&Part::Stage) && !self.shows_side() && !self.shows_sliders();
-        self.shows(Part::Bottom, !self.is_bare_frame() || alone)
+        self.shows(Part::Bottom, !self.is_bare_frame() || is_only_content)
             || self.views == [TableKind::Audit.name()]
     }
 
@@ -186,11 +186,16 @@ pub fn options(pairs: &[(String, String)]) -> Options {
         let name = name.to_ascii_lowercase();
         if let Err(expected) = read(&mut options, &name, value) {
             let value: String = value.chars().take(40).collect();
-            let given = format!("{name}={value}");
-            let message = t!("{given} is not {wanted}.", given, wanted = expected);
+            let parameter = format!("{name}={value}");
+            let message = t!(
+                "{given} is not {wanted}.",
+                given = parameter,
+                wanted = expected
+            );
             options.errors.push(message);
         }
     }
+    // With all parameters read, resolve the conflicts between them.
     if options.is_host_refused {
         let notice = t!("No messages are exchanged with the host page.");
         options.errors.push(notice.into());
@@ -206,6 +211,7 @@ pub fn options(pairs: &[(String, String)]) -> Options {
         options.locked = true;
         options.hidden.extend(EXITS);
     }
+    // A read-only page hides the tabs that edit the run.
     if options.locked {
         for tab in Panel::tabs() {
             if tab.content() == Content::Editor {
@@ -233,8 +239,9 @@ pub fn options(pairs: &[(String, String)]) -> Options {
             }
         }
     }
-    let unnamed = displaced_tabs(&options.views);
-    options.hidden.extend(unnamed);
+    let displaced = displaced_tabs(&options.views);
+    options.hidden.extend(displaced);
+    // A frame that lists its views shows the stage only if the list includes it.
     if options.embed && !options.views.is_empty() && !options.views.contains(&"stage") {
         options.hidden.push(Part::Stage);
     }
@@ -244,6 +251,7 @@ pub fn options(pairs: &[(String, String)]) -> Options {
 /// Completes a figure with its caption and its single picture. Reports parameters that need a
 /// figure when there is none, and parameters that a figure ignores.
 fn complete_figure(options: &mut Options, pairs: &[(String, String)]) {
+    // Returns the last value of a parameter. An empty value counts as absent.
     let given = |wanted: &str| {
         let pair = pairs
             .iter()
@@ -257,6 +265,7 @@ fn complete_figure(options: &mut Options, pairs: &[(String, String)]) {
         options.embed = true;
         errors.push(t!("figure has no effect in an exercise or a lesson.").into());
     }
+    // Without a figure, report and remove everything that needs one.
     let Some(figure) = &mut options.figure else {
         for name in ["caption", "chart", "twin", "then"]
             .into_iter()
@@ -277,6 +286,7 @@ fn complete_figure(options: &mut Options, pairs: &[(String, String)]) {
         }
         return;
     };
+    // Fill in the figure from its own parameters.
     figure.shows_votes = options.views == [VOTES] && given("chart").is_none();
     figure.chart = given("chart").map(|name| name.chars().take(40).collect());
     figure.twin = given("twin").map(|value| value.chars().take(100).collect());
@@ -327,13 +337,13 @@ fn choose_table(figure: &mut Figure, views: &[&str], errors: &mut Vec<String>) {
 /// Chooses the single view of a figure from the `views` that its address names. Reports an error
 /// and falls back to the default if they do not fit a figure.
 fn only_view(views: &[&'static str], figure: &Figure, errors: &mut Vec<String>) -> &'static str {
-    let usual = if figure.chart.is_some() {
+    let default_view = if figure.chart.is_some() {
         "charts"
     } else {
         "stage"
     };
     match *views {
-        [] => usual,
+        [] => default_view,
         // The table of votes is drawn on the stage.
         _ if figure.shows_votes => "stage",
         ["charts"] => "charts",
@@ -343,7 +353,7 @@ fn only_view(views: &[&'static str], figure: &Figure, errors: &mut Vec<String>) 
             errors.push(
                 t!("a figure has one view: stage, votes, spacetime, charts, failures, bound or audit.").into(),
             );
-            usual
+            default_view
         }
     }
 }
@@ -402,6 +412,8 @@ fn read(options: &mut Options, name: &str, value: &str) -> Result<(), String> {
         "controls" if !parse_bool(value)? => options.hidden.push(Part::Controls),
         "editable" => options.locked = !parse_bool(value)?,
         "reveal" => {
+            // The flag is set before the value is validated, so that the flag applies even if the
+            // value is reported as invalid.
             options.hides_faults = exercise::is_hiding(value);
             parse_bool(value)?;
         }
@@ -483,8 +495,9 @@ fn number(from: f64, to: f64, value: &str) -> Result<f64, String> {
 /// Parses a start and a later end, in seconds.
 fn loop_range(from: &str, to: &str) -> Result<(f64, f64), String> {
     let second = |text| number(0.0, MAX_SECONDS, text).ok();
-    let both = second(from).zip(second(to));
-    both.filter(|(from, to)| from < to)
+    let range = second(from).zip(second(to));
+    range
+        .filter(|(from, to)| from < to)
         .ok_or_else(|| t!("two times of a run in seconds, the earlier one first").into())
 }
 
@@ -507,18 +520,18 @@ fn names(known: &[&'static str], value: &str) -> Result<Vec<&'static str>, Strin
 
 /// Parses a comma-separated list of parts.
 fn parts(value: &str) -> Result<impl Iterator<Item = Part>, String> {
-    let all = Part::all();
-    let known = Vec::from_iter(all.iter().map(|part| part.name()));
+    let all_parts = Part::all();
+    let known = Vec::from_iter(all_parts.iter().map(|part| part.name()));
     let given = names(&known, value)?.into_iter();
-    Ok(given.filter_map(move |name| all.iter().copied().find(|part| part.name() == name)))
+    Ok(given.filter_map(move |name| all_parts.iter().copied().find(|part| part.name() == name)))
 }
 
 /// Translates a former name of a part of the page to its current name. Other names are returned
 /// unchanged.
 fn present_name(name: &str) -> &str {
-    let mut renamed = FORMER_NAMES.iter();
-    let found = renamed.find(|(former, _)| former.eq_ignore_ascii_case(name.trim()));
-    found.map_or(name, |(_, present)| present)
+    let mut former_names = FORMER_NAMES.iter();
+    let found = former_names.find(|(former, _)| former.eq_ignore_ascii_case(name.trim()));
+    found.map_or(name, |(_, current)| current)
 }
 
 /// Parses an origin: scheme, host and optional port, without a path.

@@ -25,14 +25,16 @@ pub(crate) fn link(
     annotated: &Scenario,
     end: Option<(u64, Option<Trail>)>,
 ) -> Result<String, Problem> {
-    let present = run.canonical();
-    let former = annotated.canonical();
-    let fields = [&present, &former].into_iter().filter_map(Value::as_object);
+    let current_json = run.canonical();
+    let annotated_json = annotated.canonical();
+    let objects = [&current_json, &annotated_json]
+        .into_iter()
+        .filter_map(Value::as_object);
     let mut differences = Map::new();
-    for name in fields.flat_map(Map::keys) {
-        if present[name] != former[name] {
+    for name in objects.flat_map(Map::keys) {
+        if current_json[name] != annotated_json[name] {
             // A field that the annotated scenario lacks becomes `null`.
-            differences.insert(name.clone(), former[name].clone());
+            differences.insert(name.clone(), annotated_json[name].clone());
         }
     }
     let mut extras = extras(end);

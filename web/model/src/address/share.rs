@@ -60,17 +60,23 @@ impl Default for Frame {
 impl Frame {
     /// Returns the query parameters for this frame, showing the panels that are open in `view`.
     fn parameters(&self, view: &LinkView) -> Vec<String> {
-        let sliders = (self.sliders && !self.exercise).then_some("overview");
-        let parts = Vec::from_iter(sliders.into_iter().chain(view.tabs.framed(self.exercise)));
-        let shown = format!("view=stage,{}", parts.join(","));
-        let all = [
+        let sliders_view = (self.sliders && !self.exercise).then_some("overview");
+        let extra_views = Vec::from_iter(
+            sliders_view
+                .into_iter()
+                .chain(view.tabs.framed(self.exercise)),
+        );
+        let view_parameter = format!("view=stage,{}", extra_views.join(","));
+        // Each parameter is paired with the condition under which the frame needs it.
+        let candidates = [
             (true, "embed=1"),
-            (!parts.is_empty(), shown.as_str()),
+            (!extra_views.is_empty(), view_parameter.as_str()),
             (self.autoplay, "autoplay=1"),
             (!self.controls, "controls=0"),
             (self.exercise, "reveal=0"),
         ];
-        all.iter()
+        candidates
+            .iter()
             .filter(|parameter| parameter.0)
             .map(|parameter| parameter.1.into())
             .collect()
@@ -171,8 +177,12 @@ impl FigureOptions {
     /// `scenario`. Returns `None` if there is no handover for this system.
     fn handed_over(address: &str, scenario: &Scenario) -> Option<Self> {
         let query = query_of(address);
-        let value = query.iter().rfind(|(name, _)| name == HANDOVER);
-        let parts = Vec::from_iter(value.iter().flat_map(|(_, value)| value.splitn(4, '/')));
+        let handover = query.iter().rfind(|(name, _)| name == HANDOVER);
+        let parts = Vec::from_iter(
+            handover
+                .iter()
+                .flat_map(|(_, handover)| handover.splitn(4, '/')),
+        );
         let [system, picture, settings, ..] = parts[..] else {
             return None;
         };
@@ -180,6 +190,7 @@ impl FigureOptions {
             return None;
         }
         let charts = registry::system(system).charts();
+        // The picture `charts` names no particular chart, and so stands for the default one.
         let chart = match (picture, BottomPanel::default_for(scenario)) {
             ("charts", BottomPanel::Chart(index)) => charts.get(usize::from(index)),
             ("charts", _) => charts.first(),
@@ -187,10 +198,11 @@ impl FigureOptions {
                 .iter()
                 .find(|chart| Some(chart.name) == picture.strip_prefix(CHART)),
         };
-        let is_valid = Figure::read(settings).is_some_and(|own| own.offered(scenario).is_ok());
+        let are_settings_valid =
+            Figure::read(settings).is_some_and(|figure| figure.offered(scenario).is_ok());
         Some(Self {
-            setting: if is_valid { settings } else { "" }.into(),
-            then: (parts.get(3).filter(|_| is_valid))
+            setting: if are_settings_valid { settings } else { "" }.into(),
+            then: (parts.get(3).filter(|_| are_settings_valid))
                 .map(|positions| short_positions(positions, settings))
                 .unwrap_or_default(),
             shown: match (picture, chart) {
@@ -216,6 +228,8 @@ impl FigureOptions {
     pub fn controls(&self) -> Figure {
         let mut figure = Figure::read(&self.setting).unwrap_or_default();
         figure.read_positions(&self.then);
+        // With a single control, the author may type bare values, so `3` becomes `n:3`. An entry
+        // that equals the control's name is left as it is.
         if let Some(name) = self.only_control() {
             let values = figure.positions.iter_mut();
             for value in values.filter(|entry| !entry.contains(':') && *entry != name) {
@@ -228,8 +242,8 @@ impl FigureOptions {
     /// Returns the comparison run of `view`, if a figure can show it as its twin (its second run).
     #[must_use]
     pub fn possible_twin(view: &LinkView) -> Option<&Variation> {
-        let second = view.comparison.as_ref();
-        second.filter(|variation| variation.systems().len() < 2)
+        let comparison = view.comparison.as_ref();
+        comparison.filter(|variation| variation.systems().len() < 2)
     }
 
     /// Returns the figure's twin. There is none if the author left it out, or if the figure is a
@@ -375,7 +389,7 @@ pub fn presentation_link(base: &str, address: &str, view: &View) -> Result<Strin
         figure.shown = Shown::Table(kind);
         figure.is_alone = true;
     }
-    let shown = LinkView {
+    let link_view = LinkView {
         tabs: Tabs {
             cost: view.ui.bottom.cost,
             ..Tabs::default()
@@ -384,14 +398,14 @@ pub fn presentation_link(base: &str, address: &str, view: &View) -> Result<Strin
         language: options(&query_of(address)).view.language,
         ..LinkView::default()
     };
-    let own = [
+    let presentation_parameters = [
         format!("present={}s", seconds(view.present.now)),
         match view.ui.preferences.theme {
             Theme::Light => "theme=light".into(),
             Theme::Dark => "theme=dark".into(),
         },
     ];
-    let motion = view
+    let motion_parameter = view
         .ui
         .preferences
         .reduced_motion
@@ -399,9 +413,9 @@ pub fn presentation_link(base: &str, address: &str, view: &View) -> Result<Strin
     let base = with_query(
         base,
         &|_| true,
-        &Vec::from_iter(own.into_iter().chain(motion)),
+        &Vec::from_iter(presentation_parameters.into_iter().chain(motion_parameter)),
     );
-    figure_link(&base, &view.link, &shown, &figure)
+    figure_link(&base, &view.link, &link_view, &figure)
 }
 
 /// Builds a share link to a page of the course, from its query and fragment. A step sets its own

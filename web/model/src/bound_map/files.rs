@@ -55,25 +55,26 @@ impl Survey {
     /// runs below it.
     #[must_use]
     pub fn svg(&self, cost: Option<Cost>, size: Size) -> String {
-        let (width, most_height) = figure::room(size);
+        let (width, max_height) = figure::room(size);
         let cost = cost.filter(|cost| self.metric(*cost).is_some());
         let notes = format!("{} {}", self.subject(None), self.conditions());
         let lines = wrap(&notes, SMALL, false, width - 2.0 * MARGIN);
         let notes_height = LINE * lines.len() as f32 + MARGIN;
-        let height = (width * 0.8).min(most_height - notes_height).floor();
+        // The map's aspect ratio is 5:4, unless the notes leave too little height for that.
+        let height = (width * 0.8).min(max_height - notes_height).floor();
         let contents = Contents {
             last_row: u16::MAX,
             current: None,
             cost,
         };
-        let mut below = Scene::default();
+        let mut notes_scene = Scene::default();
         for (index, line) in lines.iter().enumerate() {
             let place = rect(MARGIN, LINE * index as f32, width - 2.0 * MARGIN, LINE);
-            below.write(line, place, SMALL, false, Ink::Muted, Align::Start);
+            notes_scene.write(line, place, SMALL, false, Ink::Muted, Align::Start);
         }
         let scenes = [
             (self.picture(contents, width, height), (0.0, 0.0)),
-            (below, (0.0, height)),
+            (notes_scene, (0.0, height)),
         ];
         let title = t!("Which n and f work?");
         figure::image(&scenes, (width, height + notes_height), size, title)

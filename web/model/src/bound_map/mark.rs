@@ -119,6 +119,7 @@ impl Mark {
     /// Returns the path of the mark's sign, in a square of length `side` that is centred on
     /// `middle`.
     pub(super) fn sign(self, middle: Point, side: f32) -> Vec<Seg> {
+        // Converts a coordinate of `strokes` to a distance from the centre.
         let offset = |value: u8| (f32::from(value) / BOX - 0.5) * side;
         let mut segments = Vec::new();
         for stroke in self.strokes() {

@@ -39,11 +39,12 @@ impl Survey {
             f,
             n
         );
+        // Add what goes wrong with one node fewer, if the map has that cell.
         match self.worst(Cell { n: n - 1, f }) {
             Some(run) => {
                 let outcome = self.outcome(Some(run));
-                let smaller = t!("The result for n = {n}: {outcome}.", n = n - 1, outcome);
-                format!("{sentence} {smaller}")
+                let smaller_result = t!("The result for n = {n}: {outcome}.", n = n - 1, outcome);
+                format!("{sentence} {smaller_result}")
             }
             None => sentence,
         }
@@ -63,8 +64,8 @@ impl Survey {
             self.shown_runs()
                 .filter_map(move |run| Some((run.cost(cost)?, run.attempt.cell)))
         };
-        let (least, cheapest) = measured().min_by(|a, b| a.0.total_cmp(&b.0))?;
-        let (most, dearest) = measured().max_by(|a, b| a.0.total_cmp(&b.0))?;
+        let (least, cheapest_cell) = measured().min_by(|a, b| a.0.total_cmp(&b.0))?;
+        let (most, dearest_cell) = measured().max_by(|a, b| a.0.total_cmp(&b.0))?;
         let in_cell = |value, Cell { n, f }| {
             let value = quorumscope_scene::text::quantity(metric.unit, value);
             t!("{value} (n = {n}, f = {f})", value, n, f)
@@ -72,8 +73,8 @@ impl Survey {
         Some(t!(
             "{name} where every attack is tolerated: from {least} to {most}.",
             name = t(metric.title),
-            least = in_cell(least, cheapest),
-            most = in_cell(most, dearest)
+            least = in_cell(least, cheapest_cell),
+            most = in_cell(most, dearest_cell)
         ))
     }
 
@@ -82,6 +83,8 @@ impl Survey {
         let measured = self.shown_runs().filter(|run| run.mark() != Mark::Unknown);
         let cells = Vec::from_iter(measured.map(|run| run.attempt.cell));
         let agrees = |cell: &Cell| self.is_tolerated(*cell) == self.is_within_bound(*cell);
+        // If every measured cell agrees with theory, state the formula and the smallest n for each
+        // f above 0.
         if let Some(formula) = self.formula().filter(|_| cells.iter().all(agrees)) {
             let smallest = |f| Some(t!("n = {n} for f = {f}", n = self.smallest(f)?, f));
             let sizes = Vec::from_iter(self.map.traitors().skip(1).filter_map(smallest));
@@ -116,18 +119,20 @@ impl Survey {
         let mut sentences = vec![self.subject(cost)];
         for f in self.map.traitors().filter(|f| *f <= last) {
             let row = self.shown_runs().filter(|run| run.attempt.cell.f == f);
-            let contents = Vec::from_iter(row.map(|run| {
-                let words = cost.and_then(|cost| self.cost_in_words(run, cost));
-                let words = words.unwrap_or_else(|| run.mark().meaning().into());
-                (run.attempt.cell.n, words)
+            let cell_texts = Vec::from_iter(row.map(|run| {
+                let text = cost.and_then(|cost| self.cost_in_words(run, cost));
+                let text = text.unwrap_or_else(|| run.mark().meaning().into());
+                (run.attempt.cell.n, text)
             }));
-            for alike in contents.chunk_by(|a, b| a.1 == b.1) {
-                let (first, words) = &alike[0];
-                let n = match alike {
+            // Neighbouring cells with the same text share one sentence, which gives their range of
+            // n.
+            for group in cell_texts.chunk_by(|a, b| a.1 == b.1) {
+                let (first, text) = &group[0];
+                let n = match group {
                     [_, .., (last, _)] => format!("{first}–{last}"),
                     _ => first.to_string(),
                 };
-                sentences.push(t!("f = {f}, n = {n}: {words}.", f, n, words));
+                sentences.push(t!("f = {f}, n = {n}: {words}.", f, n, words = text));
             }
         }
         sentences.join(" ")

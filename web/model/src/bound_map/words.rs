@@ -14,6 +14,7 @@ use quorumscope_systems::bound_map::{Attempt, Cell, Cost, Measurement};
 /// Formats a cost in at most four characters, so that it fits into a cell: `87`, `1.2k` or `250k`.
 #[must_use]
 pub fn short_number(value: f64) -> String {
+    // Each threshold is the value at which rounding would add a digit.
     match value {
         ..999.5 => decimal(value, 0),
         ..9950.0 => format!("{}k", decimal(value / 1e3, 1)),
@@ -99,9 +100,10 @@ impl Survey {
     /// Explains why a cell's scenario was rejected, or returns `None` if it was not.
     #[must_use]
     pub fn refusal(&self, cell: Cell) -> Option<String> {
-        let is_rejected = |run: &MapRun<'_>| matches!(run.measurement, Measurement::Rejected);
-        let run = self.worst(cell).filter(is_rejected)?;
-        let problem = self.map.scenario_of(run.attempt).err()?;
+        let is_rejected =
+            |rejected_run: &MapRun<'_>| matches!(rejected_run.measurement, Measurement::Rejected);
+        let rejected_run = self.worst(cell).filter(is_rejected)?;
+        let problem = self.map.scenario_of(rejected_run.attempt).err()?;
         let Cell { n, f } = cell;
         Some(t!("n = {n}, f = {f} is not run: {problem}.", n, f, problem))
     }
@@ -121,10 +123,10 @@ impl Survey {
             Unit::Count => t(metric.title).into(),
             unit => format!("{} ({})", t(metric.title), unit.sign()),
         };
-        let tolerated = self
+        let runs_with_cost = self
             .shown_runs()
             .filter(|run| cost.and_then(|cost| run.cost(cost)).is_some());
-        let attacks = self.attacks(tolerated.map(|run| run.attempt));
+        let attacks = self.attacks(runs_with_cost.map(|run| run.attempt));
         if attacks.is_empty() {
             return t!("{name} of each tolerated run.", name);
         }
@@ -143,10 +145,14 @@ impl Survey {
             let mut sizes = self.map.sizes();
             sizes.find(|&n| self.is_within_bound(Cell { n, f }))
         };
-        let one = least(1)?;
-        Some(match least(2)? - one {
-            1 => format!("n ≥ f + {}", one - 1),
-            factor => format!("n ≥ {factor}f + {}", one.saturating_sub(factor)),
+        let n_for_one_traitor = least(1)?;
+        // The bound is a line, n = factor · f + constant, through the two points.
+        Some(match least(2)? - n_for_one_traitor {
+            1 => format!("n ≥ f + {}", n_for_one_traitor - 1),
+            factor => format!(
+                "n ≥ {factor}f + {}",
+                n_for_one_traitor.saturating_sub(factor)
+            ),
         })
     }
 

@@ -34,7 +34,7 @@ impl LinkView {
     pub(crate) fn fragment(&self, run: &str) -> Result<String, Problem> {
         let (scenario, mut extras) = decode(find_in(run).unwrap_or_default())?;
         let mut view = match extras.view {
-            Some(Value::Object(own)) => own,
+            Some(Value::Object(existing)) => existing,
             _ => Map::new(),
         };
         view.extend(self.pack());
@@ -52,14 +52,16 @@ impl LinkView {
                 view.insert(key.into(), value);
             }
         };
-        let pooled = |all: u64| (0..64u16).filter(|node| all >> node & 1 == 1).collect();
-        let range = |window: Window| {
+        let node_list = |mask: u64| (0..64u16).filter(|node| mask >> node & 1 == 1).collect();
+        // A zoom is `[span, left edge]`. The left edge is null if the window follows the playhead.
+        let zoom_value = |window: Window| {
             json!([
                 window.span as u64,
                 (!window.follow).then_some(window.from as u64)
             ])
         };
-        let rest = |rest: RestPoint| rest.action.map_or(true.into(), Value::from);
+        // A rest is the index of its script action, or `true` if it has none.
+        let rest_value = |rest_value: RestPoint| rest_value.action.map_or(true.into(), Value::from);
         put("panel", tabs.side.and_then(Panel::code).map(Value::from));
         put("level", name(&LEVELS, tabs.level));
         put(
@@ -76,7 +78,7 @@ impl LinkView {
         );
         put("failing", tabs.failing.map(|node| node.0.into()));
         put("cost", tabs.cost.map(|cost| cost.name().into()));
-        put("audit", tabs.witnesses.map(pooled));
+        put("audit", tabs.witnesses.map(node_list));
         put(
             "beside",
             self.comparison
@@ -86,10 +88,10 @@ impl LinkView {
         put("aligned", tabs.aligned.map(Value::from));
         put("selected", self.selected.map(selection));
         put("reason", name(&REASONS, Some(tabs.reason)));
-        put("zoom", tabs.zoom.map(range));
+        put("zoom", tabs.zoom.map(zoom_value));
         put("timestamps", tabs.timestamps.map(Value::from));
         put("event", self.event.map(Value::from));
-        put("rest", self.rest.map(rest));
+        put("rest", self.rest.map(rest_value));
         put("plays", self.plays.then_some(true.into()));
         put("rate", self.rate.map(Value::from));
         put("sweep", self.sweep.clone());
@@ -106,9 +108,9 @@ impl LinkView {
         let Some(view) = &extras.view else {
             return;
         };
-        let number = view["request"][1]
+        let request_number = view["request"][1]
             .as_u64()
-            .and_then(|number| number.try_into().ok());
+            .and_then(|request_number| request_number.try_into().ok());
         let micros = |index: usize| Some(view["zoom"][index].as_u64()?.min(MAX_MICROS) as f64);
         self.tabs = Tabs {
             side: view["panel"].as_str().and_then(Panel::from_code),
@@ -117,7 +119,7 @@ impl LinkView {
             zoom: micros(0).map(|span| zoom(span, micros(1))),
             timestamps: view["timestamps"].as_bool(),
             aligned: view["aligned"].as_bool(),
-            request: node(&view["request"][0]).zip(number),
+            request: node(&view["request"][0]).zip(request_number),
             failing: node(&view["failing"]),
             cost: (view["cost"].as_str().and_then(Cost::named)).or(self.tabs.cost),
             level: named(&LEVELS, &view["level"]),
@@ -127,9 +129,10 @@ impl LinkView {
                     .iter()
                     .filter_map(node)
                     .filter(|node| node.0 < scenario.total_nodes().min(64));
-                pooled.fold(0, |all, node| all | 1 << node.0)
+                pooled.fold(0, |mask, node| mask | 1 << node.0)
             }),
         };
+        // Accept only an index that exists in the script.
         let action =
             (0..scenario.script.len()).find(|index| view["rest"].as_u64() == Some(*index as u64));
         if action.is_some() || view["rest"].as_bool() == Some(true) {
