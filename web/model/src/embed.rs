@@ -51,8 +51,9 @@ pub fn missing_systems(text: &str) -> Vec<Absent> {
 #[must_use]
 pub fn damaged_link(text: &str) -> Option<(serde_json::Value, String)> {
     let message = json::parse(Some(text).filter(|text| text.contains(calls::LOAD))?).ok()?;
-    let given = String::from(message["params"]["link"].as_str()?);
-    (!link::is_link(&given) || link::needs_repair(&given)).then_some((message, given))
+    let given_link = String::from(message["params"]["link"].as_str()?);
+    (!link::is_link(&given_link) || link::needs_repair(&given_link))
+        .then_some((message, given_link))
 }
 
 /// Parses a posted JSON message. Returns `None` if the message belongs to neither protocol.

@@ -107,6 +107,7 @@ impl Form {
                 Err(problem) => problem,
             };
             let field = replace_invalid_value(&mut document, &problem.path, &rows);
+            // Stop if no field can be blamed, or if replacing the field's value did not help.
             if field.is_none() || errors.iter().any(|error| error.field == field) {
                 let field = None;
                 let message = problem.to_string();
@@ -150,12 +151,12 @@ fn replace_invalid_value(
     path: &str,
     rows: &[usize],
 ) -> Option<AnnotationField> {
-    let parts: Vec<&str> = path
+    let segments: Vec<&str> = path
         .split(['[', ']', '.'])
         .filter(|part| !part.is_empty())
         .collect();
     let row = |index: &str| rows.get(index.parse::<usize>().ok()?).copied();
-    let (field, valid) = match parts[..] {
+    let (field, valid_value) = match segments[..] {
         ["title"] => (AnnotationField::Title, json!("")),
         ["description"] => (AnnotationField::Description, json!("")),
         ["notes", index, "at_ms"] => (AnnotationField::Time(row(index)?), json!(0)),
@@ -163,6 +164,6 @@ fn replace_invalid_value(
         ["names", node] => (AnnotationField::Name(node.parse().ok()?), Value::Null),
         _ => return None,
     };
-    *document.pointer_mut(&format!("/{}", parts.join("/")))? = valid;
+    *document.pointer_mut(&format!("/{}", segments.join("/")))? = valid_value;
     Some(field)
 }

@@ -72,6 +72,7 @@ fn named(name: &'static str) -> impl Fn(&Parameter) -> bool {
 fn is_service(target: Option<Target>, scenario: &Scenario) -> bool {
     let node = match target {
         Some(Target::Node(node) | Target::Cell(node, _) | Target::Message(_, node)) => node,
+        // Services have the highest node numbers, so only the higher end needs checking.
         Some(Target::Link(from, to)) => from.max(to),
         _ => return false,
     };
@@ -84,8 +85,8 @@ pub fn fits(fault: &Fault, target: Option<Target>, scenario: &Scenario) -> bool 
     if !is_offered(fault, scenario) || is_service(target, scenario) {
         return false;
     }
-    let message = fault.targets_message();
-    let ends = has(fault, named("from")) && has(fault, named("to")) && !message;
+    let targets_message = fault.targets_message();
+    let targets_link = has(fault, named("from")) && has(fault, named("to")) && !targets_message;
     let node = |id: NodeId| {
         scenario.lets_perform(fault, id)
             && has(fault, |parameter| match parameter.value_type {
@@ -96,13 +97,17 @@ pub fn fits(fault: &Fault, target: Option<Target>, scenario: &Scenario) -> bool 
     };
     match target {
         // A Byzantine lie has no form. Instead, the menu lists the lies that the sender can tell.
-        Some(Target::Message(..)) => message && fault.family != Family::Byzantine,
-        Some(Target::Link(..)) => ends,
-        Some(Target::Node(id) | Target::Cell(id, _)) => !message && (ends || node(id)),
+        Some(Target::Message(..)) => targets_message && fault.family != Family::Byzantine,
+        Some(Target::Link(..)) => targets_link,
+        Some(Target::Node(id) | Target::Cell(id, _)) => {
+            !targets_message && (targets_link || node(id))
+        }
         Some(Target::Event(_)) => false,
+        // With nothing selected, only faults of the whole run fit, which name no message, link or
+        // arbitrary node.
         None => {
-            !message
-                && !ends
+            !targets_message
+                && !targets_link
                 && !has(fault, |parameter| {
                     matches!(
                         parameter.value_type,
@@ -133,12 +138,12 @@ fn ready_variants(
         _ => choices(fault, draft, scenario.spec),
     };
     let is_complete = |draft: &FormDraft| {
-        let behaves = has(fault, |parameter| {
+        let needs_behaviour = has(fault, |parameter| {
             parameter.value_type == ParameterType::Behaviour
         });
         let action = entry(fault, draft, scenario.spec, Time::ZERO);
         let is_valid = |action| action_from_value(&action, scenario, "").is_ok();
-        !behaves && action.is_ok_and(is_valid)
+        !needs_behaviour && action.is_ok_and(is_valid)
     };
     variants
         .into_iter()
@@ -155,11 +160,11 @@ fn directions(
 ) -> Vec<(String, FormDraft)> {
     let short = |node: NodeId| scenario.membership.short(node);
     let variant = |title: String, from: NodeId, to: NodeId, both: &str| {
-        let mut aimed = draft.clone();
-        aimed.set("from", from.to_string());
-        aimed.set("to", to.to_string());
-        aimed.set("both", both.into());
-        (title, aimed)
+        let mut directed_draft = draft.clone();
+        directed_draft.set("from", from.to_string());
+        directed_draft.set("to", to.to_string());
+        directed_draft.set("both", both.into());
+        (title, directed_draft)
     };
     vec![
         variant(t!("both ways").into(), from, to, "true"),
@@ -171,7 +176,7 @@ fn directions(
 /// Returns one variant per value if the fault has exactly one choice parameter. Otherwise the draft
 /// itself is the only variant.
 fn choices(fault: &'static Fault, draft: &FormDraft, spec: &Spec) -> Vec<(String, FormDraft)> {
-    let mut offered = parameters(fault, draft, spec)
+    let mut choice_parameters = parameters(fault, draft, spec)
         .into_iter()
         .filter(|parameter| !registry::system(spec.name).means(parameter.name, Meaning::Cosmetic))
         .filter_map(|parameter| match parameter.value_type {
@@ -180,7 +185,9 @@ fn choices(fault: &'static Fault, draft: &FormDraft, spec: &Spec) -> Vec<(String
             }
             _ => None,
         });
-    let (Some((parameter, names)), None) = (offered.next(), offered.next()) else {
+    // The pattern matches only if there is exactly one such parameter.
+    let (Some((parameter, names)), None) = (choice_parameters.next(), choice_parameters.next())
+    else {
         return vec![(String::new(), draft.clone())];
     };
     let variant = |name: &'static str| {

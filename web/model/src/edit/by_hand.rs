@@ -78,9 +78,9 @@ pub struct Offer {
 /// Returns the script indices of the lasting faults that are in effect and for which `wanted`
 /// holds.
 pub fn in_effect(world: &dyn World, wanted: impl Fn(&FaultInjection) -> bool) -> Vec<usize> {
-    let lasting = world.ongoing_faults().into_iter();
-    let chosen = lasting.filter(|(_, action)| wanted(action));
-    chosen.map(|(index, _)| index).collect()
+    let ongoing = world.ongoing_faults().into_iter();
+    let matching = ongoing.filter(|(_, action)| wanted(action));
+    matching.map(|(index, _)| index).collect()
 }
 
 /// Returns an offer to add the script action `entry`, or `None` if the action is unknown.
@@ -106,13 +106,13 @@ fn repair(
 ) -> Option<Offer> {
     let is_own =
         |action: &FaultInjection| names.contains(&action.fault.name) && action.subjects() == [node];
-    let own = in_effect(world, is_own);
-    (!own.is_empty()).then(|| Offer {
+    let indices = in_effect(world, is_own);
+    (!indices.is_empty()).then(|| Offer {
         fault: names[0],
         title,
         description: description.into(),
         is_repair: true,
-        intervention: Intervention::End(own),
+        intervention: Intervention::End(indices),
     })
 }
 
@@ -122,14 +122,14 @@ fn repair(
 /// Without a `world`, as when the run's faults are hidden, the node counts as healthy.
 #[must_use]
 pub fn offers(node: NodeId, scenario: &Scenario, world: Option<&dyn World>) -> Vec<Offer> {
-    let mut all = Vec::new();
+    let mut offers = Vec::new();
     if node.0 >= scenario.total_nodes() {
-        return all;
+        return offers;
     }
     let repair = |names, title, description| repair(world?, node, names, title, description);
     let fault = |fault: NodeFault| offer(&fault.description(), fault.entry(node, scenario));
     let is_up = world.is_none_or(|world| world.node_status(node).up);
-    all.extend(if is_up {
+    offers.extend(if is_up {
         fault(NodeFault::Crash)
     } else {
         let description = t!("It recovers with the state on its disk.");
@@ -140,7 +140,8 @@ pub fn offers(node: NodeId, scenario: &Scenario, world: Option<&dyn World>) -> V
             ..restart
         })
     });
-    let others = [
+    // Each further fault is paired with its repair, which exists only while the fault is in effect.
+    let repair_fault_pairs = [
         (
             repair(
                 &[names::ISOLATE, names::PARTITION],
@@ -176,11 +177,12 @@ pub fn offers(node: NodeId, scenario: &Scenario, world: Option<&dyn World>) -> V
             fault(NodeFault::Pause),
         ),
     ];
-    for (repair, fault) in others {
-        all.extend(repair.or(fault.filter(|_| is_up)));
+    // Offer the repair if there is one. Otherwise offer the fault, but only for a node that is up.
+    for (repair, fault) in repair_fault_pairs {
+        offers.extend(repair.or(fault.filter(|_| is_up)));
     }
-    all.extend(byzantine_offer(node, scenario).filter(|_| is_up && world.is_some()));
-    all
+    offers.extend(byzantine_offer(node, scenario).filter(|_| is_up && world.is_some()));
+    offers
 }
 
 /// Restricts the offers to those that a lesson allows.
@@ -207,7 +209,7 @@ pub fn in_lesson(mut offers: Vec<Offer>) -> Vec<Offer> {
 fn byzantine_offer(node: NodeId, scenario: &Scenario) -> Option<Offer> {
     let behaviour = scenario.spec.behaviour(behaviour_for(scenario, node))?;
     let allows = |filter| scenario.membership.allows(node, filter);
-    let fits = Field::first(scenario.spec).contains(&Field::Byzantine)
+    let can_be_traitor = Field::first(scenario.spec).contains(&Field::Byzantine)
         && !scenario.membership.is_client(node)
         && allows(behaviour.by)
         && allows(NodeFilter::Corruptible);
@@ -222,7 +224,7 @@ fn byzantine_offer(node: NodeId, scenario: &Scenario) -> Option<Offer> {
     } else {
         (t(actions::find("corrupt")?.title), t(behaviour.description))
     };
-    fits.then(|| Offer {
+    can_be_traitor.then(|| Offer {
         fault: names::CORRUPT,
         title,
         description: description.into(),
@@ -283,9 +285,12 @@ fn crashed_by_role(world: &dyn World) -> Option<NodeId> {
         return None;
     }
     let mut actions = world.begun_actions().into_iter().map(|begun| begun.action);
-    let last = actions.rfind(|action| action.fault.family == Family::Node)?;
-    let is_crash_by_role = last.fault.name == names::CRASH && last.is_bound();
-    last.args.fixed_node("node").filter(|_| is_crash_by_role)
+    let latest_fault = actions.rfind(|action| action.fault.family == Family::Node)?;
+    let is_crash_by_role = latest_fault.fault.name == names::CRASH && latest_fault.is_bound();
+    latest_fault
+        .args
+        .fixed_node("node")
+        .filter(|_| is_crash_by_role)
 }
 
 /// The correct clients that get further requests.
@@ -313,27 +318,37 @@ pub(crate) fn further_load(
 ) -> Option<Vec<FaultInjection>> {
     let scenario = world.scenario();
     let number = |name| Some(scenario.workload.number(name)?.unsigned_abs() as usize);
-    let each = number(WORKLOAD_SIZE.name)?;
+    let requests_per_client = number(WORKLOAD_SIZE.name)?;
     let rate = number(RATE.name)?;
-    let clients = scenario.membership.matching(NodeFilter::Requesting).count();
+    let client_count = scenario.membership.matching(NodeFilter::Requesting).count();
     let is_open_loop = scenario.workload.name(ARRIVALS.name) != Some("closed");
-    if !is_open_loop || each * clients == 0 || is_steady(world) || scenario.spec.is_programmable() {
+    if !is_open_loop
+        || requests_per_client * client_count == 0
+        || is_steady(world)
+        || scenario.spec.is_programmable()
+    {
         return None;
     }
     // An overload shows only once the queues are full. Where the load is the subject, the remaining
     // servers get the whole workload, as the points of the chart do.
     let mut sliders = Presentation::of(scenario).sliders.iter();
-    let (is_short, wanted) = if sliders.any(|slider| slider.name == RATE.name) {
-        (unissued(world) < (each - 1) * clients, each)
+    let (has_too_few_left, wanted_per_client) = if sliders.any(|slider| slider.name == RATE.name) {
+        (
+            unissued(world) < (requests_per_client - 1) * client_count,
+            requests_per_client,
+        )
     } else {
-        (false, each.min((LOAD_SECONDS * rate).div_ceil(clients)))
+        (
+            false,
+            requests_per_client.min((LOAD_SECONDS * rate).div_ceil(client_count)),
+        )
     };
     let mut script = scenario.script.iter();
-    let is_planned = script.any(|action| action.prolongs_workload() && action.at == at);
+    let is_already_prolonged = script.any(|action| action.prolongs_workload() && action.at == at);
     let mut entry = json!({ "do": "request" });
-    entry[PER_CLIENT.name] = wanted.max(count.div_ceil(clients)).into();
+    entry[PER_CLIENT.name] = wanted_per_client.max(count.div_ceil(client_count)).into();
     let action = action_from_value(&entry, scenario, "").ok()?;
-    let is_needed = (is_short || count > 0) && !is_planned;
+    let is_needed = (has_too_few_left || count > 0) && !is_already_prolonged;
     Some(Vec::from_iter(
         is_needed.then_some(FaultInjection { at, ..action }),
     ))
@@ -357,10 +372,12 @@ pub(crate) fn missing_requests(world: &dyn World, at: Time) -> usize {
     let open = issued_requests(world).filter(|request| request.is_open_at(at));
     let planned = unissued(world) + scripted.count() + open.count();
     // A steady load goes on while the run has later requests.
-    let asked = world.event_log().requests.iter().flatten();
-    let is_loaded = is_steady(world) && asked.filter(|request| request.at > at).count() >= REQUESTS;
+    let logged_requests = world.event_log().requests.iter().flatten();
+    let has_later_load =
+        is_steady(world) && logged_requests.filter(|request| request.at > at).count() >= REQUESTS;
     let wanted = match asking_clients(world).len() {
-        _ if is_loaded || scenario.spec.is_programmable() => 0,
+        _ if has_later_load || scenario.spec.is_programmable() => 0,
+        // Without a client nothing can be added, and a lone client that submits jobs gets just one.
         count @ (0 | 1) if count == 0 || scenario.spec.words.jobs => count,
         count => REQUESTS.max(2 * count),
     };
@@ -388,7 +405,8 @@ pub(crate) fn requests(
     let requests = clients.iter().cycle().enumerate().take(count);
     let requests = requests.filter_map(|(index, client)| {
         let mut entry = json!({ "do": "request", "client": client.0 });
-        // Writes would bypass what the clients mostly use, such as a cache.
+        // Writes would bypass what the clients mostly use, such as a cache. The share of reads is
+        // in thousandths, so 500 is half.
         if scenario.workload.number(READS.name) > Some(500) {
             entry["read"] = true.into();
         }
@@ -419,15 +437,16 @@ pub(crate) fn next_instant(now: Time) -> Time {
 /// rises in large steps, since each rise replays the run.
 #[must_use]
 pub(crate) fn time_limit(scenario: &Scenario, at: Time) -> Time {
-    let usual = Scenario::of(scenario.spec).until.since(Time::ZERO);
+    let default_duration = Scenario::of(scenario.spec).until.since(Time::ZERO);
     let aftermath = scenario
         .latency
         .sampled_mean()
         .times(AFTERMATH_DELAYS)
-        .max(Span(usual.0 / 2));
+        .max(Span(default_duration.0 / 2));
     if at + aftermath <= scenario.until {
         return scenario.until;
     }
+    // Leave room for two aftermaths, and round up to a whole millisecond.
     let rounded = (at + aftermath.times(2)).0.next_multiple_of(1_000);
     Time(rounded.min(Span::MAX.0))
 }
@@ -438,8 +457,8 @@ pub(crate) fn time_limit(scenario: &Scenario, at: Time) -> Time {
 pub(crate) fn needed_limit(scenario: &Scenario) -> Time {
     /// The limit on the replay, which runs while a button press is handled.
     const MAX_STEPS: u64 = 20_000;
-    let is_quick = !scenario.spec.is_programmable();
-    match is_quick
+    let can_replay_quickly = !scenario.spec.is_programmable();
+    match can_replay_quickly
         .then(|| outcome::finished(scenario, MAX_STEPS))
         .flatten()
     {
@@ -461,24 +480,26 @@ pub(crate) fn in_time(world: &dyn World, nodes: &[NodeId], now: Time) -> Option<
         matches!(event.kind, EventKind::Sent { .. })
             && (nodes.is_empty() || nodes.contains(&event.node))
     };
-    let mut sent = log.events.iter().filter(is_sent);
+    let mut sends = log.events.iter().filter(is_sent);
     let has_clients = scenario
         .membership
         .matching(NodeFilter::Requesting)
         .next()
         .is_some();
-    if has_clients || sent.clone().next_back().is_some_and(|last| last.at > now) {
+    // The fault need not move if a client can add work, or if the nodes still send something later.
+    if has_clients || sends.clone().next_back().is_some_and(|last| last.at > now) {
         return None;
     }
+    // A message is an answer if its causes include a delivery at the same instant.
     let is_answer = |event: &&Event| {
         let causes = std::iter::successors(Some(*event), |effect| log.event(effect.cause));
         causes
             .take_while(|cause| cause.at == event.at)
             .any(|cause| matches!(cause.kind, EventKind::Delivered(_)))
     };
-    let lead = scenario.latency.sampled_mean().0 / 2;
-    let at = sent
+    let half_delay = scenario.latency.sampled_mean().0 / 2;
+    let at = sends
         .find(is_answer)
-        .map_or(0, |answer| answer.at.0.saturating_sub(lead));
+        .map_or(0, |answer| answer.at.0.saturating_sub(half_delay));
     Some(Time(at)).filter(|earlier| *earlier < now)
 }

@@ -116,9 +116,10 @@ impl EditorDraft {
 pub fn caret(text: &str, position: (usize, usize)) -> usize {
     let (line, column) = position;
     let mut lines = text.split_inclusive('\n');
+    // Summing the lines above consumes them, so the iterator's next line is the caret's.
     let above = lines.by_ref().take(line.saturating_sub(1));
     let above: usize = above.flat_map(str::chars).map(char::len_utf16).sum();
-    let own = lines.next().unwrap_or_default().trim_end_matches('\n');
-    let before = own.chars().take(column.saturating_sub(1));
-    above + before.map(char::len_utf16).sum::<usize>()
+    let caret_line = lines.next().unwrap_or_default().trim_end_matches('\n');
+    let chars_before = caret_line.chars().take(column.saturating_sub(1));
+    above + chars_before.map(char::len_utf16).sum::<usize>()
 }

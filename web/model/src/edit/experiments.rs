@@ -32,8 +32,10 @@ pub fn offered(scenario: &Scenario) -> impl Iterator<Item = &'static Experiment>
         plan => plan.is_some(),
     };
     let recovery = presentation.recoveries().iter().find(fits);
-    let own = presentation.experiments().iter().filter(fits);
-    own.take(3 - usize::from(recovery.is_some()))
+    let experiments = presentation.experiments().iter().filter(fits);
+    // The recovery, if there is one, takes the last of the three places.
+    experiments
+        .take(3 - usize::from(recovery.is_some()))
         .chain(recovery)
 }
 

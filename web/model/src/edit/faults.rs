@@ -65,6 +65,8 @@ impl NodeFault {
 /// Returns `count` times the mean message delay, rounded to one significant digit.
 pub(crate) fn delays(scenario: &Scenario, count: u64) -> Span {
     let micros = scenario.latency.sampled_mean().0 * count;
+    // The unit is the place value of the leading digit. Adding half a unit makes the division round
+    // to the nearest.
     let unit = 10_u64.pow(micros.ilog10());
     Span((micros + unit / 2) / unit * unit).min(Span::MAX)
 }
@@ -95,7 +97,7 @@ pub fn is_offered(fault: &Fault, scenario: &Scenario) -> bool {
 
 /// Groups the faults under headings: first the common faults, then the rest by failure model.
 #[must_use]
-pub fn grouped(all: &[&'static Fault]) -> Vec<(&'static str, Vec<&'static Fault>)> {
+pub fn grouped(faults: &[&'static Fault]) -> Vec<(&'static str, Vec<&'static Fault>)> {
     const COMMON: [&str; 7] = [
         names::CRASH,
         names::ISOLATE,
@@ -115,13 +117,13 @@ pub fn grouped(all: &[&'static Fault]) -> Vec<(&'static str, Vec<&'static Fault>
     ];
     let common = COMMON
         .iter()
-        .filter_map(|name| all.iter().find(|fault| fault.name == *name));
+        .filter_map(|name| faults.iter().find(|fault| fault.name == *name));
     let mut groups = vec![(text!("Common faults"), common.copied().collect())];
     for (family, title) in MODELS {
-        let own = all
+        let in_family = faults
             .iter()
             .filter(|fault| fault.family == family && !COMMON.contains(&fault.name));
-        groups.push((title, own.copied().collect::<Vec<_>>()));
+        groups.push((title, in_family.copied().collect::<Vec<_>>()));
     }
     groups.retain(|group| !group.1.is_empty());
     groups

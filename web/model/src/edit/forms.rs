@@ -54,19 +54,19 @@ pub fn parameters(
     draft: &FormDraft,
     spec: &Spec,
 ) -> Vec<&'static Parameter> {
-    let mut all: Vec<&'static Parameter> = fault.parameters.iter().collect();
-    let chosen = fault
+    let mut parameters: Vec<&'static Parameter> = fault.parameters.iter().collect();
+    let behaviour_parameter = fault
         .parameters
         .iter()
         .find(|parameter| parameter.value_type == ParameterType::Behaviour);
-    if let Some(parameter) = chosen {
-        let found = spec.behaviour(draft.get(parameter.name));
-        all.extend(found.map_or(&[] as &[Parameter], |found| found.parameters));
+    if let Some(parameter) = behaviour_parameter {
+        let behaviour = spec.behaviour(draft.get(parameter.name));
+        parameters.extend(behaviour.map_or(&[] as &[Parameter], |behaviour| behaviour.parameters));
     }
-    all.retain(|parameter| {
+    parameters.retain(|parameter| {
         fault.uses(parameter, spec) && validation::applies(fault, parameter, draft, spec)
     });
-    all
+    parameters
 }
 
 /// Returns the initial form values, from the defaults and the selection.
@@ -79,11 +79,13 @@ pub fn initial_draft(
     scenario: &Scenario,
 ) -> FormDraft {
     let mut draft = FormDraft::default();
-    let first = scenario.spec.behaviours.first();
+    let first_behaviour = scenario.spec.behaviours.first();
     for parameter in fault.parameters {
         let text = match parameter.value_type {
             ParameterType::Groups if parameter.is_required() => halves(&scenario.membership),
-            ParameterType::Behaviour => first.map_or("", |behaviour| behaviour.name).into(),
+            ParameterType::Behaviour => first_behaviour
+                .map_or("", |behaviour| behaviour.name)
+                .into(),
             ParameterType::TEXT if parameter.name == "body" => r#"{"type":"read"}"#.into(),
             ParameterType::TEXT if parameter.is_required() => "A".into(),
             ParameterType::Choice([name, ..]) if parameter.is_required() => (*name).into(),
@@ -104,17 +106,17 @@ pub fn initial_draft(
         apply_target(fault, &mut draft, target, &scenario.membership);
     }
     // Prefer the first behaviour that the chosen node is allowed to have.
-    let is_allowed = |by| {
+    let is_allowed = |filter| {
         let node = draft.get("node").parse().map(NodeId);
-        node.is_ok_and(|node| scenario.membership.allows(node, by))
+        node.is_ok_and(|node| scenario.membership.allows(node, filter))
     };
-    let first = scenario
+    let first_behaviour = scenario
         .spec
         .behaviours
         .iter()
         .find(|one| is_allowed(one.by));
-    if let (Some(first), false) = (first, draft.get("behaviour").is_empty()) {
-        draft.set("behaviour", first.name.into());
+    if let (Some(first_behaviour), false) = (first_behaviour, draft.get("behaviour").is_empty()) {
+        draft.set("behaviour", first_behaviour.name.into());
     }
     draft
 }
@@ -126,9 +128,9 @@ pub(crate) fn apply_target(
     target: Target,
     membership: &Membership,
 ) {
-    let of_a_message = fault.targets_message();
+    let targets_message = fault.targets_message();
     // If an action has both a node and a recipient, the target fills the node.
-    let has_both = fault
+    let has_node_and_recipient = fault
         .parameters
         .iter()
         .filter(|parameter| parameter.is_required() && ["node", "to"].contains(&parameter.name))
@@ -148,9 +150,11 @@ pub(crate) fn apply_target(
         .parameters
         .iter()
         .filter(|parameter| !is_third_party(parameter))
-        .filter(|parameter| !has_both || parameter.name != "to")
+        .filter(|parameter| !has_node_and_recipient || parameter.name != "to")
     {
-        if of_a_message != matches!(target, Target::Message(..)) {
+        // A fault on a message takes values only from a selected message, and other faults only
+        // from other targets.
+        if targets_message != matches!(target, Target::Message(..)) {
             continue;
         }
         if let Some(text) = target_value(parameter, target, membership) {
@@ -188,7 +192,7 @@ fn halves(membership: &Membership) -> String {
             Some(name)
                 if !name
                     .chars()
-                    .all(|sign| sign.is_alphabetic() || sign.is_ascii_digit()) =>
+                    .all(|character| character.is_alphabetic() || character.is_ascii_digit()) =>
             {
                 node.to_string()
             }
@@ -248,7 +252,8 @@ fn end_time_ms(duration: &str, now: Time) -> Result<f64, String> {
             t!("Type more than 0 ms, or leave it empty to last until the end of the run.").into(),
         );
     }
-    // The session applies the action one microsecond after `now`.
+    // The session applies the action one microsecond (0.001 ms) after `now`. The end is rounded to
+    // whole microseconds.
     let until = ((now.0 as f64 / 1000.0 + ms + 0.001) * 1000.0).round() / 1000.0;
     if until > MAX_MS {
         return Err(t!("A run lasts at most {most} ms.", most = MAX_MS));
@@ -261,11 +266,12 @@ fn parse_value(parameter: &Parameter, text: &str) -> Result<Value, String> {
     Ok(match parameter.value_type {
         ParameterType::Node(_) | ParameterType::NodeOrAll => parse_node(text),
         ParameterType::Votes => parse_integer(text, 1, i64::from(u16::MAX))?,
+        // A key that is not a number is passed on as text.
         ParameterType::Number { .. } if parameter.name == "key" && parse_lenient(text).is_err() => {
             text.into()
         }
         ParameterType::Number { min, max } => match labels::units_per_percent(parameter) {
-            Some(parts) => parse_percent(text, min, max, parts)?,
+            Some(units_per_percent) => parse_percent(text, min, max, units_per_percent)?,
             None => parse_integer(text, min, max)?,
         },
         ParameterType::Numbers { min, max } => text
@@ -295,11 +301,12 @@ fn parse_value(parameter: &Parameter, text: &str) -> Result<Value, String> {
 fn parse_nodes(text: &str) -> Value {
     let mut nodes = Vec::new();
     for part in text.split([',', ';']) {
+        // In `R0 R1`, every word ends in a digit, and so names a node of its own.
         let numbered = |word: &str| word.ends_with(|character: char| character.is_ascii_digit());
         if part.split_whitespace().all(numbered) {
-            nodes.extend(part.split_whitespace().map(parse_node))
+            nodes.extend(part.split_whitespace().map(parse_node));
         } else {
-            nodes.push(parse_node(part.trim()))
+            nodes.push(parse_node(part.trim()));
         }
     }
     nodes.into()
@@ -324,6 +331,7 @@ fn parse_percent(text: &str, min: i64, max: i64, units_per_percent: i64) -> Resu
     let text = text.trim_end_matches(['%', ' ']);
     let exact = parse_lenient(text)? * units_per_percent as f64;
     let integer = exact.round();
+    // The percentage must be a whole number of units, apart from floating-point error.
     if (exact - integer).abs() < 1e-6 && (min as f64..=max as f64).contains(&integer) {
         return Ok((integer as i64).into());
     }
@@ -337,11 +345,11 @@ fn parse_percent(text: &str, min: i64, max: i64, units_per_percent: i64) -> Resu
     ))
 }
 
-/// Parses a number of milliseconds from 0 to `most`, with at most three decimals.
-fn parse_ms(text: &str, most: f64) -> Result<f64, String> {
+/// Parses a number of milliseconds from 0 to `max_ms`, with at most three decimals.
+fn parse_ms(text: &str, max_ms: f64) -> Result<f64, String> {
     let ms = parse_lenient(text)?;
-    if !(0.0..=most).contains(&ms) {
-        return Err(t!("Type milliseconds from 0 to {most}.", most));
+    if !(0.0..=max_ms).contains(&ms) {
+        return Err(t!("Type milliseconds from 0 to {most}.", most = max_ms));
     }
     if (ms * 1000.0).round() / 1000.0 != ms {
         return Err(t!("Type milliseconds with at most three decimals.").into());

@@ -54,15 +54,17 @@ fn likely(step: &Step, given: &Scenario) -> Vec<Field> {
         Some(solution) => field.differs(given, solution),
         None => Field::primary(given).contains(&field),
     };
-    let resizes = solution.is_some()
+    let solution_resizes = solution.is_some()
         && fields
             .iter()
             .any(|field| field.sizes_the_cluster(spec) && is_needed(*field));
-    let score = step.goal().map_or("", |goal| goal.score_query());
+    let score_query = step.goal().map_or("", |goal| goal.score_query());
     fields.retain(|field| {
-        let is_scored = |path: &String| score.contains(&format!("\"{path}\""));
+        let is_scored = |path: &String| score_query.contains(&format!("\"{path}\""));
         let is_size = field.sizes_the_cluster(spec) || field.name(spec) == "quorum";
-        is_needed(*field) || resizes && is_size || paths(*field, given).iter().any(is_scored)
+        is_needed(*field)
+            || solution_resizes && is_size
+            || paths(*field, given).iter().any(is_scored)
     });
     fields
 }
@@ -83,10 +85,10 @@ pub fn goal_fields(step: &Step, given: &Scenario) -> Vec<Field> {
         let is_likely = likely.contains(field);
         let offers = |path: &String| match &allowed {
             None => is_likely,
-            Some(allowed) => (allowed.iter()).any(|permitted| {
-                permitted == path
-                    || is_below(permitted, path)
-                    || is_likely && is_below(path, permitted)
+            Some(allowed) => (allowed.iter()).any(|allowed_path| {
+                allowed_path == path
+                    || is_below(allowed_path, path)
+                    || is_likely && is_below(path, allowed_path)
             }),
         };
         paths(*field, given).iter().any(offers)

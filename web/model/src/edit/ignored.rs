@@ -9,14 +9,14 @@ use quorumscope_engine::scenario::Scenario;
 #[must_use]
 pub fn ignored_inputs(scenario: &Scenario) -> Vec<Ignored> {
     let opening = opening_run(scenario.spec).canonical();
-    let stated = scenario.canonical();
-    let mut all = inputs(scenario);
-    all.retain(|input| {
+    let current = scenario.canonical();
+    let mut ignored = inputs(scenario);
+    ignored.retain(|input| {
         let field = input
             .path
             .split_once('.')
-            .filter(|(section, _)| stated[section].is_object());
-        field.is_none_or(|(section, name)| stated[section][name] != opening[section][name])
+            .filter(|(section, _)| current[section].is_object());
+        field.is_none_or(|(section, name)| current[section][name] != opening[section][name])
     });
-    all
+    ignored
 }

@@ -29,10 +29,10 @@ pub(crate) fn with_required_effect(
     // An action on "the leader" would wait for the successor of a leader that is paused or cut off,
     // so it names that node by number.
     let ongoing = world.ongoing_faults();
-    let sidelined =
-        leading(world).filter(|node| ongoing.iter().any(|(_, old)| old.sidelines(*node)));
+    let sidelined_leader =
+        leading(world).filter(|node| ongoing.iter().any(|(_, fault)| fault.sidelines(*node)));
     for field in ["node", "from"] {
-        if let Some(node) = sidelined
+        if let Some(node) = sidelined_leader
             && action.args.node_reference(field) == Some(NodeReference::Leader)
         {
             action.args.0.insert(field, Value::Node(node));
@@ -59,10 +59,12 @@ fn has_waiting_fault(world: &dyn World) -> bool {
 /// Returns the scenario with further requests for each of the visitor's faults that now comes after
 /// the end of the workload.
 pub(crate) fn with_work_for_faults(mut run: Scenario) -> Scenario {
-    let own = run.script.iter().filter(|action| action.must_act);
-    let starts = Vec::from_iter(own.map(FaultInjection::written_at));
+    let visitor_faults = run.script.iter().filter(|action| action.must_act);
+    let fault_times = Vec::from_iter(visitor_faults.map(FaultInjection::written_at));
     let mut world: Option<Box<dyn World>> = None;
-    for at in starts.into_iter().filter(|at| *at > Time::ZERO) {
+    for at in fault_times.into_iter().filter(|at| *at > Time::ZERO) {
+        // Replay to just before the fault, continuing the previous replay if the script has not
+        // changed since.
         let replay = replayed_to(&run, world.take(), Time(at.0 - 1), MAX_STEPS);
         // A steady load goes on by itself.
         let Some(replay) = replay.filter(|world| at <= run.until && !is_steady(&**world)) else {

@@ -19,12 +19,12 @@ use quorumscope_engine::world::World;
 #[must_use]
 pub(crate) fn yet_to_act(world: &dyn World) -> Vec<usize> {
     let begun = world.begun_actions().into_iter();
-    let idle = begun.filter(|begun| {
+    let without_effect = begun.filter(|begun| {
         let action = begun.action;
-        let is_in_effect = action.until.is_some() && begun.ended.is_none();
-        is_in_effect && action.is_failure() && !begun.has_acted
+        let is_ongoing = action.until.is_some() && begun.ended.is_none();
+        is_ongoing && action.is_failure() && !begun.has_acted
     });
-    idle.map(|begun| begun.index).collect()
+    without_effect.map(|begun| begun.index).collect()
 }
 
 /// Returns the actions of all presets of the run's system, adapted to the run's nodes.
@@ -48,13 +48,19 @@ fn removable(run: &Scenario, now: Time) -> Vec<usize> {
     if indices.is_empty() {
         return indices;
     }
-    let of_presets = actions_of_presets(run);
-    let own = Vec::from_iter(script.iter().filter(|action| !of_presets.contains(action)));
+    let preset_actions = actions_of_presets(run);
+    let visitor_actions = Vec::from_iter(
+        script
+            .iter()
+            .filter(|action| !preset_actions.contains(action)),
+    );
     indices.retain(|index| {
         let action = &script[*index];
         // Without its crash, the visitor's restart would strike a running node.
-        let is_repaired = own.iter().any(|restart| may_end(restart, action));
-        of_presets.contains(action) && !is_repaired
+        let is_repaired = visitor_actions
+            .iter()
+            .any(|restart| may_end(restart, action));
+        preset_actions.contains(action) && !is_repaired
     });
     indices
 }
@@ -73,11 +79,13 @@ fn may_end(restart: &FaultInjection, crash: &FaultInjection) -> bool {
 /// indices. Returns whether the scenario changed.
 pub(crate) fn drop_future(scenario: &mut Scenario, now: Time, idle: &[usize]) -> bool {
     let removable = removable(scenario, now);
-    let mut delayed = scenario.clone();
+    // Postpone everything that lies in the future, including the idle faults. Then copy only the
+    // removable actions from that result.
+    let mut with_idle_postponed = scenario.clone();
     for index in idle {
-        delayed.script[*index].at = Time::NEVER;
+        with_idle_postponed.script[*index].at = Time::NEVER;
     }
-    let postponed = delayed.without_faults_after(now);
+    let postponed = with_idle_postponed.without_faults_after(now);
     let mut changed = scenario.clone();
     for index in removable {
         let action = &postponed.script[index];
@@ -90,20 +98,20 @@ pub(crate) fn drop_future(scenario: &mut Scenario, now: Time, idle: &[usize]) ->
     if changed == *scenario {
         return false;
     }
-    // So far, the dropped actions are only postponed. A random fault's draws depend on its script
-    // index, so the actions before the last random fault must stay. Otherwise that fault would have
-    // struck other messages.
+    // So far, the dropped actions are only postponed. A random fault's sampling depends on its
+    // script index, so the actions before the last random fault must stay. Otherwise that fault
+    // would have struck other messages.
     let last_random = changed
         .script
         .iter()
         .rposition(|action| action.is_random() && !action.is_postponed());
-    let mut later = changed.script.split_off(last_random.unwrap_or(0));
-    later.retain(|action| !action.is_postponed());
-    changed.script.append(&mut later);
+    let mut tail = changed.script.split_off(last_random.unwrap_or(0));
+    tail.retain(|action| !action.is_postponed());
+    changed.script.append(&mut tail);
     // The title, description and notes describe the run as a whole, so they become false when its
     // future is removed.
-    let has_notes = changed.note_times().any(|at| at > now);
-    *scenario = if has_notes {
+    let has_later_notes = changed.note_times().any(|at| at > now);
+    *scenario = if has_later_notes {
         changed.without_commentary()
     } else {
         changed
@@ -120,28 +128,33 @@ pub(crate) fn keep_restarts(scenario: &mut Scenario) {
     let Some(crash) = script.last().filter(|last| last.fault.name == names::CRASH) else {
         return;
     };
-    let affected = Vec::from_iter((0..script.len()).filter(|index| {
+    let later_restarts = Vec::from_iter((0..script.len()).filter(|index| {
         let restart = script[*index].unbound();
         restart.must_act
             && restart.at > crash.at
             && restart.args.node_reference("node") == Some(NodeReference::Crashed)
     }));
-    let Some(end) = affected.iter().map(|index| script[*index].at).max() else {
+    let Some(last_restart_at) = later_restarts.iter().map(|index| script[*index].at).max() else {
         return;
     };
-    let mut before = scenario.clone();
-    before.script.pop();
-    let without_crash = trial(&before, end).scenario();
-    let with_crash = trial(scenario, end).scenario();
-    for index in affected {
+    // Simulate the run without and with the new crash, to learn which node each restart means in
+    // either case.
+    let mut before_crash = scenario.clone();
+    before_crash.script.pop();
+    let without_crash = trial(&before_crash, last_restart_at).scenario();
+    let with_crash = trial(scenario, last_restart_at).scenario();
+    for index in later_restarts {
         let node = |run: &Scenario| run.script[index].args.fixed_node("node");
-        let crashed = with_crash
+        let newly_crashed = with_crash
             .script
             .last()
             .and_then(|last| last.args.fixed_node("node"));
-        if let Some(repaired) = node(&without_crash).filter(|_| node(&with_crash) == crashed) {
+        // If the restart now hits the newly crashed node, name its original node by number.
+        if let Some(original_node) =
+            node(&without_crash).filter(|_| node(&with_crash) == newly_crashed)
+        {
             let mut restart = scenario.script[index].unbound();
-            restart.args.0.insert("node", Value::Node(repaired));
+            restart.args.0.insert("node", Value::Node(original_node));
             scenario.script[index] = restart;
         }
     }

@@ -99,18 +99,18 @@ impl LessonDraft {
     #[must_use]
     pub fn course(random: u32) -> Self {
         let title = t!("My course");
-        let part = t!("Week 1");
-        let first = library::course().lessons.into_iter().next();
-        let link = first.map(|lesson| {
+        let part_title = t!("Week 1");
+        let first_chapter = library::course().lessons.into_iter().next();
+        let chapter_link = first_chapter.map(|lesson| {
             format!(
                 "- [{}](chapter:{})\n",
                 lesson.lesson.title, lesson.lesson.id
             )
         });
-        let link = link.unwrap_or_default();
-        let own = t!("My lesson");
+        let chapter_link = chapter_link.unwrap_or_default();
+        let lesson_title = t!("My lesson");
         let text = format!(
-            "---\ncourse: 1\nid: my-course\ntitle: {title}\n---\n\n## {part}\n\n{link}- [{own}](my-lesson.md)\n"
+            "---\ncourse: 1\nid: my-course\ntitle: {title}\n---\n\n## {part_title}\n\n{chapter_link}- [{lesson_title}](my-lesson.md)\n"
         );
         let mut bundle = Bundle::new("my-course.md", &with_own_id(&text, random));
         bundle.files.extend(Self::lesson(random).bundle.files);
@@ -169,17 +169,18 @@ impl LessonDraft {
     pub fn add(&mut self, name: &str, content: &str) -> Result<Added, String> {
         let files = &self.bundle.files;
         let images = files.iter().filter(|(path, _)| is_image(path));
-        let size: usize = images.map(|(_, url)| url.len()).sum();
-        if is_image(name) && size + content.len() > MAX_IMAGE_URLS {
+        let images_size: usize = images.map(|(_, url)| url.len()).sum();
+        if is_image(name) && images_size + content.len() > MAX_IMAGE_URLS {
             return Err(t!("the images of a draft may have 2 MB together").into());
         }
-        let missing = if is_image(name) {
+        // A file that the draft refers to but lacks is stored at the path of that reference.
+        let missing_paths = if is_image(name) {
             self.bundle.missing_images()
         } else {
             self.bundle.missing_lessons()
         };
         let has_name = |path: &String| path.rsplit('/').next() == Some(name);
-        let (path, added) = match missing.into_iter().find(has_name) {
+        let (path, added) = match missing_paths.into_iter().find(has_name) {
             Some(path) => (path, Added::Supplied),
             None => {
                 let path = self.unused_path(name);
@@ -230,10 +231,10 @@ impl LessonDraft {
     }
 
     /// Returns either the images or the other files, as a JSON object keyed by path.
-    fn files(&self, images: bool) -> Value {
+    fn files(&self, wants_images: bool) -> Value {
         let files = self.bundle.files.iter();
-        let files =
-            files.filter(|(path, _)| images == (is_image(path) && **path != self.bundle.main));
+        let files = files
+            .filter(|(path, _)| wants_images == (is_image(path) && **path != self.bundle.main));
         Value::Object(
             files
                 .map(|(path, content)| (path.clone(), content.as_str().into()))
@@ -268,6 +269,7 @@ fn with_line_feeds(text: &str) -> String {
 /// This check does not use the Markdown parser, because the parser is not loaded yet and a lesson
 /// with an error must be recognised too.
 pub fn is_lesson(text: &str) -> bool {
+    // Skip a byte order mark.
     let mut lines = text.trim_start_matches('\u{feff}').lines().map(str::trim);
     let opens_run = |line: &str| {
         let info = line.trim_start_matches(['`', '~']);

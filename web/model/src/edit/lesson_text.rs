@@ -50,7 +50,7 @@ impl Capture {
         event: Option<(EventId, Time)>,
         view: &str,
     ) -> Self {
-        let run = match preset.filter(|preset| preset.scenario() == *scenario) {
+        let run_block = match preset.filter(|preset| preset.scenario() == *scenario) {
             Some(preset) => format!("preset: {}\n", preset.name),
             None => yaml::write(scenario)
                 .split_inclusive('\n')
@@ -62,7 +62,11 @@ impl Capture {
             None => (now > Time::ZERO).then(|| now.ms().to_string()),
         };
         let view = view.into();
-        Self { run, stop, view }
+        Self {
+            run: run_block,
+            stop,
+            view,
+        }
     }
 }
 
@@ -78,25 +82,26 @@ impl TextEdit {
     /// Inserts a block between empty lines, and selects the first occurrence of `selected` in it.
     fn block(text: &str, at: usize, block: &str, selected: &str) -> Self {
         let (before, after) = text.split_at(at);
-        let ends = before
+        let newlines_before = before
             .bytes()
             .rev()
             .take_while(|byte| *byte == b'\n')
             .count();
-        let lead = if before.is_empty() {
+        // Add only as many line feeds as are missing for one empty line.
+        let leading_newlines = if before.is_empty() {
             ""
         } else {
-            &"\n\n"[ends.min(2)..]
+            &"\n\n"[newlines_before.min(2)..]
         };
-        let trail = if after.is_empty() || after.starts_with('\n') {
+        let trailing_newline = if after.is_empty() || after.starts_with('\n') {
             ""
         } else {
             "\n"
         };
-        let start = at + lead.len() + block.find(selected).unwrap_or(0);
+        let start = at + leading_newlines.len() + block.find(selected).unwrap_or(0);
         Self {
             range: at..at,
-            text: format!("{lead}{block}{trail}"),
+            text: format!("{leading_newlines}{block}{trailing_newline}"),
             selection: start..start + selected.len(),
         }
     }
@@ -115,11 +120,11 @@ pub fn use_capture(text: &str, caret: usize, capture: &Capture) -> TextEdit {
         return TextEdit::block(text, outline.next_step_at(caret, true), &step, title);
     }
     let step = with_task(&with_run(&text[part.range.clone()], capture), capture);
-    let run = Outline::of(&step)
+    let run_start = Outline::of(&step)
         .blocks()
         .find_map(Block::as_run)
         .map(|block| block.range.start);
-    let caret = part.range.start + run.unwrap_or(0);
+    let caret = part.range.start + run_start.unwrap_or(0);
     TextEdit {
         range: part.range.clone(),
         text: step,
@@ -131,13 +136,13 @@ pub fn use_capture(text: &str, caret: usize, capture: &Capture) -> TextEdit {
 #[must_use]
 pub fn add_step(text: &str, caret: usize, kind: StepKind) -> TextEdit {
     let outline = Outline::of(text);
-    let before = outline.next_step_at(caret, false);
+    let insertion_point = outline.next_step_at(caret, false);
     let mut runs = outline.blocks().filter_map(Block::as_run);
-    let own_run = kind.needs_own_run(runs.any(|run| run.range.start < before));
-    let step = kind.skeleton(&unused_id(text), own_run);
+    let needs_own_run = kind.needs_own_run(runs.any(|run| run.range.start < insertion_point));
+    let step = kind.skeleton(&unused_id(text), needs_own_run);
     TextEdit::block(
         text,
-        outline.next_step_at(caret, own_run),
+        outline.next_step_at(caret, needs_own_run),
         &step,
         kind.title(),
     )
@@ -159,12 +164,12 @@ pub fn utf16_len(text: &str) -> u32 {
 /// Converts a UTF-16 offset to a byte offset.
 #[must_use]
 pub fn byte_offset(text: &str, units: u32) -> usize {
-    let mut counted = 0;
-    let mut beyond = text.char_indices().skip_while(|(_, character)| {
-        counted += character.len_utf16();
-        counted <= units as usize
+    let mut units_so_far = 0;
+    let mut remaining = text.char_indices().skip_while(|(_, character)| {
+        units_so_far += character.len_utf16();
+        units_so_far <= units as usize
     });
-    beyond.next().map_or(text.len(), |(offset, _)| offset)
+    remaining.next().map_or(text.len(), |(offset, _)| offset)
 }
 
 /// Returns the first identifier of the form `step-N` that the text does not use.
@@ -176,28 +181,29 @@ fn unused_id(text: &str) -> String {
 
 /// Wraps `content` in a fenced block whose fence is longer than any in the content.
 fn fenced(info: &str, content: &str) -> String {
-    let longest = content
+    let longest_backtick_run = content
         .split(|character| character != '`')
         .map(str::len)
         .max();
-    let fence = "`".repeat(longest.unwrap_or(0).max(2) + 1);
+    let fence = "`".repeat(longest_backtick_run.unwrap_or(0).max(2) + 1);
     format!("{fence}{info}\n{content}{fence}\n")
 }
 
 /// Replaces a step's first `run` block, keeping the block's name and label.
 fn with_run(step: &str, capture: &Capture) -> String {
     let outline = Outline::of(step);
-    let Some(old) = outline.blocks().find_map(Block::as_run) else {
+    let Some(old_run) = outline.blocks().find_map(Block::as_run) else {
+        // The step has no `run` block yet, so insert one before its task and its explanation.
         let task = outline.blocks().find_map(Block::as_task);
         let at = task.map_or(usize::MAX, |task| task.range.start);
         let at = at.min(outline.question_end());
         return TextEdit::block(step, at, &fenced("run", &capture.run), "").applied(step);
     };
-    let mut lines = step[old.content.clone()].split_inclusive('\n');
+    let mut lines = step[old_run.content.clone()].split_inclusive('\n');
     let label = lines.find(|line| line.starts_with("label:"));
     let content = format!("{}{}", label.unwrap_or_default(), capture.run);
     let mut step = step.to_owned();
-    step.replace_range(old.range.clone(), &fenced(old.info, &content));
+    step.replace_range(old_run.range.clone(), &fenced(old_run.info, &content));
     step
 }
 
@@ -208,31 +214,33 @@ fn with_task(step: &str, capture: &Capture) -> String {
         with_field(&fields, "view", Some(&capture.view))
     };
     let outline = Outline::of(step);
-    let Some(old) = outline.blocks().find_map(Block::as_task) else {
+    let Some(old_task) = outline.blocks().find_map(Block::as_task) else {
         let task = fenced("task", &set(""));
         return TextEdit::block(step, outline.question_end(), &task, "").applied(step);
     };
-    let task = fenced(old.info, &set(&step[old.content.clone()]));
+    let task = fenced(old_task.info, &set(&step[old_task.content.clone()]));
     let mut step = step.to_owned();
-    step.replace_range(old.range.clone(), &task);
+    step.replace_range(old_task.range.clone(), &task);
     step
 }
 
 /// Sets or removes a top-level field of a YAML block, with its continuation lines.
 fn with_field(fields: &str, name: &str, value: Option<&str>) -> String {
-    let mut new = value.map(|value| format!("{name}: {value}\n"));
+    let mut new_line = value.map(|value| format!("{name}: {value}\n"));
     let mut result = String::new();
-    let mut within = false;
+    let mut is_in_field = false;
     for line in fields.lines() {
         let key = line.split_once(':').map(|(key, _)| key.trim_end());
-        within = within && line.starts_with(' ')
+        // The field spans the line with its key and the indented lines that follow.
+        is_in_field = is_in_field && line.starts_with(' ')
             || key.is_some_and(|key| key.eq_ignore_ascii_case(name));
-        if within {
-            result.extend(new.take())
+        if is_in_field {
+            result.extend(new_line.take());
         } else {
-            result.extend([line, "\n"])
+            result.extend([line, "\n"]);
         }
     }
-    result.extend(new);
+    // If the field was not found, its line is still pending and goes at the end.
+    result.extend(new_line);
     result
 }

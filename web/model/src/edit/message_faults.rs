@@ -35,7 +35,7 @@ pub fn of_network(transit: Transit, in_flight: Option<Time>, scenario: &Scenario
     }
     let at = in_flight.unwrap_or(transit.sent) + Span(1);
     let delay = delays(scenario, 5);
-    let later = t!("It arrives {delay} later.", delay = duration(delay));
+    let delay_description = t!("It arrives {delay} later.", delay = duration(delay));
     let offer = |(how, title, description): (&str, &'static str, &str)| {
         let mut entry = json!({ "do": names::TAMPER, "message": transit.message, "to": transit.to, "how": how });
         if how == "delay" {
@@ -51,7 +51,7 @@ pub fn of_network(transit: Transit, in_flight: Option<Time>, scenario: &Scenario
     };
     let ways = [
         ("drop", t!("Drop it"), t!("It never arrives.")),
-        ("delay", t!("Delay it"), &later),
+        ("delay", t!("Delay it"), &delay_description),
         ("duplicate", t!("Duplicate it"), t!("It arrives twice.")),
     ];
     ways.map(offer).into()
@@ -70,7 +70,7 @@ pub fn lies(transit: Transit, scenario: &Scenario) -> Vec<Offer> {
         return Vec::new();
     }
     let sending = Sending::of(transit, scenario);
-    let mut told = Vec::new();
+    let mut distinct_lies = Vec::new();
     let offer = |choice: &Choice| {
         let mut entry = json!({ "do": names::DICTATE, "message": transit.message,
             "to": transit.to, "choice": choice.name });
@@ -78,12 +78,12 @@ pub fn lies(transit: Transit, scenario: &Scenario) -> Vec<Offer> {
         // The message has no number before it is sent.
         entry.as_object_mut()?.remove("message");
         let mut actions = parse_actions(std::slice::from_ref(&entry), scenario).ok()?;
-        let says = sending.lie(actions.pop()?)?;
+        let contents = sending.lie(actions.pop()?)?;
         // A message without latency has arrived already, so that its contents are gone.
-        if !says.is_empty() && told.contains(&says) {
+        if !contents.is_empty() && distinct_lies.contains(&contents) {
             return None;
         }
-        told.push(says);
+        distinct_lies.push(contents);
         Some(Offer {
             fault: names::DICTATE,
             title: t(choice.title),
@@ -100,15 +100,16 @@ pub fn lies(transit: Transit, scenario: &Scenario) -> Vec<Offer> {
 pub fn sent_by(node: NodeId, world: &dyn World) -> Vec<Transit> {
     let events = &world.event_log().events;
     let past = &events[..events.partition_point(|event| event.id < world.events())];
-    let arrived = past.iter().rev().take(SCANNED);
-    let mut all = Vec::from_iter(arrived.filter_map(|event| match event.kind {
+    let recent_events = past.iter().rev().take(SCANNED);
+    let mut messages = Vec::from_iter(recent_events.filter_map(|event| match event.kind {
         EventKind::Delivered(transit) if transit.from == node => Some(transit),
         _ => None,
     }));
-    world.in_flight(&mut |flight| all.push(flight.transit));
-    all.retain(|transit| transit.from == node);
-    all.sort_by_key(|transit| (u64::MAX - transit.sent.0, transit.message.0, transit.to));
-    all.dedup();
-    all.truncate(LISTED);
-    all
+    world.in_flight(&mut |flight| messages.push(flight.transit));
+    messages.retain(|transit| transit.from == node);
+    // Subtracting from the maximum sorts the newest message first.
+    messages.sort_by_key(|transit| (u64::MAX - transit.sent.0, transit.message.0, transit.to));
+    messages.dedup();
+    messages.truncate(LISTED);
+    messages
 }

@@ -83,6 +83,7 @@ impl NextStep {
             return false;
         };
         let kind = kind_within(&*world, trials).await;
+        // Outcome kinds are ordered from the worst to the best.
         let is_kept = match self.promise {
             Promise::Finishes => !is_unfinished(&*world),
             Promise::Cures => kind >= Recovered && !(needs_faults && kind == NotAttacked),
@@ -104,7 +105,7 @@ pub async fn next_step(scenario: &Scenario, outcome: &Outcome) -> Option<NextSte
         .causes()
         .iter()
         .any(|cause| cause.action(scenario).is_some());
-    let sources: &[Candidates] = match outcome.kind() {
+    let generators: &[Candidates] = match outcome.kind() {
         _ if !outcome.is_confirmed() => return None,
         // Different timing can make an attack miss, but that is no cure, so timeouts are not raised
         // here.
@@ -127,7 +128,7 @@ pub async fn next_step(scenario: &Scenario, outcome: &Outcome) -> Option<NextSte
     // With longer timeouts, a fault of the leader can come before the first election, and miss.
     let needs_faults = has_faulty_cause && outcome.kind() == OutcomeKind::TimeoutTooShort;
     let trials = Trials::default();
-    for step in sources.iter().flat_map(|source| source(scenario)) {
+    for step in generators.iter().flat_map(|source| source(scenario)) {
         if step.keeps_promise(scenario, needs_faults, &trials).await {
             return Some(step);
         }
@@ -135,6 +136,7 @@ pub async fn next_step(scenario: &Scenario, outcome: &Outcome) -> Option<NextSte
     if outcome.kind() == OutcomeKind::OutOfTime {
         return run_longer(scenario).await;
     }
+    // No candidate has kept its promise. After a run that went well, try the system's experiments.
     let went_well = outcome.kind() > OutcomeKind::Recovered;
     for experiment in fitting(scenario).into_iter().filter(|_| went_well) {
         if let Some(changed) = with_experiment(scenario, experiment).await {
@@ -171,6 +173,7 @@ async fn with_experiment(scenario: &Scenario, experiment: &Experiment) -> Option
     if let Some(node) = experiment.target(&*world) {
         action["node"] = node.0.into();
     }
+    // Once an event has happened, the action comes one microsecond after the present instant.
     with_action(scenario, &action, world.now() + Span(world.events().min(1)))
 }
 
@@ -188,9 +191,11 @@ fn recover(scenario: &Scenario) -> Vec<NextStep> {
         let Plan::Inject(action) = recovery.plan(scenario)? else {
             return None;
         };
-        let own = scenario.script.iter().filter(|action| action.must_act);
-        let latest = own.chain(scenario.script.last()).map(|action| action.at);
-        let changed = with_action(scenario, &action, latest.max()? + OUTAGE)?;
+        let visitor_actions = scenario.script.iter().filter(|action| action.must_act);
+        let fault_times = visitor_actions
+            .chain(scenario.script.last())
+            .map(|action| action.at);
+        let changed = with_action(scenario, &action, fault_times.max()? + OUTAGE)?;
         Some(NextStep::new(t(recovery.title), &changed, Promise::Cures))
     };
     RECOVERIES.iter().filter_map(step).collect()
@@ -211,21 +216,27 @@ fn restore_rule(scenario: &Scenario) -> Vec<NextStep> {
 /// Proposes longer timeouts, first with the same time limit and then with later limits.
 fn raise_timeouts(scenario: &Scenario) -> Vec<NextStep> {
     let timeouts = registry::system(scenario.spec.name).timeouts();
-    let raised = [1, 4].map(|margin| {
+    // Try timeouts that just fit the latency, and timeouts of four times that length.
+    let with_raised_timeouts = [1, 4].map(|margin| {
         scaled(
             scenario,
             timeouts,
             margin * fitting_factor(scenario, timeouts),
         )
     });
-    let both = t!("Raise the timeout and run longer");
+    let title_with_longer_run = t!("Raise the timeout and run longer");
     let mut steps = Vec::new();
-    for (title, factor) in [(t!("Raise the timeout"), 1), (both, 4), (both, 16)] {
-        let changed = raised.iter().filter(|candidate| *candidate != scenario);
-        steps.extend(
-            changed
-                .map(|candidate| NextStep::new(title, &longer(candidate, factor), Promise::Cures)),
-        );
+    for (title, limit_factor) in [
+        (t!("Raise the timeout"), 1),
+        (title_with_longer_run, 4),
+        (title_with_longer_run, 16),
+    ] {
+        let changed = with_raised_timeouts
+            .iter()
+            .filter(|candidate| *candidate != scenario);
+        steps.extend(changed.map(|candidate| {
+            NextStep::new(title, &longer(candidate, limit_factor), Promise::Cures)
+        }));
     }
     steps
 }
@@ -240,16 +251,16 @@ async fn run_longer(scenario: &Scenario) -> Option<NextStep> {
 /// Proposes the same attack on the smallest cluster that is within the system's bound on traitors.
 fn more_servers(scenario: &Scenario) -> Vec<NextStep> {
     let bound = systems::bound;
-    let traitors = byzantine_nodes(scenario).len() as u32;
+    let traitor_count = byzantine_nodes(scenario).len() as u32;
     let mut sizes = scenario.servers()..=scenario.membership.roles()[0].bounds.1;
     // The bound depends only on the numbers, so the script is adapted once.
-    let enough = sizes.find(|n| {
+    let sufficient_size = sizes.find(|n| {
         let larger = Scenario {
             membership: scenario.membership.with(0, *n),
             ..scenario.clone()
         };
         let bound = bound(&larger).filter(|bound| bound.setting == "byzantine");
-        bound.is_none_or(|bound| bound.threshold >= Some(traitors))
+        bound.is_none_or(|bound| bound.threshold >= Some(traitor_count))
     });
     let step = |n| {
         NextStep::new(
@@ -258,18 +269,24 @@ fn more_servers(scenario: &Scenario) -> Vec<NextStep> {
             Promise::Survives,
         )
     };
-    Vec::from_iter(enough.filter(|n| *n > scenario.servers()).map(step))
+    Vec::from_iter(
+        sufficient_size
+            .filter(|n| *n > scenario.servers())
+            .map(step),
+    )
 }
 
 /// Proposes runs with the same number of traitors, one for each of the system's leading attacks. If
 /// the promise is only that the faults act, the traitors' own behaviour is tried first.
 fn attacks(scenario: &Scenario, title: &str, promise: Promise) -> Vec<NextStep> {
     let traitors = byzantine_nodes(scenario);
-    let Some((_, own)) = traitors.first() else {
+    let Some((_, current_behaviour)) = traitors.first() else {
         return Vec::new();
     };
-    let own = (promise == Promise::Acts).then_some(own);
-    let behaviours = own.into_iter().chain(attack::leading(scenario.spec));
+    let current_behaviour = (promise == Promise::Acts).then_some(current_behaviour);
+    let behaviours = current_behaviour
+        .into_iter()
+        .chain(attack::leading(scenario.spec));
     behaviours
         .map(|behaviour| {
             NextStep::new(
@@ -300,14 +317,16 @@ fn let_traitors_act(scenario: &Scenario) -> Vec<NextStep> {
 fn add_traitor(scenario: &Scenario) -> Vec<NextStep> {
     let traitors = byzantine_nodes(scenario);
     let (title, behaviour) = match traitors.first() {
-        Some((_, own)) => (t!("Add one more traitor"), Some(own)),
+        Some((_, current)) => (t!("Add one more traitor"), Some(current)),
         None => (t!("Add a traitor"), attack::leading(scenario.spec).first()),
     };
     let count = traitors.len() + 1;
-    let fits =
+    let can_add =
         Field::primary(scenario).contains(&Field::Byzantine) && count < scenario.servers().into();
-    let more = behaviour
-        .filter(|_| fits)
+    let with_more_traitors = behaviour
+        .filter(|_| can_add)
         .map(|behaviour| attack::with_traitors(scenario, count, behaviour));
-    Vec::from_iter(more.map(|attacked| NextStep::new(title, &attacked, Promise::Acts)))
+    Vec::from_iter(
+        with_more_traitors.map(|attacked| NextStep::new(title, &attacked, Promise::Acts)),
+    )
 }

@@ -15,11 +15,11 @@ pub fn parse_decimal(text: &str) -> Option<f64> {
         None => (1.0, text),
     };
     let (whole, fraction) = digits.split_once('.').unwrap_or((digits, ""));
-    let count = whole.len() + fraction.len();
-    if count == 0 || count > MAX_EXACT_DIGITS {
+    let digit_count = whole.len() + fraction.len();
+    if digit_count == 0 || digit_count > MAX_EXACT_DIGITS {
         return None;
     }
-    let all: Option<u64> = whole
+    let mantissa: Option<u64> = whole
         .bytes()
         .chain(fraction.bytes())
         .try_fold(0, |sum, byte| {
@@ -28,7 +28,7 @@ pub fn parse_decimal(text: &str) -> Option<f64> {
         });
     let scale: u64 = (0..fraction.len()).fold(1, |scale, _| scale * 10);
     // Both operands are exact, so the quotient is correctly rounded.
-    Some(sign * all? as f64 / scale as f64)
+    Some(sign * mantissa? as f64 / scale as f64)
 }
 
 /// Parses a number, also accepting forms such as `1,5`, `1 000` and `1e3`.
@@ -36,16 +36,18 @@ pub fn parse_decimal(text: &str) -> Option<f64> {
 /// # Errors
 /// Rejects invalid or ambiguous input.
 pub fn parse_lenient(text: &str) -> Result<f64, String> {
-    let plain: String = text
+    // Remove the characters that group digits: spaces, apostrophes and underscores.
+    let without_separators: String = text
         .chars()
         .filter(|letter| !letter.is_whitespace() && !matches!(letter, '\'' | '\u{2019}' | '_'))
         .collect();
-    let (digits, exponent) = match plain.split_once(['e', 'E']) {
+    // The exponent is at most 9, so that the power of ten fits into a `u32`.
+    let (digits, exponent) = match without_separators.split_once(['e', 'E']) {
         Some((digits, exponent)) => (
             digits,
             exponent.parse().ok().filter(|exponent| *exponent <= 9),
         ),
-        None => (plain.as_str(), Some(0u32)),
+        None => (without_separators.as_str(), Some(0u32)),
     };
     let not_a_number = || {
         t!(
@@ -54,13 +56,14 @@ pub fn parse_lenient(text: &str) -> Result<f64, String> {
         )
     };
     let scale = f64::from(10u32.pow(exponent.ok_or_else(not_a_number)?));
+    // A comma before exactly three digits may be a decimal comma or a thousands separator.
     if let Some((whole, fraction)) = digits.split_once(',') {
-        let both = format!("{whole}{fraction}");
-        if fraction.len() == 3 && whole != "0" && parse_decimal(&both).is_some() {
+        let without_comma = format!("{whole}{fraction}");
+        if fraction.len() == 3 && whole != "0" && parse_decimal(&without_comma).is_some() {
             return Err(t!(
                 "\u{201c}{digits}\u{201d} may be {both} or {whole}.{part}: type the one that you mean.",
                 digits,
-                both,
+                both = without_comma,
                 whole,
                 part = fraction
             ));

@@ -57,16 +57,16 @@ pub(crate) async fn placement(scenario: Rc<Scenario>) -> Option<Placement> {
         return None;
     }
     let (leader, leader_changes) = first_leader(&scenario).await;
-    let mut all = Vec::new();
+    let mut trials = Vec::new();
     for (index, name) in regions.names.iter().enumerate() {
         let servers = (0..scenario.servers()).map(NodeId);
         let servers = servers.filter(|server| regions.region_of(*server) == index);
         // Swap two servers, so that the leader moves and each region keeps its number of servers.
         let swapped = leader.zip(servers.clone().next()).map(|(leader, other)| {
-            let left = moved(&scenario, other, regions.region_of(leader));
-            moved(&left, leader, index).with_timeouts_following(&scenario)
+            let half_swapped = moved(&scenario, other, regions.region_of(leader));
+            moved(&half_swapped, leader, index).with_timeouts_following(&scenario)
         });
-        all.push(RegionTrials {
+        trials.push(RegionTrials {
             title: title(name),
             with_leader: trial(swapped).await,
             crashed: trial(crashed(&scenario, servers)).await,
@@ -76,7 +76,7 @@ pub(crate) async fn placement(scenario: Rc<Scenario>) -> Option<Placement> {
         measured,
         leader: leader.map(|leader| (leader, regions.region_of(leader))),
         leader_changes,
-        regions: all,
+        regions: trials,
     })
 }
 

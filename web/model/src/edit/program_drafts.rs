@@ -57,6 +57,7 @@ pub fn fingerprint(files: &[(String, String)]) -> String {
     let mut sorted: Vec<_> = files.iter().collect();
     sorted.sort_unstable();
     let texts = sorted.into_iter().flat_map(|(name, text)| [name, text]);
+    // The byte 0xff never occurs in UTF-8, so it separates the texts unambiguously.
     let bytes = texts.flat_map(|text| text.bytes().chain([0xff]));
     format!("{:016x}", fnv::hash64(bytes))
 }
@@ -94,13 +95,16 @@ impl Drafts {
     /// Returns what the editor shows when this program is opened: its latest draft, or else the
     /// program itself.
     pub fn resume(&self, files: &[(String, String)]) -> ProgramDraft {
-        let key = fingerprint(files);
-        let mut all = self.0.iter();
-        all.find(|draft| {
-            draft.origin == key || draft.running == key || fingerprint(&draft.files) == key
-        })
-        .cloned()
-        .unwrap_or_else(|| ProgramDraft::of(files))
+        let program_fingerprint = fingerprint(files);
+        let mut drafts = self.0.iter();
+        drafts
+            .find(|draft| {
+                draft.origin == program_fingerprint
+                    || draft.running == program_fingerprint
+                    || fingerprint(&draft.files) == program_fingerprint
+            })
+            .cloned()
+            .unwrap_or_else(|| ProgramDraft::of(files))
     }
 
     /// Adds a draft, in place of the one that it `continues`.

@@ -13,8 +13,8 @@ use quorumscope_engine::t;
 /// Looks up a system's removable rule by name.
 #[must_use]
 pub fn find(spec: &Spec, name: &str) -> Option<&'static RemovableRule> {
-    let mut all = registry::system(spec.name).removable().iter();
-    all.find(|rule| rule.name == name)
+    let mut rules = registry::system(spec.name).removable().iter();
+    rules.find(|rule| rule.name == name)
 }
 
 /// Returns the rule that a scenario removes, if any.

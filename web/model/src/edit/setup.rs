@@ -91,12 +91,12 @@ pub(crate) fn parse_actions(
     entries: &[serde_json::Value],
     scenario: &Scenario,
 ) -> Result<Vec<FaultInjection>, Problem> {
-    let mut known = scenario.clone();
+    let mut extended = scenario.clone();
     for entry in entries {
-        let action = action_from_value(entry, &known, "")?;
-        known.script.push(action);
+        let action = action_from_value(entry, &extended, "")?;
+        extended.script.push(action);
     }
-    Ok(known.script.split_off(scenario.script.len()))
+    Ok(extended.script.split_off(scenario.script.len()))
 }
 
 /// Returns the servers that are Byzantine from the start, with their behaviours.

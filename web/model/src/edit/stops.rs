@@ -8,18 +8,18 @@ const DECADE: [u8; 16] = [
 
 /// Returns round whole numbers from `min` to `reach`, about evenly spaced on a logarithmic scale.
 pub fn stops(min: f64, reach: f64) -> Vec<f64> {
-    let mut all = Vec::from_iter((min <= 0.0).then_some(0.0));
-    let mut unit = 1.0;
-    while unit <= reach {
+    let mut values = Vec::from_iter((min <= 0.0).then_some(0.0));
+    let mut decade_start = 1.0;
+    while decade_start <= reach {
         for tenths in DECADE {
-            let value = f64::from(tenths) * unit / 10.0;
+            let value = f64::from(tenths) * decade_start / 10.0;
             if value.fract() == 0.0 && (min..=reach).contains(&value) {
-                all.push(value);
+                values.push(value);
             }
         }
-        unit *= 10.0;
+        decade_start *= 10.0;
     }
-    all
+    values
 }
 
 /// The stops of one slider: the round values, and the last non-round value that the slider had.
@@ -32,15 +32,15 @@ pub struct Scale {
 impl Scale {
     /// Returns the stops from `min` to `reach`, for a slider that is now at `value`.
     pub fn stops(&mut self, min: f64, reach: f64, value: f64) -> Vec<f64> {
-        let mut all = stops(min, reach);
-        let is_missing = |number: &f64| (min..=reach).contains(number) && !all.contains(number);
+        let mut values = stops(min, reach);
+        let is_missing = |number: &f64| (min..=reach).contains(number) && !values.contains(number);
         if is_missing(&value) {
             self.extra = Some(value);
         }
         if let Some(extra) = self.extra.filter(is_missing) {
-            all.insert(all.partition_point(|stop| *stop < extra), extra);
+            values.insert(values.partition_point(|stop| *stop < extra), extra);
         }
-        all
+        values
     }
 }
 

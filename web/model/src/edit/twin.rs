@@ -79,10 +79,10 @@ impl Twin {
         let run = match self {
             Self::Preset { preset, base } => {
                 let scenario = merged(base, first, &preset.scenario());
-                let own = preset_title(preset, &scenario);
+                let twin_title = preset_title(preset, &scenario);
                 check(&scenario).map(|()| TwinRun {
                     scenario,
-                    titles: [run_title(base), own],
+                    titles: [run_title(base), twin_title],
                 })
             }
             Self::Variation(variation) => apply_variation(first, variation).map(|varied| TwinRun {
@@ -131,10 +131,10 @@ fn merged(base: &Scenario, first: &Scenario, twin: &Scenario) -> Scenario {
     // A button appends its fault and its requests to the first run. Copy them, or the runs would
     // differ in a second way.
     for added in first.script.iter().skip(resized.script.len()) {
-        let mut longer = merged.clone();
-        longer.script.push(added.unbound());
-        if first.spec == twin.spec && check(&longer).is_ok() {
-            merged = longer;
+        let mut with_action = merged.clone();
+        with_action.script.push(added.unbound());
+        if first.spec == twin.spec && check(&with_action).is_ok() {
+            merged = with_action;
         }
     }
     // Both runs show the same instant, so neither may stop before the other.
@@ -152,7 +152,7 @@ fn preset_title(preset: &Preset, run: &Scenario) -> String {
 fn run_title(run: &Scenario) -> String {
     let mut presets = registry::system(run.spec.name).presets().iter();
     match (run.title(), presets.find(|own| own.scenario() == *run)) {
-        (given, _) if !given.is_empty() => given,
+        (author_title, _) if !author_title.is_empty() => author_title,
         (_, Some(preset)) => preset_title(preset, run),
         (_, None) => short_title(run.spec).into(),
     }
@@ -160,7 +160,7 @@ fn run_title(run: &Scenario) -> String {
 
 /// Returns the titles of both runs, in terms of what the variation changes.
 fn varied_titles(first: &Scenario, second: &Scenario, variation: &Variation) -> [String; 2] {
-    let own = match variation {
+    let first_title = match variation {
         Variation::System(_) => return [first, second].map(|run| short_title(run.spec).into()),
         Variation::Nodes(_) => title(first, &Variation::Nodes(first.membership.count(0))),
         Variation::Setting(name, _) => title(
@@ -170,5 +170,5 @@ fn varied_titles(first: &Scenario, second: &Scenario, variation: &Variation) -> 
         Variation::Without(index) => t!("With {what}", what = first.script[*index].noun()),
         _ => run_title(first),
     };
-    [own, title(first, variation)]
+    [first_title, title(first, variation)]
 }

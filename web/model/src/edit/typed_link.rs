@@ -77,11 +77,11 @@ impl Traitors {
     pub(crate) fn from_query(query: &Words, run: &Scenario) -> Option<Self> {
         let mut traitors = Self::of(run);
         let attack = get(query, "attack");
-        let named = attack.or(get(query, "behaviour"));
+        let behaviour_name = attack.or(get(query, "behaviour"));
         if traitors.count == 0 {
             // The sliders count only servers, so they treat a client's attack as part of the
             // script.
-            let behaviour = run.spec.behaviour(named?);
+            let behaviour = run.spec.behaviour(behaviour_name?);
             traitors.behaviour = behaviour
                 .filter(|known| known.by != NodeFilter::Requesting)?
                 .name
@@ -89,12 +89,12 @@ impl Traitors {
         }
         // Without a behaviour, the parameter `f` keeps the attack of a preset.
         let preset = get(query, "preset").and_then(presets::find);
-        let is_kept = named.is_none()
+        let keeps_preset_attack = behaviour_name.is_none()
             && preset.is_some_and(|preset| !byzantine_nodes(&preset.scenario()).is_empty());
-        if attack.is_none() && !is_kept {
+        if attack.is_none() && !keeps_preset_attack {
             traitors.placement = TraitorPlacement::FirstNodes;
         }
-        (named.is_some() || get(query, "f").is_some()).then_some(traitors)
+        (behaviour_name.is_some() || get(query, "f").is_some()).then_some(traitors)
     }
 
     /// Returns the link parameters for `count` traitors of this kind.
@@ -124,13 +124,15 @@ impl TypedLink {
     pub(super) fn new(run: &Scenario, origin: BaseRun, traitors: Option<Traitors>) -> Option<Self> {
         let mut words = origin.words(run.spec);
         let (base, _) = read_query(&words);
-        let peaceful = with_traitors(run, 0, "");
-        if base.spec != run.spec || with_loss(&peaceful, 0).script.len() > base.script.len() {
+        let without_traitors = with_traitors(run, 0, "");
+        // Parameters can add only traitors and loss to the script of the base.
+        if base.spec != run.spec || with_loss(&without_traitors, 0).script.len() > base.script.len()
+        {
             return None;
         }
         // What an attack sets up needs no parameter.
         let target = &match traitors.as_ref().map(|traitor| traitor.placement) {
-            Some(TraitorPlacement::Attack) => peaceful,
+            Some(TraitorPlacement::Attack) => without_traitors,
             Some(TraitorPlacement::FirstNodes) => tolerance::lowered(run),
             None => run.clone(),
         };
@@ -140,24 +142,25 @@ impl TypedLink {
                 .into_iter()
                 .find(|difference| difference.0 == "n"),
         );
-        let (mut sized, _) = read_query(&words);
+        let (mut resized_base, _) = read_query(&words);
         // No parameter is needed either for what the attack removes from the base, such as the
         // clients of its occasion.
-        if traitors.as_ref().map(|own| own.placement) == Some(TraitorPlacement::Attack) {
-            sized = with_traitors(&sized, 0, "");
+        if traitors.as_ref().map(|chosen| chosen.placement) == Some(TraitorPlacement::Attack) {
+            resized_base = with_traitors(&resized_base, 0, "");
         }
-        let settings = differences(&sized, target);
+        let settings = differences(&resized_base, target);
         if let Some(traitors) = &traitors {
             words.extend(traitors.words(byzantine_nodes(run).len()));
         }
         words.extend_from_slice(&settings);
         if loss(run) != loss(&base) {
+            // The parameter is a percentage, and one per mille is 100,000 millionths of a percent.
             words.push(word("loss", &millionths(u64::from(loss(run)) * 100_000)));
         }
         // Accept the link only if it reads back as the same run and needs no escaping.
         let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b".,-_".contains(&byte);
-        let (read, notices) = read_query(&words);
-        let is_same = notices.is_empty() && read.canonical() == run.canonical();
+        let (read_back, notices) = read_query(&words);
+        let is_same = notices.is_empty() && read_back.canonical() == run.canonical();
         (is_same && words.iter().all(|word| word.1.bytes().all(is_plain))).then_some(Self {
             origin,
             base,

@@ -66,6 +66,7 @@ impl Variation {
     pub fn relatives(first: &Scenario) -> Option<Self> {
         let mut others = family(first.spec.name);
         others.retain(|name| *name != first.spec.name);
+        // The conversion to an array succeeds only if exactly two other systems remain.
         Some(Self::Systems(
             <[&str; 2]>::try_from(others).ok()?.map(Rc::from),
         ))
@@ -139,6 +140,7 @@ impl FromStr for Variation {
             "nodes" => Self::Nodes(value.parse().map_err(|_| expected())?),
             "without" => {
                 let cause = |item: &str| match item.parse::<usize>() {
+                    // Actions are counted from 1 in the text.
                     Ok(number) => number.checked_sub(1).map(Cause::Action),
                     Err(_) => Some(Cause::Setting(item.into())),
                 };
@@ -146,6 +148,7 @@ impl FromStr for Variation {
                 Self::without(&causes.ok_or_else(expected)?)
             }
             name => {
+                // A value that is not valid JSON is taken as a string.
                 let plain = || Json::String(value.into());
                 Self::Setting(
                     name.into(),
@@ -243,6 +246,7 @@ fn with_system(first: &Scenario, name: &str) -> Result<VariedScenario, Problem> 
         membership: matching_membership(&first.membership, Scenario::of(spec).membership),
         ..Scenario::of(spec)
     });
+    // Copy the seed, the network and the time limit.
     let mut scenario = Scenario {
         seed: first.seed,
         latency: first.latency.clone(),
@@ -255,13 +259,13 @@ fn with_system(first: &Scenario, name: &str) -> Result<VariedScenario, Problem> 
     if first.is_fifo() != first.is_fifo_by_default() {
         scenario.set_fifo(first.is_fifo());
     }
+    // Copy the workload parameters that both systems declare with the same type.
     for parameter in spec.workload {
-        let known = first
-            .spec
-            .workload
-            .iter()
-            .any(|ours| (ours.name, ours.value_type) == (parameter.name, parameter.value_type));
-        if let Some(value) = first.workload.0.get(parameter.name).filter(|_| known) {
+        let is_shared = first.spec.workload.iter().any(|first_parameter| {
+            (first_parameter.name, first_parameter.value_type)
+                == (parameter.name, parameter.value_type)
+        });
+        if let Some(value) = first.workload.0.get(parameter.name).filter(|_| is_shared) {
             scenario.workload.0.insert(parameter.name, value.clone());
         }
     }
@@ -273,17 +277,21 @@ fn with_system(first: &Scenario, name: &str) -> Result<VariedScenario, Problem> 
     if check(&scenario).is_err() {
         scenario.latency = defaults.latency;
     }
+    // Carry over the script. Within a family, a whole attack may replace the first actions, and the
+    // rest are mapped one by one.
     let mut omitted = Vec::new();
     let mut adapted = Vec::new();
-    let mut replaced = 0;
+    let mut replaced_count = 0;
     if family(name).contains(&first.spec.name) {
         scenario = relatives::with_shared_settings(first, scenario);
         if let Some(attack) = relatives::own_attack(first, &scenario) {
-            (scenario, replaced) = (attack.scenario, attack.replaced);
+            (scenario, replaced_count) = (attack.scenario, attack.replaced);
             adapted.extend((0..attack.traitors).zip(scenario.script.iter().cloned()));
         }
     }
-    for (index, carried) in (replaced..).zip(carry_over_after(first, replaced, &mut scenario)) {
+    for (index, carried) in
+        (replaced_count..).zip(carry_over_after(first, replaced_count, &mut scenario))
+    {
         match carried {
             Carried::Same => {}
             Carried::As(action) => adapted.push((index, action)),
@@ -300,13 +308,14 @@ fn with_system(first: &Scenario, name: &str) -> Result<VariedScenario, Problem> 
 /// Returns `defaults` with the server and client counts of `first`, where both have a single role
 /// of that kind.
 fn matching_membership(first: &Membership, defaults: Membership) -> Membership {
+    // Returns the index, the node count and the bounds of each server role, or of each client role.
     let parts = |membership: &Membership, serves: bool| {
         let parts = membership.role_ranges().enumerate();
-        let found: Vec<(usize, u16, (u16, u16))> = parts
+        let roles: Vec<(usize, u16, (u16, u16))> = parts
             .filter(|(_, (role, _))| role.serves == serves)
             .map(|(index, (role, nodes))| (index, nodes.len() as u16, role.bounds))
             .collect();
-        found
+        roles
     };
     [true, false]
         .into_iter()
@@ -331,6 +340,7 @@ pub fn title(first: &Scenario, variation: &Variation) -> String {
             let titles = systems::titles().into_iter();
             let title = titles.clone().find(|(known, _)| *known == &**name);
             let title = title.map_or(&**name, |(_, title)| t(title));
+            // Keep only the part before a comma or a colon.
             title.split([',', ':']).next().unwrap_or_default().into()
         }
         Variation::Systems(names) => list(
@@ -371,16 +381,21 @@ pub fn title(first: &Scenario, variation: &Variation) -> String {
 /// its title.
 #[must_use]
 pub fn available_variations(first: &Scenario) -> Vec<(&'static str, Variation, String)> {
-    let mut all: Vec<(&'static str, Variation, String)> = Vec::new();
-    if let Some(both) = Variation::relatives(first) {
-        all.push((t!("Two related systems"), both.clone(), title(first, &both)));
+    let mut offers: Vec<(&'static str, Variation, String)> = Vec::new();
+    if let Some(relatives) = Variation::relatives(first) {
+        offers.push((
+            t!("Two related systems"),
+            relatives.clone(),
+            title(first, &relatives),
+        ));
     }
-    let other = LISTED
+    let other_systems = LISTED
         .iter()
         .filter(|listed| listed.name != first.spec.name);
-    let other = other.map(|listed| Variation::System(listed.name.into()));
-    let other = other.map(|system| (t!("Another system"), title(first, &system), system));
-    all.extend(other.map(|(group, title, system)| (group, system, title)));
+    let other_systems = other_systems.map(|listed| Variation::System(listed.name.into()));
+    let other_systems =
+        other_systems.map(|system| (t!("Another system"), title(first, &system), system));
+    offers.extend(other_systems.map(|(group, title, system)| (group, system, title)));
     let current_count = first.membership.count(0);
     let sizes = SIZES
         .into_iter()
@@ -395,43 +410,45 @@ pub fn available_variations(first: &Scenario) -> Vec<(&'static str, Variation, S
         let variations: Vec<Variation> = variations;
         let valid = variations
             .into_iter()
-            .filter(|one| apply_variation(first, one).is_ok());
-        all.extend(valid.map(|one| (group, one.clone(), title(first, &one))));
+            .filter(|variation| apply_variation(first, variation).is_ok());
+        offers.extend(valid.map(|variation| (group, variation.clone(), title(first, &variation))));
     }
     for (index, action) in first.script.iter().enumerate().take(MAX_ACTIONS) {
         let description = sentence(&action.unbound(), first, None, false).text;
-        all.push((
+        offers.push((
             t!("Without one fault"),
             Variation::Without(index),
             description,
         ));
     }
-    all
+    offers
 }
 
 /// Returns variations of the settings that have few values: flags, choices and quorum sizes.
 fn setting_variations(first: &Scenario) -> Vec<Variation> {
-    let mut all = Vec::new();
+    let mut variations = Vec::new();
     for parameter in first.spec.parameters {
         let with = |value: Json| Variation::Setting(parameter.name.into(), value);
         match parameter.value_type {
-            ParameterType::Flag => all.push(with((!first.settings.flag(parameter.name)).into())),
+            ParameterType::Flag => {
+                variations.push(with((!first.settings.flag(parameter.name)).into()));
+            }
             ParameterType::Choice(names) => {
                 let current = first.settings.name(parameter.name);
                 let others = names.iter().filter(|name| Some(**name) != current);
-                all.extend(others.map(|name| with((*name).into())));
+                variations.extend(others.map(|name| with((*name).into())));
             }
             ParameterType::Votes => {
                 let current = first
                     .settings
                     .number(parameter.name)
                     .unwrap_or(i64::from(first.votes().quorum));
-                all.extend([current - 1, current + 1].map(|votes| with(votes.into())));
+                variations.extend([current - 1, current + 1].map(|votes| with(votes.into())));
             }
             _ => {}
         }
     }
-    all
+    variations
 }
 
 #[cfg(test)]

@@ -159,30 +159,36 @@ fn is_valid_id(id: &Value) -> bool {
 /// Validates the envelope of a request, finds its method in `METHODS` and parses its parameters.
 fn parse_call(message: &Value) -> Result<Call, CallError> {
     let with_code = |code| move |problem| CallError { code, problem };
-    let bad = with_code("bad-message");
-    let message = Field::new(message, "").object().map_err(bad)?;
+    let bad_message = with_code("bad-message");
+    let message = Field::new(message, "").object().map_err(bad_message)?;
     message
         .only(&["context", "v", "id", "method", "params"])
-        .map_err(bad)?;
-    let version = message.need("v", text!("the version, 1")).map_err(bad)?;
-    version.whole(VERSION, VERSION).map_err(bad)?;
+        .map_err(bad_message)?;
+    let version = message
+        .need("v", text!("the version, 1"))
+        .map_err(bad_message)?;
+    version.whole(VERSION, VERSION).map_err(bad_message)?;
     let method = message
         .need("method", text!("a method name"))
-        .map_err(bad)?;
+        .map_err(bad_message)?;
     let name = method
         .name(text!("method"), METHODS.iter().map(|(name, ..)| *name))
         .map_err(with_code("unknown-method"))?;
-    let Some((_, known, read)) = METHODS.iter().find(|(known, ..)| *known == name) else {
+    let Some((_, known_names, read)) = METHODS
+        .iter()
+        .find(|(known_names, ..)| *known_names == name)
+    else {
         return Err(with_code("unknown-method")(
             method.refuse(t!("is not known")),
         ));
     };
-    let none = json!({});
+    // A call without `params` is treated like one with an empty object.
+    let empty_params = json!({});
     let params = message
         .get("params")
-        .unwrap_or_else(|| Field::new(&none, "params"));
+        .unwrap_or_else(|| Field::new(&empty_params, "params"));
     let read = params.object().and_then(|params| {
-        params.only(known)?;
+        params.only(known_names)?;
         read(&params)
     });
     read.map_err(with_code("bad-params"))
@@ -211,6 +217,7 @@ fn parse_load(params: &Object<'_>) -> Result<Call, Problem> {
         text!("a scenario document, or a link under \"link\""),
     )?;
     let scenario = Scenario::from_value(document.value).map_err(|mut problem| {
+        // Make the problem's path relative to the whole message.
         problem.path = match &*problem.path {
             "" => document.path.clone(),
             path => format!("{}.{path}", document.path),
@@ -225,6 +232,7 @@ fn parse_inject(params: &Object<'_>) -> Result<Call, Problem> {
         "action",
         text!("an action of the script, such as {\"do\": \"crash\", \"node\": 0}"),
     )?;
+    // Check only that the action is an object.
     action.clone().object()?;
     Ok(Call::Inject(action.value.clone()))
 }

@@ -128,8 +128,8 @@ impl Notifier {
 
     /// Removes a listener, or all of the event's listeners if no name is given.
     pub fn unlisten(&mut self, event: &str, listener: Option<&str>) {
-        self.listeners.retain(|(known, name)| {
-            *known != event || listener.is_some() && name.as_deref() != listener
+        self.listeners.retain(|(registered_event, name)| {
+            *registered_event != event || listener.is_some() && name.as_deref() != listener
         });
     }
 
@@ -146,27 +146,30 @@ impl Notifier {
 
     /// Returns the native notifications for the changes since `before`.
     fn native_notifications(&self, view: &View, before: &Snapshot) -> Vec<Value> {
-        let now = &self.reported;
-        let mut notifications = returned_keys(view, now.exits.saturating_sub(before.exits));
-        let same = now.is_same_run(before);
-        let playback_changed = now.playing != before.playing || now.ended != before.ended;
-        let is_moved = now.was_moved_in_play(before) || !now.playing && now.now != before.now;
-        let has_arrived = before.is_seeking && !now.is_seeking;
-        let state_changed = !same || playback_changed || is_moved || has_arrived;
+        let current = &self.reported;
+        let mut notifications = returned_keys(view, current.exits.saturating_sub(before.exits));
+        let is_same_run = current.is_same_run(before);
+        let playback_changed = current.playing != before.playing || current.ended != before.ended;
+        let is_moved =
+            current.was_moved_in_play(before) || !current.playing && current.now != before.now;
+        let seek_has_ended = before.is_seeking && !current.is_seeking;
+        let state_changed = !is_same_run || playback_changed || is_moved || seek_has_ended;
         if state_changed && self.topics.contains(&Topic::StateChange) {
             notifications.push(calls::event("stateChange", &status::state(view)));
         }
-        let happened = before.events..now.events;
+        // Report the trace events since the last poll. Event IDs are comparable only within one
+        // run.
+        let new_event_ids = before.events..current.events;
         let wants_events = self.topics.iter().any(|topic| *topic != Topic::StateChange);
-        if same && !happened.is_empty() && wants_events {
+        if is_same_run && !new_event_ids.is_empty() && wants_events {
             view.reader.event_log(|event_log| {
                 let at = |id| event_index(&event_log.events, id);
-                let events = &event_log.events[at(happened.start)..at(happened.end)];
+                let events = &event_log.events[at(new_event_ids.start)..at(new_event_ids.end)];
                 // A long run keeps only its latest events, so tell the host which events it has
                 // missed.
-                let first = events.first().map_or(happened.end, |event| event.id);
-                if first > happened.start {
-                    let lost = json!({ "from": happened.start, "to": first - 1 });
+                let first_kept = events.first().map_or(new_event_ids.end, |event| event.id);
+                if first_kept > new_event_ids.start {
+                    let lost = json!({ "from": new_event_ids.start, "to": first_kept - 1 });
                     notifications.push(calls::event("eventsLost", &lost));
                 }
                 notifications.extend(
@@ -191,25 +194,29 @@ impl Notifier {
 
     /// Returns a player.js event for each change since `before`, once for each of its listeners.
     fn player_notifications(&self, view: &View, before: &Snapshot) -> Vec<Value> {
-        let now = &self.reported;
-        let at = json!({ "seconds": status::seconds(now.now),
+        let current = &self.reported;
+        let position = json!({ "seconds": status::seconds(current.now),
             "duration": status::seconds(status::duration(view)) });
-        let is_paused = !now.playing && !before.playing;
-        let seeked = now.now < before.now || is_paused || now.was_moved_in_play(before);
+        let is_paused = !current.playing && !before.playing;
+        // A change of position counts as a seek unless ordinary playback explains it.
+        let seeked = current.now < before.now || is_paused || current.was_moved_in_play(before);
         let happened = [
-            ("play", now.playing && !before.playing, Value::Null),
-            ("seeked", now.now != before.now && seeked, Value::Null),
-            ("timeupdate", now.now != before.now, at),
+            ("play", current.playing && !before.playing, Value::Null),
+            ("seeked", current.now != before.now && seeked, Value::Null),
+            ("timeupdate", current.now != before.now, position),
             (
                 "pause",
-                !now.playing && before.playing && !now.ended,
+                !current.playing && before.playing && !current.ended,
                 Value::Null,
             ),
-            ("ended", now.ended && !before.ended, Value::Null),
+            ("ended", current.ended && !before.ended, Value::Null),
         ];
         let mut notifications = Vec::new();
         for (event, _, value) in happened.into_iter().filter(|(_, happened, _)| *happened) {
-            let listeners = self.listeners.iter().filter(|(known, _)| *known == event);
+            let listeners = self
+                .listeners
+                .iter()
+                .filter(|(registered_event, _)| *registered_event == event);
             notifications.extend(
                 listeners
                     .map(|(_, name)| player::event_message(event, value.clone(), name.as_deref())),

@@ -85,8 +85,8 @@ pub fn read(message: &Value) -> Option<PlayerJsMessage> {
 
 fn parse_call(method: &str, value: &Value) -> Option<PlayerJsCall> {
     let event = || {
-        let named = value.as_str()?;
-        EVENTS.into_iter().find(|event| *event == named)
+        let event_name = value.as_str()?;
+        EVENTS.into_iter().find(|event| *event == event_name)
     };
     Some(match method {
         "play" => PlayerJsCall::Play(true),

@@ -37,6 +37,7 @@ struct List<'a> {
 /// it is empty, every node counts as healthy.
 #[must_use]
 pub fn common(target: Option<Target>, scenario: &Scenario, actors: &[Actor]) -> Vec<CommonFault> {
+    // A slow network adds five message delays.
     let mut list = List {
         scenario,
         delay: delays(scenario, 5),
@@ -132,25 +133,32 @@ impl List<'_> {
     fn link(&mut self, from: NodeId, to: NodeId) {
         let sender = from.to_string();
         let recipient = to.to_string();
-        let both = [("from", &*sender), ("to", &recipient), ("both", "true")];
+        let two_way_values = [("from", &*sender), ("to", &recipient), ("both", "true")];
         let from = self.scenario.membership.short(from);
         let to = self.scenario.membership.short(to);
         let description = t!("No message passes in either direction.");
-        self.add(title("cut"), description, "cut", &both);
+        self.add(title("cut"), description, "cut", &two_way_values);
         let description = t!("All messages from {from} to {to} are lost.", from, to);
-        self.add(t!("One-way link failure"), &description, "cut", &both[..2]);
-        let extra = slowdown(self.scenario);
+        // Leaving out the last value, `two_way_values`, makes the cut one-way.
+        self.add(
+            t!("One-way link failure"),
+            &description,
+            "cut",
+            &two_way_values[..2],
+        );
+        let extra_delay = slowdown(self.scenario);
         self.slow(
             title("slow"),
-            &NodeFault::SlowDown(extra).description(),
-            extra,
-            &both,
+            &NodeFault::SlowDown(extra_delay).description(),
+            extra_delay,
+            &two_way_values,
         );
         let description = t!(
             "Half of the messages from {from} to {to} are lost.",
             from,
             to
         );
+        // The form takes `per_mille` as a percentage.
         let values = [
             ("node", &*sender),
             ("peer", &recipient),
@@ -176,6 +184,7 @@ impl List<'_> {
             &[],
         );
         let description = t!("One message in ten is lost, on every link.");
+        // The form takes `per_mille` as a percentage.
         self.add(
             t!("Lossy network"),
             description,

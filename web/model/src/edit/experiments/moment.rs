@@ -47,16 +47,18 @@ impl Addition<'_> {
         let scenario = session.scenario();
         let now = session.destination();
         // A pending fault of the leader comes first, or both would hit the same node.
-        let pending = scenario.script.iter().filter(|old| {
-            hits_leader(&self.action) && hits_leader(&old.unbound()) && old.at >= now
+        let pending = scenario.script.iter().filter(|existing| {
+            hits_leader(&self.action) && hits_leader(&existing.unbound()) && existing.at >= now
         });
-        let pending = pending.map(|old| old.at + Span(1)).max();
-        let from = pending.unwrap_or(now).max(self.earliest);
+        let pending = pending.map(|existing| existing.at + Span(1)).max();
+        let earliest_instant = pending.unwrap_or(now).max(self.earliest);
         // Most runs are ready at once, and need no replay.
         let at_once = || session.reader().with_world(|world| self.if_ready(world));
-        let changed = ((from == session.now()).then(at_once).flatten())
-            .or_else(|| self.search(&scenario, from))
-            .or_else(|| self.too_late(&scenario, from))?;
+        // Try the present instant, then a later ready instant, and finally the fallbacks of
+        // `too_late`.
+        let changed = ((earliest_instant == session.now()).then(at_once).flatten())
+            .or_else(|| self.search(&scenario, earliest_instant))
+            .or_else(|| self.too_late(&scenario, earliest_instant))?;
         let until = if self.may_add_work {
             needed_limit(&changed)
         } else {
@@ -74,18 +76,27 @@ impl Addition<'_> {
     /// instant, and the run must not go back, the action comes as soon as it hits a node.
     fn too_late(&self, scenario: &Scenario, from: Time) -> Option<Scenario> {
         let mut run = trial(scenario, from);
-        let unready = run.advance_until(|world| self.if_it_hits(world));
+        // As a last resort, find the first instant at which the action hits a node, whether or not
+        // the run is ready.
+        let without_waiting = run.advance_until(|world| self.if_it_hits(world));
         // An idle cluster may replace its leader only when it gets requests.
-        if unready.is_none() {
+        if without_waiting.is_none() {
             run = trial(scenario, from);
         }
-        let busy = run.reader().with_world(|world| self.with_more_work(world));
-        if let Some(later) = busy.as_ref().and_then(|busy| self.search(busy, run.now())) {
+        // The first choice is a ready instant in a run with more requests.
+        let with_work = run.reader().with_world(|world| self.with_more_work(world));
+        if let Some(later) = with_work
+            .as_ref()
+            .and_then(|with_work| self.search(with_work, run.now()))
+        {
             return Some(later);
         }
-        let Some(unready) = unready else {
-            return trial(&busy?, from).advance_until(|world| self.if_it_hits(world));
+        // If the action hits no node in the original run, only the run with more requests is left
+        // to try.
+        let Some(without_waiting) = without_waiting else {
+            return trial(&with_work?, from).advance_until(|world| self.if_it_hits(world));
         };
+        // A run that cannot use more requests may take a ready instant in the past.
         let has_clients = scenario
             .membership
             .matching(NodeFilter::Requesting)
@@ -93,7 +104,7 @@ impl Addition<'_> {
             .is_some();
         let may_go_back = !(has_clients && self.gains_from_work());
         let earlier = may_go_back.then(|| self.search(scenario, Time::ZERO));
-        earlier.flatten().or(Some(unready))
+        earlier.flatten().or(Some(without_waiting))
     }
 
     /// Returns the scenario with more time and further requests, or `None` if those would not help.
@@ -101,14 +112,17 @@ impl Addition<'_> {
     /// requests so far.
     fn with_more_work(&self, world: &dyn World) -> Option<Scenario> {
         let at = next_instant(world.now());
-        let quarter = issued_requests(world).count().div_ceil(4);
-        let count = quarter.max(missing_requests(world, at)).min(MAX_REQUESTS);
-        let mut busy = world.scenario().clone();
+        let quarter_of_issued = issued_requests(world).count().div_ceil(4);
+        let count = quarter_of_issued
+            .max(missing_requests(world, at))
+            .min(MAX_REQUESTS);
+        let mut extended = world.scenario().clone();
         let load = further_load(world, at, count);
-        busy.script
+        extended
+            .script
             .extend(load.unwrap_or_else(|| requests(world, at, count, Spacing::Even)));
-        busy.until = time_limit(&busy, at);
-        (self.gains_from_work() && busy != *world.scenario()).then_some(busy)
+        extended.until = time_limit(&extended, at);
+        (self.gains_from_work() && extended != *world.scenario()).then_some(extended)
     }
 
     /// Returns whether added requests may help the action. They do not help a load spike, which
@@ -128,20 +142,21 @@ impl Addition<'_> {
         let at = next_instant(world.now());
         let mut action = self.action.clone();
         action.at = at;
+        // Turn the action's relative end into an absolute one.
         action.until = action.until.map(|end| at + end.since(Time::ZERO));
         if let Some(node) = self.experiment.target(world) {
             action.args.0.insert("node", Value::Node(node));
         }
-        let hits = match action.args.fixed_node("node") {
+        let hits_a_node = match action.args.fixed_node("node") {
             Some(node) => world.node_status(node).up || action.fault.name == names::RESTART,
             None => !hits_leader(&action) || has_leader(world),
         };
-        let mut scenario = hits.then(|| world.scenario().clone())?;
+        let mut scenario = hits_a_node.then(|| world.scenario().clone())?;
         if self.may_add_work {
             // A steady load goes on by itself.
             let needs_requests = has_story(&action) && !is_steady(world);
-            let further = needs_requests.then(|| further_requests(world, at));
-            scenario.script.extend(further.unwrap_or_default());
+            let added_requests = needs_requests.then(|| further_requests(world, at));
+            scenario.script.extend(added_requests.unwrap_or_default());
             if !has_time_left(world) || scenario != *world.scenario() {
                 scenario.until = time_limit(&scenario, at);
             }

@@ -150,7 +150,7 @@ pub fn title<'a>(choice: &'a str, spec: &Spec) -> &'a str {
 pub fn choices(parameter: &Parameter, spec: &Spec) -> Vec<(String, String)> {
     let names = match parameter.value_type {
         ParameterType::Kinds | ParameterType::Behaviour => Vec::new(),
-        takes => spec.names(takes),
+        value_type => spec.names(value_type),
     };
     let names = names.into_iter();
     let offered =
@@ -228,10 +228,11 @@ pub(crate) fn required_message(parameter: &Parameter, spec: &Spec) -> String {
         (_, "message") => t!("Choose a message that is in flight.").into(),
         (ParameterType::Node(NodeFilter::Corruptible), _) => {
             let mut roles = spec.roles.iter().filter(|role| role.corruptible);
-            let only = roles.next().filter(|_| roles.next().is_none());
+            // Name the role only if no other role can be corrupted.
+            let only_role = roles.next().filter(|_| roles.next().is_none());
             t!(
                 "Choose a {node}.",
-                node = t(only.map_or(text!("node"), |role| role.noun()))
+                node = t(only_role.map_or(text!("node"), |role| role.noun()))
             )
         }
         (ParameterType::Node(_) | ParameterType::NodeOrAll, _) => t!("Choose a node.").into(),

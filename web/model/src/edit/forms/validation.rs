@@ -47,15 +47,15 @@ pub(super) fn entry_parameters(
     draft: &FormDraft,
     spec: &Spec,
 ) -> Vec<&'static Parameter> {
-    let mut all = parameters(fault, draft, spec);
+    let mut entry_parameters = parameters(fault, draft, spec);
     if fault.targets_message() {
         let recipient = fault
             .parameters
             .iter()
             .find(|parameter| parameter.name == "to");
-        all.extend(recipient);
+        entry_parameters.extend(recipient);
     }
-    all
+    entry_parameters
 }
 
 /// Rejects invalid combinations of fields.
@@ -85,7 +85,7 @@ pub(super) fn check(
             t!("Choose at least one endpoint, or every link would fail."),
         );
     }
-    let all = [
+    let loss_filters = [
         "node",
         "peer",
         "kinds",
@@ -93,7 +93,7 @@ pub(super) fn check(
         "capacity",
         "service_ms",
     ];
-    if fault.name == names::OMIT && !any_given(&all) {
+    if fault.name == names::OMIT && !any_given(&loss_filters) {
         return reject(
             "node",
             t!("Choose a node, a message type or a percentage, or every message would be lost."),
@@ -126,8 +126,10 @@ fn check_queue(entry: &Map<String, Value>) -> Result<(), (&'static str, String)>
             );
         }
     }
-    let receives = entry.get("direction").is_some_and(|way| way == "receive");
-    let expected_cause = if receives {
+    let is_incoming = entry
+        .get("direction")
+        .is_some_and(|direction| direction == "receive");
+    let expected_cause = if is_incoming {
         "receive-buffer-overflow"
     } else {
         "router-queue-overflow"

@@ -86,11 +86,11 @@ impl<'a> Outline<'a> {
     /// Scans a text whose lines end with line feeds.
     #[must_use]
     pub fn of(text: &'a str) -> Self {
-        let mut next = 0;
+        let mut next_start = 0;
         let lines = text.split('\n').map(|text| SourceLine {
             start: {
-                next += text.len() + 1;
-                next - text.len() - 1
+                next_start += text.len() + 1;
+                next_start - text.len() - 1
             },
             text,
             kind: LineKind::Text,
@@ -150,15 +150,15 @@ impl<'a> Outline<'a> {
         };
         let steps = self.parts.iter();
         let steps = steps.filter(|part| matches!(part.section, LessonSection::Step(_)));
-        let passed = steps.take_while(|part| part.range.start <= caret || inherits(part));
-        passed.last().unwrap_or(&self.parts[0]).range.end
+        let steps_before = steps.take_while(|part| part.range.start <= caret || inherits(part));
+        steps_before.last().unwrap_or(&self.parts[0]).range.end
     }
 
     /// Returns the offset at which the explanation begins, in the outline of a single step. Without
     /// an explanation, returns the end of the text.
     pub(super) fn question_end(&self) -> usize {
-        let mut prose = self.lines.iter();
-        let heading = prose.find(|line| {
+        let mut lines = self.lines.iter();
+        let heading = lines.find(|line| {
             line.kind == LineKind::Text && !line.commented && line.text.starts_with("###")
         });
         heading.map_or(self.length, |line| line.start)
@@ -167,67 +167,70 @@ impl<'a> Outline<'a> {
     /// Returns the start of the first empty line after the caret that lies outside any block.
     pub(super) fn break_after(&self, caret: usize) -> usize {
         let mut lines = self.lines.iter();
-        let empty = lines.find(|line| {
+        let empty_line = lines.find(|line| {
             let is_prose = line.kind == LineKind::Text && !line.commented;
             line.start >= caret && is_prose && line.text.trim().is_empty()
         });
-        empty.map_or(self.length, |line| line.start)
+        empty_line.map_or(self.length, |line| line.start)
     }
 
     /// Classifies the element that starts on a line, and returns the index of its last line.
-    fn scan(&mut self, first: usize) -> usize {
-        let text = self.lines[first].text;
+    fn scan(&mut self, first_line: usize) -> usize {
+        let text = self.lines[first_line].text;
         let unindented = text.trim_start_matches(' ');
         // In Markdown, a line that is indented by four spaces starts no heading or fence.
         if text.len() - unindented.len() > 3 {
-            return first;
+            return first_line;
         }
+        // A line of hyphens turns the text above it into a second-level heading.
         let underlined = |line: &SourceLine<'_>| {
             let rule = line.text.trim_end();
             rule.len() > 1 && rule.bytes().all(|character| character == b'-')
         };
         if unindented.starts_with("```") || unindented.starts_with("~~~") {
-            return self.scan_block(first, unindented);
-        } else if first == 0 && text.trim_end() == "---" {
-            let last = self.find(1, |line| line.trim_end() == "---").unwrap_or(0);
-            self.mark_data(0, last);
-            return last;
+            return self.scan_block(first_line, unindented);
+        } else if first_line == 0 && text.trim_end() == "---" {
+            // The front matter extends to the next `---`.
+            let last_line = self.find(1, |line| line.trim_end() == "---").unwrap_or(0);
+            self.mark_data(0, last_line);
+            return last_line;
         } else if unindented.starts_with("<!--") {
-            let last = self.find(first, |line| line.contains("-->"));
-            let last = last.unwrap_or(self.lines.len() - 1);
-            let comment = &mut self.lines[first..=last];
+            let last_line = self.find(first_line, |line| line.contains("-->"));
+            let last_line = last_line.unwrap_or(self.lines.len() - 1);
+            let comment = &mut self.lines[first_line..=last_line];
             comment.iter_mut().for_each(|line| line.commented = true);
-            return last;
+            return last_line;
         } else if unindented == "##" || unindented.starts_with("## ") {
-            self.begin_section(first, &unindented[2..]);
+            self.begin_section(first_line, &unindented[2..]);
         } else if text.starts_with(char::is_alphanumeric)
-            && self.lines.get(first + 1).is_some_and(underlined)
+            && self.lines.get(first_line + 1).is_some_and(underlined)
         {
-            self.begin_section(first, text);
+            self.begin_section(first_line, text);
         }
-        first
+        first_line
     }
 
-    /// Records the fenced block that opens on line `first`, and returns the index of its last line.
-    /// An unclosed block runs to the end of the text.
-    fn scan_block(&mut self, first: usize, opening: &'a str) -> usize {
-        let character = if opening.starts_with('`') { '`' } else { '~' };
-        let info = opening.trim_start_matches(character);
+    /// Records the fenced block that opens on the line `first_line`, and returns the index of its
+    /// last line. An unclosed block runs to the end of the text.
+    fn scan_block(&mut self, first_line: usize, opening: &'a str) -> usize {
+        let fence_char = if opening.starts_with('`') { '`' } else { '~' };
+        let info = opening.trim_start_matches(fence_char);
         let fence = &opening[..opening.len() - info.len()];
-        let closing = self.find(first + 1, |line| {
-            let near = !line.starts_with("    ");
-            near && line.trim().starts_with(fence)
-                && line.trim().chars().all(|sign| sign == character)
+        let closing = self.find(first_line + 1, |line| {
+            let is_unindented = !line.starts_with("    ");
+            is_unindented
+                && line.trim().starts_with(fence)
+                && line.trim().chars().all(|found| found == fence_char)
         });
-        let last = closing.unwrap_or(self.lines.len() - 1);
+        let last_line = closing.unwrap_or(self.lines.len() - 1);
         let start = |index: usize| self.lines.get(index).map_or(self.length, |line| line.start);
         self.blocks.push(Block {
             info: info.trim(),
-            range: start(first)..start(last + 1),
-            content: start(first + 1)..start(closing.unwrap_or(last + 1)),
+            range: start(first_line)..start(last_line + 1),
+            content: start(first_line + 1)..start(closing.unwrap_or(last_line + 1)),
         });
-        self.mark_data(first, last);
-        last
+        self.mark_data(first_line, last_line);
+        last_line
     }
 
     fn find(&self, from: usize, predicate: impl Fn(&str) -> bool) -> Option<usize> {

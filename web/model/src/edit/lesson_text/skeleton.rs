@@ -74,8 +74,8 @@ impl StepKind {
     }
 
     /// Returns the Markdown of a sample step with the anchor `id`, which has a `run` block if
-    /// `own_run` is set.
-    pub(super) fn skeleton(self, id: &str, own_run: bool) -> String {
+    /// `has_own_run` is set.
+    pub(super) fn skeleton(self, id: &str, has_own_run: bool) -> String {
         let (question, task) = match self {
             Self::Choice => (t!("Write your question here."), "claims: messages > 0"),
             Self::Number => (
@@ -100,12 +100,14 @@ impl StepKind {
         } else {
             RUN
         };
-        blocks.extend(own_run.then(|| run.into()));
+        blocks.extend(has_own_run.then(|| run.into()));
         if self == Self::Choice {
-            let wrong = t!("A wrong option");
-            let reply = t!("Say why it is wrong.");
-            let correct = t!("The correct option");
-            blocks.push(format!("- [ ] {wrong}\n  > {reply}\n- [x] {correct}"));
+            let wrong_option = t!("A wrong option");
+            let feedback = t!("Say why it is wrong.");
+            let correct_option = t!("The correct option");
+            blocks.push(format!(
+                "- [ ] {wrong_option}\n  > {feedback}\n- [x] {correct_option}"
+            ));
         }
         if self != Self::Read {
             let heading = match self {

@@ -16,16 +16,18 @@ use quorumscope_systems::attack::leading;
 pub fn behaviour_menu(scenario: &Scenario) -> Vec<(&'static str, &'static Behaviour)> {
     let spec = scenario.spec;
     let mut menu = Vec::new();
-    let first = leading(spec);
-    for name in first {
+    let leading_names = leading(spec);
+    for name in leading_names {
         menu.extend(spec.behaviour(name).map(|behaviour| ("", behaviour)));
     }
     for &behaviour in spec.behaviours {
-        if behaviour.by != NodeFilter::Requesting && !first.contains(&behaviour.name) {
+        if behaviour.by != NodeFilter::Requesting && !leading_names.contains(&behaviour.name) {
             let heading = behaviour_category(behaviour, scenario);
-            let last = menu.iter().rposition(|(other, _)| *other == heading);
+            // Insert the behaviour after the last one with the same heading, or else start a new
+            // group at the end.
+            let last_with_heading = menu.iter().rposition(|(other, _)| *other == heading);
             menu.insert(
-                last.map_or(menu.len(), |index| index + 1),
+                last_with_heading.map_or(menu.len(), |index| index + 1),
                 (heading, behaviour),
             );
         }

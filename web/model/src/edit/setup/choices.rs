@@ -12,9 +12,9 @@ pub fn can_run(changed: Scenario, edited: &str) -> bool {
     let spec = changed.spec;
     let settings = &changed.settings;
     let membership = &changed.membership;
-    let mut own = (changed.script.iter()).filter(|action| spec.owns(action.fault));
+    let mut system_actions = (changed.script.iter()).filter(|action| spec.owns(action.fault));
     (spec.check)(settings, membership).is_ok()
-        && own.all(|action| {
+        && system_actions.all(|action| {
             spec.check_own_action(&action.args, settings, membership)
                 .is_ok()
         })

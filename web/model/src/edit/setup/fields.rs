@@ -53,16 +53,16 @@ impl Field {
     /// Returns every field of a system.
     #[must_use]
     pub fn all(spec: &Spec) -> Vec<Self> {
-        let mut all = Vec::new();
+        let mut fields = Vec::new();
         for (index, role) in spec.roles.iter().enumerate() {
             if role.bounds.0 < role.bounds.1 {
-                all.push(Self::Count(index));
+                fields.push(Self::Count(index));
             }
         }
-        all.extend((0..spec.workload.len()).map(Self::Workload));
+        fields.extend((0..spec.workload.len()).map(Self::Workload));
         for (index, parameter) in spec.parameters.iter().enumerate() {
             if has_field(spec, parameter) && parameter.name != demo::SETTING {
-                all.push(Self::System(index));
+                fields.push(Self::System(index));
             }
         }
         let general = [
@@ -75,11 +75,11 @@ impl Field {
         let applies = |field: &Self| {
             top_level::find(field.name(spec)).is_none_or(|entry| entry.applies_to(spec))
         };
-        all.extend(general.into_iter().filter(applies));
+        fields.extend(general.into_iter().filter(applies));
         if !spec.behaviours.is_empty() {
-            all.push(Self::Byzantine);
+            fields.push(Self::Byzantine);
         }
-        all
+        fields
     }
 
     /// Returns the fields that are listed first. These are the cluster sizes if the system
@@ -91,9 +91,9 @@ impl Field {
 
     fn listed(spec: &Spec, names: &[&str]) -> Vec<Self> {
         if names.is_empty() {
-            let mut all = Self::all(spec);
-            all.retain(|field| field.sizes_the_cluster(spec));
-            return all;
+            let mut fields = Self::all(spec);
+            fields.retain(|field| field.sizes_the_cluster(spec));
+            return fields;
         }
         let named = names.iter().filter_map(|name| Self::named(spec, name));
         named.collect()
@@ -107,6 +107,7 @@ impl Field {
         // vanish when its own change brings the hidden one back.
         fields.truncate(3);
         fields.retain(|field| field.applies_to(scenario) || field.has_bound(scenario));
+        // Fill any free places with the latency and the loss.
         for field in [Self::Latency, Self::Loss] {
             if !fields.contains(&field) {
                 fields.push(field);

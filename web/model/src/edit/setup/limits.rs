@@ -33,15 +33,15 @@ pub(crate) fn field_limits(field: Field, scenario: &Scenario, servers: u32) -> O
         Field::Loss => return Some([0.0, 100.0]),
         Field::Processing | Field::Bandwidth => return Some([0.0, costs::MAX.into()]),
         Field::Byzantine => return Some([0.0, servers.into()]),
-        Field::Script(own) => return Some(own.bounds()),
+        Field::Script(script_field) => return Some(script_field.bounds()),
         Field::Fifo => return None,
         Field::Workload(index) => &spec.workload[index],
         Field::System(index) => &spec.parameters[index],
     };
     match parameter.value_type {
         ParameterType::Number { min, max } => {
-            let (parts, _) = scale(parameter.name);
-            Some([min, max].map(|limit| limit as f64 / parts))
+            let (factor, _) = scale(parameter.name);
+            Some([min, max].map(|limit| limit as f64 / factor))
         }
         ParameterType::Votes => Some([1.0, servers.into()]),
         ParameterType::Span | ParameterType::Period => Some([0.0, MAX_SPAN_MS]),

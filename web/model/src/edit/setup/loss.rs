@@ -11,6 +11,7 @@ use quorumscope_engine::scenario::Scenario;
 pub fn loss(scenario: &Scenario) -> u16 {
     let action = scenario.script.iter().find(|action| is_loss(action));
     action.map_or(0, |action| {
+        // Without a rate, the action loses every message.
         action.args.number("per_mille").unwrap_or(1000) as u16
     })
 }

@@ -14,11 +14,14 @@ pub(crate) fn add_message_signature(
     let (Some(message), Some(to)) = (action["message"].as_u64(), action["to"].as_u64()) else {
         return;
     };
+    // The action has its signature already.
     if action.get("from").is_some() {
         return;
     }
     let mut transits = transits.into_iter();
-    let Some(transit) = transits.find(|p| p.message.0 == message && u64::from(p.to.0) == to) else {
+    let Some(transit) = transits
+        .find(|candidate| candidate.message.0 == message && u64::from(candidate.to.0) == to)
+    else {
         return;
     };
     action["from"] = json!(transit.from);

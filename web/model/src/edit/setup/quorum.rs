@@ -27,9 +27,9 @@ pub fn with_quorum(scenario: &Scenario, size: u32, is_fixed: bool) -> Scenario {
         settings: scenario.spec.with(&scenario.settings, quorum.name, value),
         ..scenario.clone()
     };
-    let derived = with(None);
-    if !is_fixed && derived.votes().quorum == size {
-        return derived;
+    let with_default = with(None);
+    if !is_fixed && with_default.votes().quorum == size {
+        return with_default;
     }
     with(Some(Value::Number(size.into())))
 }

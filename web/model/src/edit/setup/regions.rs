@@ -46,9 +46,10 @@ pub fn spread_of(scenario: &Scenario) -> Option<usize> {
 #[must_use]
 pub fn with_spread(scenario: &Scenario, spread: Spread) -> Scenario {
     let (_, places) = spread;
-    let jitter = if places.len() > 2 { 2.0 } else { 0.2 };
-    let latency = json!({ "model": "regions", "places": places, "jitter_ms": jitter });
+    let jitter_ms = if places.len() > 2 { 2.0 } else { 0.2 };
+    let latency = json!({ "model": "regions", "places": places, "jitter_ms": jitter_ms });
     let document = json!({ "protocol": scenario.spec.name, "latency": latency });
+    // The parser rejects an empty list of places, which selects the system's own latency.
     let parsed = Scenario::from_value(&document).ok();
     Scenario {
         latency: parsed

@@ -27,15 +27,15 @@ impl ScriptField {
     /// durations.
     #[must_use]
     pub fn all(scenario: &Scenario) -> Vec<Self> {
-        let mut all = Vec::new();
-        let mut seen = Vec::new();
+        let mut fields = Vec::new();
+        let mut seen_faults = Vec::new();
         for action in &scenario.script {
             let fault = action.fault.name;
             // Only the first action of each fault has fields.
-            if seen.contains(&fault) {
+            if seen_faults.contains(&fault) {
                 continue;
             }
-            seen.push(fault);
+            seen_faults.push(fault);
             let names = action
                 .fault
                 .parameters
@@ -43,12 +43,12 @@ impl ScriptField {
                 .map(|parameter| parameter.name);
             for parameter in names.chain(action.fault.has_duration.then_some(DURATION)) {
                 let field = Self { fault, parameter };
-                if field.value(scenario).is_some() && !all.contains(&field) {
-                    all.push(field);
+                if field.value(scenario).is_some() && !fields.contains(&field) {
+                    fields.push(field);
                 }
             }
         }
-        all
+        fields
     }
 
     /// Returns the field's name in the link parameter `figure`, such as `partition.duration_ms`.
@@ -158,8 +158,8 @@ impl ScriptField {
     }
 
     fn is_time(self) -> bool {
-        let takes = self.declaration().map(|parameter| parameter.value_type);
-        !matches!(takes, Some(ParameterType::Number { .. }))
+        let value_type = self.declaration().map(|parameter| parameter.value_type);
+        !matches!(value_type, Some(ParameterType::Number { .. }))
     }
 
     fn declaration(self) -> Option<&'static Parameter> {

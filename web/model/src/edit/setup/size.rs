@@ -13,8 +13,11 @@ pub use quorumscope_systems::attack::{with_count, with_servers as with_nodes};
 pub(crate) fn script_losses(scenario: &Scenario, membership: Membership) -> Vec<ScriptLoss> {
     let mut lost = resized(scenario, membership, &[]).1;
     if !lost.is_empty() && occasion(scenario).is_some() {
-        let attack = scenario.script.len() - with_traitors(scenario, 0, "").script.len();
-        lost.retain(|(ScriptLoss::Dropped(index) | ScriptLoss::Reduced(index))| *index >= attack);
+        // The attack's actions are at the start of the script.
+        let attack_length = scenario.script.len() - with_traitors(scenario, 0, "").script.len();
+        lost.retain(
+            |(ScriptLoss::Dropped(index) | ScriptLoss::Reduced(index))| *index >= attack_length,
+        );
     }
     lost
 }

@@ -43,11 +43,12 @@ pub fn with_traitor_toggled(scenario: &Scenario, node: NodeId) -> Scenario {
 fn with(scenario: &Scenario, node: NodeId) -> Option<Scenario> {
     let behaviour = scenario.spec.behaviour(behaviour_for(scenario, node))?;
     let is_initial = |action: &FaultInjection| is_initial_corruption(action, &scenario.membership);
-    let mut alone = with_traitors(scenario, 1, behaviour.name);
-    let mut models = scenario.script.iter().chain(&alone.script);
-    let model = models
-        .find(|model| is_initial(model) && model.args.name("behaviour") == Some(behaviour.name));
-    let mut action = model?.unbound();
+    let mut with_one_traitor = with_traitors(scenario, 1, behaviour.name);
+    let mut candidates = scenario.script.iter().chain(&with_one_traitor.script);
+    let template = candidates.find(|template| {
+        is_initial(template) && template.args.name("behaviour") == Some(behaviour.name)
+    });
+    let mut action = template?.unbound();
     action.args.0.insert("node", Value::Node(node));
     // Paths name their sender, so they do not fit another node.
     for parameter in behaviour
@@ -57,12 +58,14 @@ fn with(scenario: &Scenario, node: NodeId) -> Option<Scenario> {
     {
         action.args.0.remove(parameter.name);
     }
+    // The first traitor gets the attack's set-up, but not the attack's own choice of node.
     let mut changed = if nodes(scenario).is_empty() {
-        alone.script.retain(|action| !is_initial(action));
-        alone
+        with_one_traitor.script.retain(|action| !is_initial(action));
+        with_one_traitor
     } else {
         tolerance::lowered(scenario)
     };
+    // Keep the traitors' actions at the start of the script, in the order of their nodes.
     let is_earlier =
         |action: &FaultInjection| is_initial(action) && action.args.node("node") < Some(node);
     let index = changed
@@ -81,13 +84,13 @@ fn without(scenario: &Scenario, node: NodeId) -> Scenario {
     (changed.script).retain(|action| {
         !is_initial_corruption(action, &scenario.membership) || action.corrupts(node).is_none()
     });
-    let others = byzantine_nodes(&changed);
+    let remaining_traitors = byzantine_nodes(&changed);
     let attacks = registry::system(scenario.spec.name).attacks();
-    let has_lost_leader = others.iter().any(|&(other, behaviour)| {
+    let needs_other_behaviour = remaining_traitors.iter().any(|&(other, behaviour)| {
         attacks.behaviour_for(&changed, other, behaviour)
             != attacks.behaviour_for(scenario, other, behaviour)
     });
-    if others.is_empty() || has_lost_leader {
+    if remaining_traitors.is_empty() || needs_other_behaviour {
         return toggled(with_traitors(scenario, 0, ""), &nodes(&changed));
     }
     changed
@@ -108,10 +111,11 @@ pub(crate) fn with_count(scenario: &Scenario, count: usize) -> Option<Scenario> 
     if chosen == usual(chosen.len()) {
         return None;
     }
+    // Toggle the nodes to add if the count rises, or the surplus traitors if it falls.
     let missing = count.saturating_sub(chosen.len());
-    let mut changes = usual(count);
-    changes.retain(|node| !chosen.contains(node));
-    changes.truncate(missing);
-    changes.extend(chosen.drain(count.min(chosen.len())..));
-    Some(toggled(scenario.clone(), &changes))
+    let mut to_toggle = usual(count);
+    to_toggle.retain(|node| !chosen.contains(node));
+    to_toggle.truncate(missing);
+    to_toggle.extend(chosen.drain(count.min(chosen.len())..));
+    Some(toggled(scenario.clone(), &to_toggle))
 }

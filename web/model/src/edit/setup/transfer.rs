@@ -20,36 +20,42 @@ pub(crate) fn transferred(from: &Scenario, to: &'static Spec) -> (Scenario, Vec<
     let spec = from.spec;
     // Ignore what an attack has set up, since the user did not choose it.
     let plain = |scenario: &Scenario| with_loss(&with_traitors(scenario, 0, ""), 0);
-    let own = plain(from);
-    let usual = [Scenario::of(spec), opening_run(spec)];
-    let mut next = opening_run(to);
-    let mut left = Vec::new();
+    let without_attack = plain(from);
+    let baselines = [Scenario::of(spec), opening_run(spec)];
+    let mut result = opening_run(to);
+    let mut left_behind = Vec::new();
     for field in Field::all(spec) {
         let (is_chosen, source) = match field {
             Field::Byzantine => (!byzantine_nodes(from).is_empty(), from),
             Field::Loss => (loss(from) > 0, from),
             _ => (
-                usual.iter().all(|baseline| differs(field, &own, baseline)),
-                &own,
+                baselines
+                    .iter()
+                    .all(|baseline| differs(field, &without_attack, baseline)),
+                &without_attack,
             ),
         };
         if !is_chosen {
             continue;
         }
-        let changed = copied(field, source, &next).map(|copy| copy.with_timeouts_following(&next));
+        let changed =
+            copied(field, source, &result).map(|copy| copy.with_timeouts_following(&result));
         match changed.filter(|copy| check(copy).is_ok()) {
-            Some(changed) => next = changed,
-            None => left.push(field.title(spec)),
+            Some(changed) => result = changed,
+            None => left_behind.push(field.title(spec)),
         }
     }
-    if !byzantine_nodes(&next).is_empty() && current_behaviour(&next) != current_behaviour(from) {
-        left.push(t!("Behaviour"));
+    // Also report a behaviour that had to be replaced, and faults beyond those of the opening run,
+    // which are never carried over.
+    if !byzantine_nodes(&result).is_empty() && current_behaviour(&result) != current_behaviour(from)
+    {
+        left_behind.push(t!("Behaviour"));
     }
-    if own.script.len() > usual[1].script.len() {
-        left.push(t!("Faults"));
+    if without_attack.script.len() > baselines[1].script.len() {
+        left_behind.push(t!("Faults"));
     }
-    next.seed = own.seed;
-    (next, left)
+    result.seed = without_attack.seed;
+    (result, left_behind)
 }
 
 /// Returns whether `own` has a chosen value for a field that differs from the value in `usual`.
@@ -74,17 +80,18 @@ fn differs(field: Field, own: &Scenario, usual: &Scenario) -> bool {
 /// such field.
 fn copied(field: Field, from: &Scenario, to: &Scenario) -> Option<Scenario> {
     let name = field.name(from.spec);
-    let mut next = to.clone();
-    let among = |all: &[Parameter]| {
-        all.iter()
+    let mut result = to.clone();
+    let among = |parameters: &[Parameter]| {
+        parameters
+            .iter()
             .any(|parameter| parameter.name == name)
             .then_some(name)
     };
     match field {
-        Field::Count(role) => next = with_count(to, role, from.membership.count(role)),
+        Field::Count(role) => result = with_count(to, role, from.membership.count(role)),
         Field::Workload(_) => {
             let value = from.workload.0.get(name).cloned();
-            next.workload = parameter::with(
+            result.workload = parameter::with(
                 to.spec.workload,
                 &to.workload,
                 among(to.spec.workload)?,
@@ -92,17 +99,17 @@ fn copied(field: Field, from: &Scenario, to: &Scenario) -> Option<Scenario> {
             );
         }
         Field::System(_) => {
-            next.settings = to.spec.with(
+            result.settings = to.spec.with(
                 &to.settings,
                 among(to.spec.parameters)?,
                 from.settings.0.get(name).cloned(),
             );
         }
-        Field::Latency => next.latency = from.latency.clone(),
-        Field::Loss => next = with_loss(to, loss(from)),
-        Field::Fifo => next.set_fifo(from.is_fifo()),
-        Field::Processing => next.set_processing(from.processing()),
-        Field::Bandwidth => next.set_bandwidth_kbit(from.bandwidth_kbit()),
+        Field::Latency => result.latency = from.latency.clone(),
+        Field::Loss => result = with_loss(to, loss(from)),
+        Field::Fifo => result.set_fifo(from.is_fifo()),
+        Field::Processing => result.set_processing(from.processing()),
+        Field::Bandwidth => result.set_bandwidth_kbit(from.bandwidth_kbit()),
         Field::Script(_) => return None,
         Field::Byzantine => {
             let behaviour = to
@@ -114,5 +121,5 @@ fn copied(field: Field, from: &Scenario, to: &Scenario) -> Option<Scenario> {
                 .filter(|attacked| byzantine_nodes(attacked).len() == count);
         }
     }
-    Some(next)
+    Some(result)
 }

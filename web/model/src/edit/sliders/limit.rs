@@ -44,11 +44,11 @@ impl Limit {
                 return None;
             }
         }
-        let limit = self.clone();
+        let previous = self.clone();
         let run = with_limit(run, self.usual);
         Some(Box::pin(async move {
-            if check(&run).is_err() || limit.is_chosen().await {
-                return limit.first.until;
+            if check(&run).is_err() || previous.is_chosen().await {
+                return previous.first.until;
             }
             sufficient(run).await
         }))
@@ -57,11 +57,12 @@ impl Limit {
     /// Returns whether somebody chose the first run's limit. A link does not say who wrote its
     /// `until`, so the limit counts as automatic if the page's own search would find it.
     async fn is_chosen(&self) -> bool {
+        // The search never shortens the usual limit, so a shorter limit must have been chosen.
         if self.first.until <= self.usual {
             return self.first.until < self.usual;
         }
-        let plain = with_limit(&self.first, self.usual);
-        check(&plain).is_err() || sufficient(plain).await != self.first.until
+        let with_usual_limit = with_limit(&self.first, self.usual);
+        check(&with_usual_limit).is_err() || sufficient(with_usual_limit).await != self.first.until
     }
 }
 

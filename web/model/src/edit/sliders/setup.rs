@@ -58,8 +58,9 @@ impl Setup {
     /// Guesses a setup for a run that came without one: from a packed link, a file or another kind
     /// of edit.
     pub(super) fn guess(run: &Scenario, preset: Option<&str>) -> Self {
-        let linked = TypedLink::guess(run, preset).and_then(|link| Self::from_link(link, run));
-        linked.unwrap_or_else(|| Self::whole(run))
+        let from_typed_link =
+            TypedLink::guess(run, preset).and_then(|link| Self::from_link(link, run));
+        from_typed_link.unwrap_or_else(|| Self::whole(run))
     }
 
     /// Returns a setup whose base is the run itself.
@@ -85,18 +86,18 @@ impl Setup {
         if with_mean(&base.latency, mean(&run.latency)) != run.latency {
             base.latency = run.latency.clone();
         }
-        let mut others = link.settings;
-        others.retain(|(name, _)| name != "latency" && name != "until");
-        let first_nodes = link
+        let mut other_settings = link.settings;
+        other_settings.retain(|(name, _)| name != "latency" && name != "until");
+        let on_first_nodes = link
             .traitors
             .as_ref()
-            .filter(|traitor| traitor.placement == TraitorPlacement::FirstNodes);
+            .filter(|chosen| chosen.placement == TraitorPlacement::FirstNodes);
         let setup = Self {
             base: base.with_timeouts_following(&link.base),
             origin: Some(link.origin),
-            of_first_nodes: first_nodes.map(|traitors| traitors.behaviour.clone()),
+            of_first_nodes: on_first_nodes.map(|traitors| traitors.behaviour.clone()),
             traitors: link.traitors,
-            others,
+            others: other_settings,
             limit: Limit::of(run, link.base.until),
             ..Self::whole(run)
         };
@@ -169,13 +170,13 @@ impl Setup {
 
     /// Sets f. If neither the setup nor its base has traitors, they are of the kind `next`.
     pub(super) fn set_traitor_count(&mut self, count: usize, next: Option<&Traitors>) {
-        let of_base = Traitors::of(&self.base);
+        let base_traitors = Traitors::of(&self.base);
         let next = next.filter(|traitors| {
-            of_base.count == 0 && self.base.spec.behaviour(&traitors.behaviour).is_some()
+            base_traitors.count == 0 && self.base.spec.behaviour(&traitors.behaviour).is_some()
         });
         let traitors = self
             .traitors
-            .get_or_insert(next.cloned().unwrap_or(of_base));
+            .get_or_insert(next.cloned().unwrap_or(base_traitors));
         traitors.count = count;
     }
 

@@ -8,14 +8,18 @@ use quorumscope_engine::scenario::Scenario;
 /// Copies each setting that `first` has changed, if `other` has one of that name and type.
 pub(super) fn with_shared_settings(first: &Scenario, mut other: Scenario) -> Scenario {
     let defaults = first.spec.defaults();
-    for ours in first.spec.parameters {
-        let mut theirs = other.spec.parameters.iter();
-        let is_shared =
-            theirs.any(|their| (their.name, their.value_type) == (ours.name, ours.value_type));
-        let value = first.settings.0.get(ours.name);
-        if is_shared && value != defaults.0.get(ours.name) {
+    for parameter in first.spec.parameters {
+        let mut other_parameters = other.spec.parameters.iter();
+        let is_shared = other_parameters.any(|other_parameter| {
+            (other_parameter.name, other_parameter.value_type)
+                == (parameter.name, parameter.value_type)
+        });
+        let value = first.settings.0.get(parameter.name);
+        if is_shared && value != defaults.0.get(parameter.name) {
             let changed = Scenario {
-                settings: other.spec.with(&other.settings, ours.name, value.cloned()),
+                settings: other
+                    .spec
+                    .with(&other.settings, parameter.name, value.cloned()),
                 ..other.clone()
             };
             if check(&changed).is_ok() {
@@ -43,27 +47,33 @@ pub(super) struct OwnAttack {
 pub(super) fn own_attack(first: &Scenario, other: &Scenario) -> Option<OwnAttack> {
     let nodes = byzantine_nodes(first);
     let traitors = nodes.len();
-    let ours = nodes.first()?.1;
-    if other.spec.behaviour(ours).is_some() || with_traitors(first, traitors, ours) != *first {
+    let first_behaviour = nodes.first()?.1;
+    // Rebuild the attack only if the other system lacks the behaviour, and the first run's attack
+    // is exactly what the settings set up.
+    if other.spec.behaviour(first_behaviour).is_some()
+        || with_traitors(first, traitors, first_behaviour) != *first
+    {
         return None;
     }
-    let class = registry::system(first.spec.name)
+    let attack_class = registry::system(first.spec.name)
         .comparable()
-        .classify(ours)?
+        .classify(first_behaviour)?
         .attack;
-    let mut all = registry::system(other.spec.name)
+    let mut comparable = registry::system(other.spec.name)
         .comparable()
         .behaviours
         .iter();
-    let theirs = all.find(|behaviour| behaviour.attack == class)?.behaviour;
-    let scenario = with_traitors(other, traitors, theirs);
-    let rest = registry::system(first.spec.name)
+    let other_behaviour = comparable
+        .find(|behaviour| behaviour.attack == attack_class)?
+        .behaviour;
+    let scenario = with_traitors(other, traitors, other_behaviour);
+    let script_without_attack = registry::system(first.spec.name)
         .attacks()
         .without_traitors(first)
         .script;
     (byzantine_nodes(&scenario).len() == traitors).then(|| OwnAttack {
         scenario,
         traitors,
-        replaced: first.script.len() - rest.len(),
+        replaced: first.script.len() - script_without_attack.len(),
     })
 }
