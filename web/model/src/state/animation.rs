@@ -51,6 +51,7 @@ pub async fn frames(
     hides_faults: bool,
 ) -> Vec<AnimationFrame> {
     let mut state = still::page(scenario, shown, normal_speed, hides_faults);
+    // Install the controllers for the stories, the captions and the explanation, in this order.
     state.install(0, &StoryController);
     state.install(1, &Captions);
     state.install(2, &Explaining);
@@ -117,30 +118,31 @@ impl Camera {
         self.settle().await;
         follow::follow(&mut self.state, Cue::Run);
         self.settle().await;
-        let mut played = 0;
-        while played < MAX_MS && self.state.view.present.now < end {
+        let mut played_ms = 0;
+        while played_ms < MAX_MS && self.state.view.present.now < end {
             let is_resting = follow::is_resting(&self.state);
             if self.state.playback.is_playing() {
                 self.add(FRAME_MS);
-                played += FRAME_MS;
+                played_ms += FRAME_MS;
             } else if let Some(action) = self.next_action().filter(|_| is_resting) {
                 follow::follow(&mut self.state, Cue::Action(action));
                 self.settle().await;
-                played += FRAME_MS;
+                played_ms += FRAME_MS;
             } else {
                 // The page waits for a press at an author's note, and where a traitor must choose.
                 // Allow time for reading, and then press Play.
                 let view = &self.state.view;
-                let last = self.frames.last();
-                let is_stuck =
-                    last.is_some_and(|last| last.at == view.present.now && last.ms >= READING_MS.0);
+                let last_frame = self.frames.last();
+                let is_stuck = last_frame.is_some_and(|last_frame| {
+                    last_frame.at == view.present.now && last_frame.ms >= READING_MS.0
+                });
                 if is_resting || self.state.has_reached(Time::NEVER) || is_stuck {
                     return;
                 }
                 let notes = view.notes.iter().filter(|note| note.at == view.present.now);
-                let ms: u32 = notes.map(|note| reading_ms(&note.text)).sum();
-                self.add(ms.max(READING_MS.0));
-                played += ms.max(READING_MS.0);
+                let notes_ms: u32 = notes.map(|note| reading_ms(&note.text)).sum();
+                self.add(notes_ms.max(READING_MS.0));
+                played_ms += notes_ms.max(READING_MS.0);
                 self.state.navigate(&Navigation::Toggle);
             }
             self.advance(FRAME_MS);
@@ -150,10 +152,13 @@ impl Camera {
 
     /// Returns the script index of the next fault or repair that has a story.
     fn next_action(&self) -> Option<usize> {
-        let all = stories::shown_stories(&self.state);
+        let shown = stories::shown_stories(&self.state);
         let now = self.state.track.session.now();
-        let later = all.iter().filter(|story| story.start() > now);
-        later.flat_map(|story| &story.actions).next().copied()
+        let later_stories = shown.iter().filter(|story| story.start() > now);
+        later_stories
+            .flat_map(|story| &story.actions)
+            .next()
+            .copied()
     }
 
     /// Shows the current instant and its caption for `ms` milliseconds. Extends the last frame if

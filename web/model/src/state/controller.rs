@@ -76,9 +76,9 @@ impl State {
     /// Adds a controller. Controllers are called by ascending `rank`, in whichever order they load.
     /// Queued actions reach it with the next [`External::FeaturesChanged`].
     pub fn install(&mut self, rank: usize, controller: &'static dyn Controller) {
-        let all = &mut self.loading.controllers;
-        if let Err(index) = all.binary_search_by_key(&rank, |controller| controller.0) {
-            all.insert(index, (rank, controller));
+        let controllers = &mut self.loading.controllers;
+        if let Err(index) = controllers.binary_search_by_key(&rank, |controller| controller.0) {
+            controllers.insert(index, (rank, controller));
             controller.start(self);
         }
     }
@@ -140,9 +140,9 @@ impl State {
     pub(super) fn apply_by_controller(&mut self, action: &Action) -> bool {
         settings::finish_search(self);
         (self.ui.tools.dragged, self.edits.field) = (None, None);
-        let mut all = 0..self.loading.controllers.len();
+        let mut indices = 0..self.loading.controllers.len();
         let is_applied = self.is_restored()
-            && all.any(|index| self.loading.controllers[index].1.apply(self, action));
+            && indices.any(|index| self.loading.controllers[index].1.apply(self, action));
         pointer::set_menu(self, None);
         is_applied
     }

@@ -217,12 +217,13 @@ impl Course<'_> {
     /// Returns to the page at which the visitor left `section`. If the section is already open,
     /// shows its contents.
     fn go_to(&mut self, section: Section) {
-        let link = self.state.bookmarks.get(Bookmarks::key(section));
-        let open = self.state.ui.place.study.as_ref();
-        let is_open = open.is_some_and(|study| study.section() == section && !study.is_tour());
-        match link {
+        let bookmark = self.state.bookmarks.get(Bookmarks::key(section));
+        let open_study = self.state.ui.place.study.as_ref();
+        let is_open =
+            open_study.is_some_and(|study| study.section() == section && !study.is_tour());
+        match bookmark {
             _ if is_open => self.open(CoursePage::Contents),
-            Some(link) => self.follow(link),
+            Some(bookmark) => self.follow(bookmark),
             None if section == Section::Labs => self.find(labs::ID, 0),
             None => self.find("", 0),
         }
@@ -237,10 +238,10 @@ impl Course<'_> {
             .visits
             .iter()
             .map(|visit| &visit.study);
-        let mut known = self.state.ui.place.study.iter().chain(visited);
-        if let Some(left) = known.find(|study| study.link == link).cloned() {
-            let study = self.study_of(left.curriculum, left.own, &link);
-            return self.open_page(study, left.page);
+        let mut known_studies = self.state.ui.place.study.iter().chain(visited);
+        if let Some(earlier_study) = known_studies.find(|study| study.link == link).cloned() {
+            let study = self.study_of(earlier_study.curriculum, earlier_study.own, &link);
+            return self.open_page(study, earlier_study.page);
         }
         if address::has_own_lessons(&link) || address::has_course_fragment(&link) {
             self.state.workspaces.wanted = None;
@@ -261,22 +262,24 @@ impl Course<'_> {
     /// in a link to an instructor's own lessons does not apply.
     fn assigning_link(&self) -> Rc<str> {
         let state = &self.state;
-        let open = state
+        let open_study = state
             .ui
             .place
             .study
             .as_ref()
             .filter(|study| study.own.is_none());
-        if let Some(open) = open
+        if let Some(open_study) = open_study
             && state.address.followed.is_none()
         {
-            return Rc::clone(&open.link);
+            return Rc::clone(&open_study.link);
         }
-        let left = [Section::Course, Section::Labs]
+        // Use the first link with an assignment: the address, then the bookmarks of the course and
+        // the labs.
+        let bookmarked = [Section::Course, Section::Labs]
             .map(|section| state.bookmarks.get(Bookmarks::key(section)));
         let mut links = [state.address.url.as_str().into()]
             .into_iter()
-            .chain(left.into_iter().flatten());
+            .chain(bookmarked.into_iter().flatten());
         let assigns =
             |link: &Rc<str>| !address::has_own_lessons(link) && Assignment::of(link) != Ok(None);
         links.find(assigns).unwrap_or_default()
@@ -297,14 +300,17 @@ impl Course<'_> {
         own: Option<Rc<OwnLessons>>,
         link: &str,
     ) -> Study {
-        let shares_progress = |open: &&Study| {
-            open.curriculum.is_built_in == curriculum.is_built_in
-                && (curriculum.is_built_in || open.curriculum.id == curriculum.id)
+        let shares_progress = |open_study: &&Study| {
+            open_study.curriculum.is_built_in == curriculum.is_built_in
+                && (curriculum.is_built_in || open_study.curriculum.id == curriculum.id)
         };
         // If storage is unavailable, the open course holds the only copy of the progress.
         let (progress, mut ownership) =
             match self.state.ui.place.study.as_ref().filter(shares_progress) {
-                Some(open) => ((*open.progress).clone(), (*open.ownership).clone()),
+                Some(open_study) => (
+                    (*open_study.progress).clone(),
+                    (*open_study.ownership).clone(),
+                ),
                 None => self.library.progress(&curriculum),
             };
         ownership.assignment = Assignment::of(link).unwrap_or_else(|error| {
@@ -340,15 +346,15 @@ impl Course<'_> {
         let lesson = &study.curriculum.lessons[index].lesson;
         let progress = &study.progress;
         let resumes = step == 0 && self.library.resumes() && progress.done_in(lesson) > 0;
-        let unfinished = lesson
+        let first_unfinished = lesson
             .steps
             .iter()
             .position(|step| !progress.is_done(&step.name));
-        let is_introduction = query_of(link)
+        let asks_for_introduction = query_of(link)
             .iter()
             .any(|pair| pair.0 == "step" && pair.1 == "0");
-        let page = match unfinished {
-            _ if step == 0 && is_introduction => CoursePage::Introduction(index),
+        let page = match first_unfinished {
+            _ if step == 0 && asks_for_introduction => CoursePage::Introduction(index),
             Some(step) if resumes => CoursePage::Step(index, step),
             _ => CoursePage::numbered(&study.curriculum, index, step),
         };

@@ -22,6 +22,7 @@ pub(super) fn restore_tool(state: &mut State) {
             // may not allow the dialogs.
             Some(Dialog::Game | Dialog::Editor(_)) if state.address.followed.is_some() => {}
             Some(Dialog::Game) => {
+                // An empty value opens case 1. An invalid value becomes 0, which opens nothing.
                 open_case(
                     state,
                     value.trim().parse().unwrap_or(u64::from(value.is_empty())),
@@ -43,7 +44,7 @@ pub(super) fn restore_dialog(state: &mut State, requested: &RequestedRun) {
         .ui
         .place
         .dialog
-        .take_if(|open| matches!(open, Dialog::Sweep | Dialog::Game));
+        .take_if(|dialog| matches!(dialog, Dialog::Sweep | Dialog::Game));
     if let Some(number) = requested.view.case {
         open_case(state, number);
     }

@@ -117,7 +117,7 @@ impl State {
             UiAction::Row(row) => self.ui.bottom.first_row = row,
             UiAction::SortByLag(on) => self.ui.bottom.sort_by_lag = on,
             UiAction::EditFault(draft) => self.choose_fault(self.ui.tools.fault, Some(draft)),
-            UiAction::Column(last) => self.ui.bottom.last_column = last,
+            UiAction::Column(last_column) => self.ui.bottom.last_column = last_column,
             UiAction::StepBy(unit) => self.ui.timeline.step_unit = unit,
             UiAction::DragFault(dragged) => {
                 self.ui.tools.dragged = dragged.map(|(fault, x, y)| (fault, at(x, y)));
@@ -139,7 +139,7 @@ impl State {
             UiAction::Define(term) => self.define(term),
             UiAction::Sweep(request) => self.ui.dialogs.sweep = request,
             UiAction::SetLevel(level) => self.ui.set_level(level),
-            UiAction::SetTheme(chosen) => self.set_theme(chosen),
+            UiAction::SetTheme(theme) => self.set_theme(theme),
             UiAction::Shortcuts(on) => {
                 self.ui.preferences.shortcuts = on;
                 self.emit(Effect::Shortcuts(on));
@@ -167,7 +167,7 @@ impl State {
             UiAction::PickInto(list) => self.ui.tools.picking = Some(list),
             UiAction::ShowStep(choice) => self.signal(Signal::StepChosen(choice)),
             UiAction::Clicker(direction) => clicker::dispatch(self, direction),
-            UiAction::ChooseContents(told) => self.ui.tools.chosen_contents = Some(told),
+            UiAction::ChooseContents(contents) => self.ui.tools.chosen_contents = Some(contents),
         }
     }
 
@@ -177,11 +177,12 @@ impl State {
         self.ui.tools.partitioning &= target.is_some();
         (self.ui.tools.stroke, self.ui.selection.sign) = (None, None);
         // A menu that was opened by a selection closes when the selection changes.
-        let is_asked = self.ui.tools.menu.is_some() && self.ui.tools.menu_cause == MenuCause::Asked;
-        if target.is_none() || !is_asked {
+        let has_explicit_menu =
+            self.ui.tools.menu.is_some() && self.ui.tools.menu_cause == MenuCause::Asked;
+        if target.is_none() || !has_explicit_menu {
             pointer::set_menu(self, None);
         }
-        if target.is_some() || !is_asked {
+        if target.is_some() || !has_explicit_menu {
             self.ui.selection.select(target);
         }
         panels::leave_empty_inspector(self);
@@ -193,7 +194,7 @@ impl State {
         (self.ui.place.dialog, self.ui.dialogs.term) = (dialog, None);
         // Pause playback for the dialogs that execute runs of their own, because it would slow them
         // down.
-        let computes = matches!(
+        let runs_simulations = matches!(
             dialog,
             Some(
                 Dialog::Sweep
@@ -203,7 +204,7 @@ impl State {
                     | Dialog::Counterexample { .. }
             )
         );
-        if computes && self.playback.is_playing() {
+        if runs_simulations && self.playback.is_playing() {
             self.navigate(&Navigation::Toggle);
             self.playback.apply(PlaybackCommand::Pause(Pause::Moment));
         }
@@ -245,7 +246,7 @@ impl State {
         self.playback
             .apply(PlaybackCommand::Moved { is_step: false });
         self.edits.field = None;
-        let previous = Rc::clone(&self.track.scenario);
+        let previous_scenario = Rc::clone(&self.track.scenario);
         let before = self.track.session.last_change();
         match step {
             History::Undo => self.track.session.undo(),
@@ -255,7 +256,8 @@ impl State {
         // Undoing an edit keeps the comparison and the speed. An unrelated run has its own, which
         // are restored.
         let after = self.track.session.last_change();
-        let crossed = if before.depth > after.depth {
+        // The deeper of the two entries is the change that was undone or redone.
+        let crossed_change = if before.depth > after.depth {
             before
         } else {
             after
@@ -265,7 +267,7 @@ impl State {
         if let Some(kept) = kept {
             self.track.annotated = Rc::clone(&kept.annotated);
         }
-        if crossed.is_unrelated {
+        if crossed_change.is_unrelated {
             self.ui.comparison = kept.and_then(|kept| kept.comparison.clone());
             baseline = kept.map(|kept| kept.baseline);
             self.ui.side.term = None;
@@ -277,7 +279,7 @@ impl State {
             speed::set_baseline(self, baseline);
         }
         self.signal(Signal::HistoryMoved(
-            &previous,
+            &previous_scenario,
             matches!(step, History::Undo),
         ));
     }
@@ -285,31 +287,33 @@ impl State {
     /// Brings the state up to date after the run has changed: simulates ahead, adopts the new
     /// scenario, and tells the controllers.
     pub(crate) fn on_run_changed(&mut self) {
-        let before = self.track.scenario.latency.sampled_mean();
-        let stop = if self.paints_first {
+        let old_latency = self.track.scenario.latency.sampled_mean();
+        let deadline = if self.paints_first {
             self.background_deadline()
         } else {
             self.deadline(LOOK_AHEAD_MS)
         };
-        let system = self.track.scenario.spec.name;
-        let panel = BottomPanel::default_for(&self.track.scenario);
-        self.track.on_run_changed(&mut || !stop.passed());
-        let is_other = self.track.scenario.spec.name != system;
-        if (is_other || BottomPanel::default_for(&self.track.scenario) != panel)
+        let old_system = self.track.scenario.spec.name;
+        let old_default_panel = BottomPanel::default_for(&self.track.scenario);
+        self.track.on_run_changed(&mut || !deadline.passed());
+        // Adapt the bottom panel, the diagram's range and the speed to the new run.
+        let is_other_system = self.track.scenario.spec.name != old_system;
+        if (is_other_system || BottomPanel::default_for(&self.track.scenario) != old_default_panel)
             && !panels::keeps_bottom_panel(self)
         {
             panels::show_default_bottom_panel(self);
         }
-        if is_other {
+        if is_other_system {
             self.ui.side.term = None;
             switch_system::on_system_changed(self);
         }
         let latency = self.track.scenario.latency.sampled_mean();
-        if is_other {
+        if is_other_system {
             self.ui.bottom.window = Window::initial(&self.track.scenario, latency);
-        } else if latency != before {
+        } else if latency != old_latency {
             speed::set_baseline(self, self.track.baseline);
         }
+        // Reset what belonged to the previous run.
         (self.edits.injected_at, self.ui.selection.sign) = (None, None);
         self.ui.bottom.reason = ReasonMode::Automatic;
         notes::load_notes(self);
@@ -320,7 +324,7 @@ impl State {
 
     /// Works on a pending seek for up to two time slices.
     pub(crate) fn continue_seek(&mut self) {
-        let stop = self.deadline(SLICE_MS * 2.0);
-        self.track.session.continue_move(&mut || !stop.passed());
+        let deadline = self.deadline(SLICE_MS * 2.0);
+        self.track.session.continue_move(&mut || !deadline.passed());
     }
 }

@@ -105,11 +105,11 @@ fn apply_change(state: &mut State, change: Change) -> bool {
 /// If the scenario is already open and is being compared with the same run without its causes,
 /// playback continues from the current instant instead.
 fn watch(state: &mut State, scenario: &Scenario) {
-    let is_contrasted = matches!(
+    let is_compared_without_causes = matches!(
         state.ui.comparison,
         Some(Variation::Without(_) | Variation::WithoutCauses(_))
     );
-    if is_contrasted && *scenario == *state.track.scenario {
+    if is_compared_without_causes && *scenario == *state.track.scenario {
         let from = state.track.session.destination();
         return follow(state, Cue::Passage(from, state.timeline().end()));
     }
@@ -144,10 +144,10 @@ fn open_at(state: &mut State, scenario: &Scenario, moment: Time) {
 /// Applies the editor's scenario as one undo step. If only the annotations changed, the playback
 /// position is kept.
 pub(super) fn apply_revision(state: &mut State, scenario: &Scenario) {
-    let were_outdated = notes::are_outdated(&state.track);
+    let were_notes_outdated = notes::are_outdated(&state.track);
     state.track.annotated = Rc::new(scenario.clone());
     if *scenario == *state.track.scenario {
-        if were_outdated {
+        if were_notes_outdated {
             state.on_run_changed();
         }
         return;
@@ -159,6 +159,7 @@ pub(super) fn apply_revision(state: &mut State, scenario: &Scenario) {
         open_chosen(state, scenario);
         return follow(state, Cue::Story);
     }
+    // Only the annotations differ, so replace the scenario and return to the same position.
     let now = state.track.session.now();
     let within = state.track.session.position_within();
     state.track.session.replace(scenario);
@@ -220,8 +221,8 @@ pub(crate) fn open_scenario(state: &mut State, scenario: &Scenario) {
 /// Sets what a Byzantine node sends, and resumes playback if the run had paused for this choice.
 fn inject_byzantine_choice(state: &mut State, entries: &[Value]) {
     inject(state, entries);
-    let answered = state.track.session.present(Span::ZERO).awaited.is_empty();
-    if answered {
+    let is_all_answered = state.track.session.present(Span::ZERO).awaited.is_empty();
+    if is_all_answered {
         state.playback.apply(PlaybackCommand::Resume(Pause::Choice));
     }
 }

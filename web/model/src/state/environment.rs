@@ -53,7 +53,7 @@ impl State {
     /// Returns the deadline that all background work of a frame shares. The time budget starts with
     /// the first call in the frame.
     pub(super) fn background_deadline(&self) -> Deadline {
-        let ms = match (self.paints_first, self.playback.is_playing()) {
+        let budget_ms = match (self.paints_first, self.playback.is_playing()) {
             (true, _) => BEFORE_PAINT_MS,
             // Playback needs the replays to meet its deadline, so they get half of each frame, even
             // when frames are slow.
@@ -66,7 +66,7 @@ impl State {
         let end = self
             .background_ends
             .get()
-            .unwrap_or_else(|| self.deadline(ms).1);
+            .unwrap_or_else(|| self.deadline(budget_ms).1);
         self.background_ends.set(Some(end));
         Deadline(Rc::clone(&self.environment), end)
     }
@@ -74,7 +74,7 @@ impl State {
     /// Returns the value under `key` in local storage, as it will be after the pending effects.
     pub(super) fn stored(&self, key: &str) -> Option<String> {
         let pending = self.effects.iter().rev().find_map(|effect| match effect {
-            Effect::Store(written, value) if written == key => Some((*value).into()),
+            Effect::Store(written_key, value) if written_key == key => Some((*value).into()),
             _ => None,
         });
         pending.or_else(|| self.environment.stored(key))

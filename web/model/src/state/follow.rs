@@ -60,16 +60,16 @@ pub(crate) fn follow(state: &mut State, cue: Cue) {
     }
     // With reduced motion, a run that plays whole jumps like any other run, once the replays have
     // found its end.
-    let is_whole = Presentation::of(&state.track.scenario).plays_whole()
+    let plays_whole = Presentation::of(&state.track.scenario).plays_whole()
         && state.ui.place.study.is_none()
         && !state.ui.preferences.reduced_motion;
-    if is_whole && (cue == Cue::Story || (cue == Cue::Setting && replays_settings(state))) {
+    if plays_whole && (cue == Cue::Story || (cue == Cue::Setting && replays_settings(state))) {
         return follow(state, Cue::Passage(Time::ZERO, state.timeline().end()));
     }
     // Even with reduced motion, a run that the user has started keeps playing after a setting
     // moves.
-    let goes_on = cue == Cue::Setting && state.playback.is_playing();
-    let is_still = state.ui.preferences.reduced_motion && !goes_on;
+    let keeps_playing = cue == Cue::Setting && state.playback.is_playing();
+    let stays_still = state.ui.preferences.reduced_motion && !keeps_playing;
     let now = state.track.session.destination();
     // The instant from which playback starts. `None` leaves playback as it is.
     let start = match cue {
@@ -78,7 +78,7 @@ pub(crate) fn follow(state: &mut State, cue: Cue) {
         Cue::Run | Cue::Story => Some(Time::ZERO),
         Cue::Action(_) => Some(now),
         Cue::Hand(_) => (!state.playback.is_held()).then_some(now),
-        Cue::Passage(from, point) => Some(if is_still { point } else { from }),
+        Cue::Passage(from, point) => Some(if stays_still { point } else { from }),
     };
     if let Some(start) = start {
         // A seek also starts the nodes, so a story or a passage seeks even if the run is already
@@ -89,19 +89,20 @@ pub(crate) fn follow(state: &mut State, cue: Cue) {
         state
             .playback
             .apply(PlaybackCommand::Moved { is_step: false });
-        state.playback.apply(if is_still {
+        state.playback.apply(if stays_still {
             PlaybackCommand::Pause(Pause::Moment)
         } else {
             PlaybackCommand::Play
         });
     }
+    // Describe the rest that playback should expect.
     let (approach, action) = match cue {
         Cue::Unasked | Cue::Story | Cue::Passage(..) => (Approach::Unasked, None),
         Cue::Setting | Cue::Run => (Approach::Play, None),
         Cue::Action(index) | Cue::Hand(index) => (Approach::Play, Some(index)),
     };
     // A passage names its own point, so with reduced motion the run is already there.
-    let jumps = is_still && start.is_some() && !matches!(cue, Cue::Passage(..));
+    let jumps = stays_still && start.is_some() && !matches!(cue, Cue::Passage(..));
     let approach = if jumps { Approach::Jump } else { approach };
     let departure = (jumps || state.playback.is_playing()).then_some(start.unwrap_or(now));
     let mut rest = Rest::ahead(approach, action, departure);
@@ -230,15 +231,15 @@ pub(super) fn rest_point(state: &State) -> Option<RestPoint> {
 pub(super) fn before_failure(state: &State) -> Option<Time> {
     /// The wall time for which the system is seen working before the failure, in milliseconds.
     const LEAD_MS: f64 = 800.0;
-    let first = stories::shown_stories(state)
+    let failure_at = stories::shown_stories(state)
         .iter()
         .find(|story| !story.is_attack)?
         .start();
-    let lead = (LEAD_MS * state.playback.speed()) as u64;
+    let lead_micros = (LEAD_MS * state.playback.speed()) as u64;
     let is_automatic =
         state.playback.is_playing() || is_resting(state) || state.has_reached(Time::NEVER);
-    (first <= state.track.session.now() && is_automatic && !is_stepping(state))
-        .then_some(Time(first.0.saturating_sub(lead)))
+    (failure_at <= state.track.session.now() && is_automatic && !is_stepping(state))
+        .then_some(Time(failure_at.0.saturating_sub(lead_micros)))
 }
 
 /// Returns whether the user has stepped to the current event, which may lie within the instant of a
@@ -253,14 +254,15 @@ pub(super) fn is_moment_chosen(state: &State) -> bool {
     let playback = &state.playback;
     let now = state.track.session.destination();
     let study = state.ui.place.study.as_ref();
-    let step = study.and_then(|study| study.runs.outcome.as_deref());
-    let is_staged = step.is_some_and(|step| {
-        [step.start, step.stop].contains(&now) || step.evidence.is_some_and(|event| event.at == now)
+    let step_outcome = study.and_then(|study| study.runs.outcome.as_deref());
+    let is_set_by_lesson = step_outcome.is_some_and(|step_outcome| {
+        [step_outcome.start, step_outcome.stop].contains(&now)
+            || step_outcome.evidence.is_some_and(|event| event.at == now)
     });
     let is_at_end = playback.is_at_chosen_moment() && state.has_reached(Time::NEVER);
     let is_explained = state.ui.bottom.reason == ReasonMode::Asked && !playback.is_playing();
     let is_held = (playback.is_held() || is_at_end) && !is_resting(state);
-    (is_stepping(state) || (is_held || is_explained) && !is_staged)
+    (is_stepping(state) || (is_held || is_explained) && !is_set_by_lesson)
         && before_failure(state).is_none()
 }
 
@@ -283,9 +285,9 @@ pub(super) fn resume_rest(state: &mut State, RestPoint { action }: RestPoint) {
 /// event, unless the visitor has changed the run after that point.
 fn deciding_event(state: &State) -> Option<DecidingEvent> {
     let found = state.track.features.outcomes.deciding_event()?;
-    let point = accounts::shown_account(state).map(|account| account.point.at);
-    let point = point.filter(|at| Some(*at) >= state.edits.injected_at);
-    let at = point.unwrap_or(found.at);
+    let point_at = accounts::shown_account(state).map(|account| account.point.at);
+    let point_at = point_at.filter(|at| Some(*at) >= state.edits.injected_at);
+    let at = point_at.unwrap_or(found.at);
     Some(DecidingEvent { at, ..found })
 }
 

@@ -42,32 +42,32 @@ impl State {
         announcer::announce(self, wall);
 
         // The canvases are painted in every frame. The DOM costs more, and is updated less often.
-        let is_due = wall - self.rendered_at >= RENDER_INTERVAL_MS || wall < self.rendered_at;
-        let render = has_ended_search || (is_due && self.is_stale());
-        if render {
+        let may_render = wall - self.rendered_at >= RENDER_INTERVAL_MS || wall < self.rendered_at;
+        let needs_render = has_ended_search || (may_render && self.is_stale());
+        if needs_render {
             self.rendered_at = wall;
         }
         let has_changed = version_before != self.track.session.version()
             || window_before != self.ui.bottom.window;
         let is_outdated = std::mem::take(&mut self.pictures.is_outdated);
-        if is_moving || has_changed || is_outdated || render {
+        if is_moving || has_changed || is_outdated || needs_render {
             self.pictures.version += 1;
         }
         self.paints_first = false;
-        render
+        needs_render
     }
 
     /// Advances the run by the wall time since the last frame, and pauses where it must.
     fn play(&mut self, wall: f64) {
         // A long seek or a skip need not be smooth, so it gets a longer slice.
-        let slice = if self.track.session.busy() || self.playback.is_skipping() {
+        let slice_ms = if self.track.session.busy() || self.playback.is_skipping() {
             LOOK_AHEAD_MS
         } else {
             SLICE_MS
         };
         let elapsed = self.playback.begin_frame(wall);
         self.track.features.figure.frame_ms = elapsed;
-        let deadline = self.deadline(slice);
+        let deadline = self.deadline(slice_ms);
         // Sync the notes before and after playing: the shown note limits this frame, and the frame
         // may reach the next note.
         notes::sync_notes(self);
@@ -127,13 +127,13 @@ impl State {
         let Self { track, ui, .. } = self;
         // A violation stays on the stage wherever the text is about it: in a lesson, in a figure,
         // and at the end of the run.
-        let is_told = !self.playback.is_playing()
+        let keeps_violation = !self.playback.is_playing()
             && (ui.place.study.is_some()
                 || ui.mode.appearance == Appearance::Figure
                 || self.view.is_over());
         let figure = self.view.figure.as_deref();
         StageView {
-            fact_micros: if is_told {
+            fact_micros: if keeps_violation {
                 f64::INFINITY
             } else {
                 FACT_MS * self.playback.speed()

@@ -160,62 +160,65 @@ pub(super) fn write_address(state: &mut State) {
         .bookmarks
         .set(Bookmarks::DRAFT, &state.ui.dialogs.draft);
     let baseline = state.track.baseline;
-    let differs = state.ui.place.study.is_none() && !baseline.fits(&state.track.scenario);
-    let text = if differs {
+    let has_own_baseline = state.ui.place.study.is_none() && !baseline.fits(&state.track.scenario);
+    let baseline_text = if has_own_baseline {
         baseline.write()
     } else {
         String::new()
     };
-    state.bookmarks.set(Bookmarks::BASELINE, &text);
-    let now = to_write(state);
-    let before = state.address.written.as_ref();
-    if before == Some(&now) && !state.bookmarks.is_unsaved {
+    state.bookmarks.set(Bookmarks::BASELINE, &baseline_text);
+    // Compare the place with what was written last, and stop if nothing has changed.
+    let current = to_write(state);
+    let previous = state.address.written.as_ref();
+    if previous == Some(&current) && !state.bookmarks.is_unsaved {
         return;
     }
-    let has_moved = before.is_some_and(|written| written.name != now.name);
-    let is_new = has_moved || before.is_some_and(|written| written.tool != now.tool);
-    let is_edited = before.is_some_and(|written| written.described != now.described);
-    let link = update_links(state, &now);
+    let has_moved = previous.is_some_and(|written| written.name != current.name);
+    let is_new_place = has_moved || previous.is_some_and(|written| written.tool != current.tool);
+    let is_edited = previous.is_some_and(|written| written.described != current.described);
+    let link = update_links(state, &current);
     let same_run = !has_moved && !is_edited && state.ui.place.study.is_none();
     if state.ui.place.study.is_none() {
         state.address.url = link_view(state).paced(&state.address.url);
     }
-    state.address.url = next_address(state, &now, &link, same_run);
+    state.address.url = next_address(state, &current, &link, same_run);
     let entry = entry(state);
     // A figure writes no history. A reload then restores the author's run, which is the only run
     // that the figure's sentence fits.
     if state.ui.mode.abilities().has_history {
         // A frame shares the history of its host page, so it never adds an entry.
-        state.emit(if is_new && !keeps_entry && !state.is_framed() {
+        state.emit(if is_new_place && !keeps_entry && !state.is_framed() {
             Effect::PushEntry(entry)
         } else {
             Effect::ReplaceEntry(entry)
         });
     }
-    state.emit(Effect::SetTitle(now.title.clone()));
-    state.address.written = Some(now);
+    state.emit(Effect::SetTitle(current.title.clone()));
+    state.address.written = Some(current);
 }
 
 /// Returns the address of the current place.
 ///
 /// The visitor's run is written as readable parameters if they restore all of it, and otherwise as
 /// the packed `link`. A packed link that was opened stays packed.
-fn next_address(state: &mut State, now: &Written, link: &str, same_run: bool) -> String {
+fn next_address(state: &mut State, current: &Written, link: &str, same_run: bool) -> String {
     let url = &state.address.url;
     let run = &*state.track.scenario;
-    let typed = now.run.1.typed();
-    let with = |link: &str, keeps_query| address::of_place(url, &now.tool, link, keeps_query);
+    let typed_view = current.run.1.typed();
+    let with = |link: &str, keeps_query| address::of_place(url, &current.tool, link, keeps_query);
     let is_as_opened = same_run && !state.address.was_typed;
-    let is_own = state.workspaces.owner == Owner::Visitor && state.ui.place.study.is_none();
-    let is_plain = is_own && typed.is_some() && state.ui.allows(Fact::Script);
+    let is_visitors_run =
+        state.workspaces.owner == Owner::Visitor && state.ui.place.study.is_none();
+    let may_be_typed = is_visitors_run && typed_view.is_some() && state.ui.allows(Fact::Script);
     state.address.was_typed &= same_run;
-    if !is_plain || is_as_opened && find_in(url).is_some() {
+    if !may_be_typed || is_as_opened && find_in(url).is_some() {
         return with(link, is_as_opened);
     }
-    let moment = typed.unwrap_or_default();
+    // Leave the address as it was opened, if it still describes the run.
+    let view_parameters = typed_view.unwrap_or_default();
     let unchanged = with("", true);
     if is_as_opened
-        && moment.is_empty()
+        && view_parameters.is_empty()
         && address::read(&unchanged)
             .is_ok_and(|requested| requested.scenario.canonical() == run.canonical())
     {
@@ -225,7 +228,7 @@ fn next_address(state: &mut State, now: &Written, link: &str, same_run: bool) ->
         return with(link, is_as_opened);
     };
     state.address.was_typed = true;
-    with(&(query + &moment), false)
+    with(&(query + &view_parameters), false)
 }
 
 /// Collects the data from which the address of the current place is written.
@@ -263,36 +266,38 @@ fn update_links(state: &mut State, written: &Written) -> Rc<str> {
     }
     if let Some(study) = &state.ui.place.study {
         let page = Some(&study.link).filter(|link| link.starts_with('?'));
-        let out = page.map(|page| lesson_link("", page, state.ui.preferences.language, false));
-        state.address.place_link = out.unwrap_or_default().into();
+        let exit_link =
+            page.map(|page| lesson_link("", page, state.ui.preferences.language, false));
+        state.address.place_link = exit_link.unwrap_or_default().into();
         return page.cloned().unwrap_or_default();
     }
 
-    let mut shown = link_view(state).keeping(KeptParts::default());
+    let mut exit_view = link_view(state).keeping(KeptParts::default());
     if let Some(twin) = state.track.features.twin.variation() {
-        shown.comparison = Some(twin.clone());
+        exit_view.comparison = Some(twin.clone());
     }
-    let own = &state.track.features.link;
-    let run = if *run == own.fragment() {
-        &own.shared()
+    let run_link = &state.track.features.link;
+    let run = if *run == run_link.fragment() {
+        &run_link.shared()
     } else {
         run
     };
-    let out = link("", run, &shown, None).ok();
-    let out = if state.ui.allows(Fact::Script) {
-        out
+    let exit_link = link("", run, &exit_view, None).ok();
+    let exit_link = if state.ui.allows(Fact::Script) {
+        exit_link
     } else {
         None
     };
-    state.address.place_link = out.unwrap_or_default().into();
+    state.address.place_link = exit_link.unwrap_or_default().into();
     state.bookmarks.get(key).unwrap_or_default()
 }
 
 /// Returns the view that the address restores. During playback the view has no moment, so a reload
 /// starts from the beginning.
 fn link_view(state: &State) -> LinkView {
-    let stays = state.playback.is_at_chosen_moment() || state.ui.bottom.reason == ReasonMode::Asked;
-    let is_paused = stays && !state.playback.is_playing() || follow::is_resting(state);
+    let is_moment_chosen =
+        state.playback.is_at_chosen_moment() || state.ui.bottom.reason == ReasonMode::Asked;
+    let is_paused = is_moment_chosen && !state.playback.is_playing() || follow::is_resting(state);
     let now = state.track.session.destination();
     let mut view = LinkView::of(&state.ui, &state.track.scenario, &state.clock(), now);
     // A pause at the start needs a moment only if a reload would otherwise play from there.

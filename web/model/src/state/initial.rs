@@ -156,11 +156,11 @@ fn ui(options: &Options, scenario: &Scenario, reduced_motion: bool, theme: Theme
 
 /// Returns the side panel that the address names, or otherwise the overview.
 fn first_panel(options: &Options) -> Panel {
-    let mut others = Panel::ALL
+    let mut other_panels = Panel::ALL
         .iter()
         .copied()
         .filter(|panel| *panel != Panel::Overview);
-    let named = others.find(|panel| options.names_view(panel.name()));
+    let named = other_panels.find(|panel| options.names_view(panel.name()));
     named.unwrap_or(Panel::Overview)
 }
 
@@ -176,12 +176,12 @@ pub(super) fn first_bottom(options: &Options, scenario: &Scenario) -> BottomStat
 /// Returns the bottom panel that the URL selects, or otherwise the system's default.
 fn first_bottom_panel(options: &Options, scenario: &Scenario) -> BottomPanel {
     // The scenario decides which chart opens, so the charts are left to the default below.
-    let named = BottomPanel::ALL.iter().copied().filter(|panel| {
+    let named_panels = BottomPanel::ALL.iter().copied().filter(|panel| {
         options.names_view(panel.name()) && !matches!(panel, BottomPanel::Chart(_))
     });
     // If several views are named, the first in the table of views opens, but any other view is
     // preferred to an analysis.
-    let chosen = named.min_by_key(|panel| panel.content() == Content::Analysis);
+    let chosen = named_panels.min_by_key(|panel| panel.content() == Content::Analysis);
     let wants = |name| options.views.contains(&name);
     match chosen {
         Some(panel) => panel,

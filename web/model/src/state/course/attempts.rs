@@ -18,8 +18,16 @@ type Attempt = (Scenario, LinkExtras);
 fn attempt_key(state: &State, step: &Step) -> Option<String> {
     step.goal().filter(|goal| !goal.is_lab())?;
     let progress = &state.ui.place.study.as_ref()?.progress;
-    let asked = fingerprint::of_setup(step, progress).ok()?;
-    Some([&*step.name, &asked, &progress.course, &progress.who].join(" "))
+    let step_fingerprint = fingerprint::of_setup(step, progress).ok()?;
+    Some(
+        [
+            &*step.name,
+            &step_fingerprint,
+            &progress.course,
+            &progress.who,
+        ]
+        .join(" "),
+    )
 }
 
 /// Returns the attempt that was saved for `step`, if any.
@@ -34,13 +42,13 @@ pub(crate) fn save_attempt(state: &mut State, step: &Step) {
         return;
     };
     let run = &*state.track.scenario;
-    let is_open =
+    let is_unfinished =
         study.runs.given.as_deref() != Some(run) && !matches!(study.phase, Phase::Reached(_));
     let extras = LinkExtras {
         moment: Some(state.track.session.destination()),
         ..LinkExtras::default()
     };
-    let code = is_open.then(|| encode(run, &extras));
+    let code = is_unfinished.then(|| encode(run, &extras));
     state.bookmarks.set(&key, &code.unwrap_or_default());
 }
 

@@ -15,11 +15,11 @@ use std::rc::Rc;
 
 /// Returns the steps that come from an instructor's own files.
 fn own_steps(curriculum: &Curriculum) -> impl Iterator<Item = &Rc<Step>> {
-    let own = curriculum
+    let own_lessons = curriculum
         .lessons
         .iter()
         .filter(|entry| entry.file.is_some());
-    own.flat_map(|entry| &entry.lesson.steps)
+    own_lessons.flat_map(|entry| &entry.lesson.steps)
 }
 
 /// Returns whether a recorded run reaches the step's current goal, or `None` if that cannot be
@@ -71,6 +71,7 @@ pub fn fit_open(study: &mut Study) -> Result<(), Absent> {
 /// Returns the fingerprint of the open step, if the step is an instructor's own.
 pub(crate) fn fingerprint(state: &State, step: &Step) -> Option<String> {
     let study = state.ui.place.study.as_ref()?;
+    // Only an instructor's own lesson has a file, so this returns `None` for a built-in lesson.
     study.curriculum.lessons[study.page.lesson()?]
         .file
         .as_ref()?;
@@ -80,7 +81,7 @@ pub(crate) fn fingerprint(state: &State, step: &Step) -> Option<String> {
 /// Records an answer to the open step, together with the step's fingerprint.
 pub(crate) fn record_answer(state: &mut State, step: &Step, answer: &dyn Fn(&mut Progress)) {
     let name = &step.name;
-    let asked = fingerprint(state, step);
+    let step_fingerprint = fingerprint(state, step);
     state.record(|progress| {
         let was_done = progress.is_done(name);
         answer(progress);
@@ -88,7 +89,8 @@ pub(crate) fn record_answer(state: &mut State, step: &Step, answer: &dyn Fn(&mut
             && progress.is_done(name)
             && let Some(record) = progress.steps.get_mut(name)
         {
-            record.run = record.run.take().or(asked);
+            // A record without a run stores the fingerprint in that field instead.
+            record.run = record.run.take().or(step_fingerprint);
         }
     });
 }

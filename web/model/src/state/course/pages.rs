@@ -45,13 +45,13 @@ fn nearest_page(study: &Study, page: CoursePage) -> CoursePage {
 
 /// Returns whether a step is still as the visitor left it, with the same lessons, learner, record
 /// and given run.
-fn is_unchanged(left: &Study, now: &Study, step: &Step, given: &Scenario) -> bool {
-    let then = &left.progress;
-    let progress = &now.progress;
-    left.own == now.own
-        && then.who == progress.who
-        && then.steps.get(&step.name) == progress.steps.get(&step.name)
-        && left.runs.given.as_deref() == Some(given)
+fn is_unchanged(earlier: &Study, current: &Study, step: &Step, given: &Scenario) -> bool {
+    let earlier_progress = &earlier.progress;
+    let progress = &current.progress;
+    earlier.own == current.own
+        && earlier_progress.who == progress.who
+        && earlier_progress.steps.get(&step.name) == progress.steps.get(&step.name)
+        && earlier.runs.given.as_deref() == Some(given)
 }
 
 impl Course<'_> {
@@ -62,10 +62,10 @@ impl Course<'_> {
         if let Some(index) =
             lesson.filter(|lesson| prebuilt::is_outline(&study.curriculum.lessons[*lesson]))
         {
-            let Some(whole) = self.library.complete(&study.curriculum, index) else {
+            let Some(completed) = self.library.complete(&study.curriculum, index) else {
                 return;
             };
-            study.curriculum = Shared::new(whole);
+            study.curriculum = Shared::new(completed);
         }
         // Load the step's system before showing the name form, so that the step then starts at once.
         let shows_name_form = std::mem::take(&mut study.shows_name_form);
@@ -126,8 +126,10 @@ pub(super) fn enter(
     study.update_links();
     state.workspaces.wanted = None;
     let was_followed = history::arrive(state);
-    let is_open = |open: &Study| open.link == study.link && !open.shows_name_form;
-    let restarts = !is_return && state.ui.place.study.as_ref().is_some_and(is_open);
+    let is_same_page =
+        |open_study: &Study| open_study.link == study.link && !open_study.shows_name_form;
+    // Choosing the page that is already open restarts it.
+    let restarts = !is_return && state.ui.place.study.as_ref().is_some_and(is_same_page);
     workspace::leave_page(state);
     state.bookmarks.set(Bookmarks::PAGE, &study.link);
     if !study.is_tour() {

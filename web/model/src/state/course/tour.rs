@@ -97,12 +97,13 @@ pub fn advance_tour(state: &mut State) {
 /// Opens the requested step of the tour, or the nearest step that exists. Returns `None` if the
 /// tour must be downloaded first.
 fn open_tour(state: &mut State, wanted: CourseAction, source: TourSource) -> Option<()> {
-    let number = tour_step(&wanted)?;
+    let step_number = tour_step(&wanted)?;
     let is_return = matches!(wanted, CourseAction::Follow(_));
     state.workspaces.wanted = Some(wanted);
     let mut study = Study::new(Shared::new(source()?));
-    let steps = study.curriculum.lessons[0].lesson.steps.len();
-    study.page = CoursePage::Step(0, number.clamp(1, steps) - 1);
+    let step_count = study.curriculum.lessons[0].lesson.steps.len();
+    // Step numbers count from 1, and the number 0 also leads to the first step.
+    study.page = CoursePage::Step(0, step_number.clamp(1, step_count) - 1);
     let step = Rc::clone(study.step()?);
     match step.precomputed_scenarios(None) {
         Ok(scenarios) => pages::enter(

@@ -65,6 +65,7 @@ pub(super) fn may_add_work(state: &State) -> bool {
 /// `at`.
 pub(super) fn yet_to_act(state: &State, at: Time) -> Vec<usize> {
     let session = &state.track.session;
+    // The session shows only the present, so another instant needs a separate run.
     let replay = (at != session.now()).then(|| trial(&state.track.scenario, at));
     let reader = replay.as_ref().unwrap_or(session).reader();
     reader.with_world(later_faults::yet_to_act)
@@ -106,17 +107,20 @@ fn inject(state: &mut State, entries: &[Value], future: Future) {
     };
     let now = by_hand::next_instant(state.track.session.now());
     let names_role = future == Future::Dropped && now > Time::ZERO;
+    // Without added work, the actions simply join the script now.
     if !may_add_work(state) {
         let actions = lasting(state, entries, names_role);
         return editing::inject(state, &Vec::from_iter(actions.iter().map(action_to_value)));
     }
+    // Choose the instant, and prepare the scenario: add requests, and remove the preset's later
+    // faults.
     let earlier = earlier_instant(state, &actions, now);
     let at = earlier.unwrap_or(now);
-    let past = state.track.session.now().min(at);
+    let cutoff = state.track.session.now().min(at);
     let mut scenario = with_work(state, at);
     let has_dropped = future == Future::Dropped
         && may_drop_future(state)
-        && drop_future(&mut scenario, past, &yet_to_act(state, past));
+        && drop_future(&mut scenario, cutoff, &yet_to_act(state, cutoff));
     // The current world knows the nodes' roles only for an action that begins now.
     let actions = lasting(state, entries, names_role && earlier.is_none());
     let index = scenario.script.len();
@@ -192,13 +196,13 @@ fn earlier_instant(state: &State, actions: &[FaultInjection], now: Time) -> Opti
 
 /// Extends the notice to say that the preset's later faults were removed.
 pub(super) fn report_dropped(state: &mut State) {
-    let dropped =
+    let sentence =
         t!("The later faults and repairs of the preset were removed. Undo restores them.");
-    let earlier = state
+    let existing_text = state
         .notice
         .take()
         .map(|notice| format!("{} ", notice.text));
-    state.notice = Some(Notice::info(earlier.unwrap_or_default() + dropped));
+    state.notice = Some(Notice::info(existing_text.unwrap_or_default() + sentence));
 }
 
 /// Collapses the details of the selection, and plays the story of the script action at `index`.
@@ -227,7 +231,7 @@ fn end(state: &mut State, indices: &[usize]) {
     }
     // Dropping later actions shifts the indices, so the first ended action is found again by its
     // value.
-    let first = indices
+    let first_ended = indices
         .first()
         .and_then(|index| scenario.script.get(*index))
         .cloned();
@@ -235,13 +239,13 @@ fn end(state: &mut State, indices: &[usize]) {
     if may_add_work(state) {
         scenario.until = by_hand::needed_limit(&scenario);
     }
-    let is_first = |action: &FaultInjection| Some(action) == first.as_ref();
+    let is_first = |action: &FaultInjection| Some(action) == first_ended.as_ref();
     if let Some(index) = scenario.script.iter().position(is_first)
         && continue_with(state, &scenario, at)
     {
         state.edits.injected_at = Some(at);
-        let ended = injection::describe_end(state, index);
-        state.narration.announcer.queue_user_action(ended);
+        let announcement = injection::describe_end(state, index);
+        state.narration.announcer.queue_user_action(announcement);
         follow_story(state, index, has_dropped);
     }
 }

@@ -33,9 +33,10 @@ pub(crate) fn run_experiment(state: &mut State, experiment: &Experiment) {
             // raised.
             let before = &state.track.scenario;
             let mut sliders = Presentation::of(&scenario).sliders.iter();
-            let raised = sliders.position(|slider| slider.value(&scenario) > slider.value(before));
+            let raised_slider =
+                sliders.position(|slider| slider.value(&scenario) > slider.value(before));
             start_over(state, &scenario, experiment);
-            state.edits.last_slider = raised.unwrap_or(state.edits.last_slider);
+            state.edits.last_slider = raised_slider.unwrap_or(state.edits.last_slider);
             let plays_whole = Presentation::of(&scenario).plays_whole();
             follow(state, if plays_whole { Cue::Story } else { Cue::Run });
         }
@@ -86,9 +87,9 @@ fn without_later_faults(state: &State, action: &FaultInjection) -> Option<Scenar
     let now = state.track.session.destination();
     // Keep the later actions if they are all restarts. A restart has no story of its own, and
     // without it the new fault would be a second simultaneous one.
-    let mut later = scenario.script.iter().filter(|old| old.at > now);
-    let has_only_restarts =
-        later.clone().next().is_some() && later.all(|old| old.fault.name == names::RESTART);
+    let mut later_actions = scenario.script.iter().filter(|scripted| scripted.at > now);
+    let has_only_restarts = later_actions.clone().next().is_some()
+        && later_actions.all(|scripted| scripted.fault.name == names::RESTART);
     let may_drop = state.track.preset.is_some()
         && !has_only_restarts
         && !Presentation::has_preset(&scenario)
@@ -116,15 +117,17 @@ fn end_of_awaited_fault(state: &State, experiment: &Experiment) -> Option<Time> 
 /// Adds the experiment's script action to the run at an instant when it has an effect, and plays
 /// its story.
 fn inject(state: &mut State, experiment: &Experiment, entry: &Value) {
-    let start = experiment.start(&state.track.scenario);
-    let Ok(action) = action_from_value(entry, &start, "") else {
+    let starting_scenario = experiment.start(&state.track.scenario);
+    let Ok(action) = action_from_value(entry, &starting_scenario, "") else {
         return report_miss(state);
     };
-    let is_fresh = start != *state.track.scenario;
+    let starts_over = starting_scenario != *state.track.scenario;
     state.notice = None;
-    if is_fresh {
-        start_over(state, &start, experiment);
+    // Some experiments need another setup first, which starts the run over.
+    if starts_over {
+        start_over(state, &starting_scenario, experiment);
     }
+    // Find the instant for the action, and continue the run with the extended script.
     let now = state.track.session.destination();
     let shortened = without_later_faults(state, &action).map(|run| trial(&run, now));
     let addition = Addition {
@@ -144,8 +147,8 @@ fn inject(state: &mut State, experiment: &Experiment, entry: &Value) {
     state.edits.action_error = None;
     state.continue_seek();
     state.on_run_changed();
-    injection::confirm_injection(state, &start, &[]);
-    if is_fresh {
+    injection::confirm_injection(state, &starting_scenario, &[]);
+    if starts_over {
         state.track.session.join_changes();
     }
     // Playback normally skips to the action. It must not if the visitor would miss another fault,
@@ -157,7 +160,9 @@ fn inject(state: &mut State, experiment: &Experiment, entry: &Value) {
             time = ms(at)
         );
         state.notice = Some(notice(line));
-    } else if scenario.script.iter().any(is_skipped) || Presentation::of(&start).plays_whole() {
+    } else if scenario.script.iter().any(is_skipped)
+        || Presentation::of(&starting_scenario).plays_whole()
+    {
         state.navigate(&Navigation::Seek(now));
     }
     if shortened.is_some() {

@@ -27,22 +27,24 @@ const MAX_NAMED: usize = 3;
 
 /// Applies a form edit to the scenario as it was when the field got the focus.
 pub(crate) fn edit(state: &mut State, edit: &Edit) {
-    let ongoing = state
+    let ongoing_edit = state
         .edits
         .field
         .take()
         .filter(|(field, _)| Some(field) == edit.field.as_ref());
-    if ongoing.is_none() {
+    if ongoing_edit.is_none() {
         settings::finish_search(state);
     }
-    let before = ongoing
+    // A further edit of the same field amends the last undo step, and starts from the scenario
+    // before that step.
+    let before = ongoing_edit
         .as_ref()
         .and_then(|_| state.track.session.previous_scenario());
     let amends = before.is_some();
     let before = before.unwrap_or_else(|| state.track.session.scenario());
     let now = state.track.session.now();
-    let started_at = ongoing.map_or(now, |(_, started_at)| started_at);
-    let (changed, is_main) = match settings::edit(state, edit, &before) {
+    let started_at = ongoing_edit.map_or(now, |(_, started_at)| started_at);
+    let (changed, is_main_setting) = match settings::edit(state, edit, &before) {
         Ok(edited) => edited,
         Err(problem) => {
             // A setting may need a part of the system that has not been loaded yet. Load that part,
@@ -60,9 +62,10 @@ pub(crate) fn edit(state: &mut State, edit: &Edit) {
         }
         return;
     }
+    // Decide where playback stands after the edit. `None` starts the run over.
     let mut seek_to = time_after_edit(state, &before, &changed, now, started_at);
-    let is_main = is_main || state.ui.mode.has_sliders;
-    if is_main && follow::replays_settings(state) {
+    let is_main_setting = is_main_setting || state.ui.mode.has_sliders;
+    if is_main_setting && follow::replays_settings(state) {
         seek_to = None;
     }
     // If only the notes changed, the run has the same events, so the position within the instant is
@@ -94,7 +97,7 @@ pub(crate) fn edit(state: &mut State, edit: &Edit) {
     // and diagram do not jump.
     state.paints_first = changed.servers() > SMALL_CLUSTER;
     state.on_run_changed();
-    if is_main {
+    if is_main_setting {
         follow(state, Cue::Setting);
     }
 }
@@ -177,12 +180,12 @@ fn dropped_actions_notice(state: &State, before: &Scenario, changed: &Scenario) 
             fault = narrator.describe_action(&before.script[index])
         ),
     };
-    let mut names: Vec<String> = lost.iter().take(MAX_NAMED).map(describe).collect();
+    let mut descriptions: Vec<String> = lost.iter().take(MAX_NAMED).map(describe).collect();
     if lost.len() > MAX_NAMED {
-        names.push(t!("And {count} more.", count = lost.len() - MAX_NAMED));
+        descriptions.push(t!("And {count} more.", count = lost.len() - MAX_NAMED));
     }
     Some(Notice::info(t!(
         "Faults on nodes that no longer exist were removed: {faults} Undo restores them.",
-        faults = names.join(" ")
+        faults = descriptions.join(" ")
     )))
 }

@@ -65,7 +65,7 @@ fn pick_node(state: &mut State, fault: &'static Fault, list: &Parameter, hits: &
         .tools
         .draft
         .get_or_insert_with(|| forms::initial_draft(fault, selected, scenario));
-    if node_lists::candidates(list, scenario).is_some_and(|all| all.contains(&node)) {
+    if node_lists::candidates(list, scenario).is_some_and(|candidates| candidates.contains(&node)) {
         draft.set(list.name, node_lists::toggled(draft, list.name, node));
     } else if fits(fault, Some(Target::Node(node)), scenario) {
         forms::apply_target(fault, draft, Target::Node(node), &scenario.membership);
@@ -141,11 +141,11 @@ pub(crate) fn announce_undo(state: &mut State, previous: &Scenario, is_undo: boo
     }
     // Do not describe actions while the script is hidden, because an edit may have moved or removed
     // a hidden action.
-    let describe = |one, other| {
+    let describe = |with_actions, without_actions| {
         if !state.ui.allows(Fact::Script) {
             return None;
         }
-        describe_added_actions(state, one, other)
+        describe_added_actions(state, with_actions, without_actions)
     };
     let removed = describe(previous, &current);
     let added = describe(&current, previous);

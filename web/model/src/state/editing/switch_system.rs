@@ -41,11 +41,11 @@ pub(crate) fn change_system(state: &mut State, name: &Rc<str>) {
     let from = &state.track.scenario;
     // Only the user's own settings are carried over. Those of a lesson, or of a preset without an
     // attack, were chosen by an author.
-    let is_own = state.ui.place.study.is_none()
+    let has_user_settings = state.ui.place.study.is_none()
         && state.ui.allows(Fact::Script)
         && (state.track.preset.is_none() || !byzantine_nodes(from).is_empty());
     let is_related = from.spec != spec && family(name).contains(&from.spec.name);
-    let (scenario, left) = if is_own && is_related {
+    let (scenario, left_behind) = if has_user_settings && is_related {
         transferred(from, spec)
     } else {
         (opening_run(spec), Vec::new())
@@ -54,13 +54,13 @@ pub(crate) fn change_system(state: &mut State, name: &Rc<str>) {
     settings::reset(state, preset);
     state.ui.side.scenario_chosen = false;
     editing::open_scenario(state, &scenario);
-    if is_own && is_related {
+    if has_user_settings && is_related {
         settings::begin_search(state, &scenario);
     }
-    if !left.is_empty() {
+    if !left_behind.is_empty() {
         state.notice = Some(Notice::info(t!(
             "Not carried over to this system: {names}. Undo restores the earlier run.",
-            names = left.join("; ")
+            names = left_behind.join("; ")
         )));
     }
     // An opening run has no outcome to skip to. With reduced motion, the page therefore shows its

@@ -96,9 +96,9 @@ pub(super) fn work(state: &mut State) {
     // Only the account's steps are needed before the run ends. The proof for a user's program waits
     // until then, because one step of such a program can take a whole frame.
     let scenario = Rc::clone(&state.track.scenario);
-    let is_ours = !scenario.spec.is_programmable() || state.track.preset.is_some();
-    let is_early = is_wanted(state) && is_ours;
-    let is_due = is_early || state.ui.allows(Fact::Outcome) && follow::is_over(state);
+    let is_quick_to_prove = !scenario.spec.is_programmable() || state.track.preset.is_some();
+    let is_needed_early = is_wanted(state) && is_quick_to_prove;
+    let is_due = is_needed_early || state.ui.allows(Fact::Outcome) && follow::is_over(state);
     if !is_due || settings::is_searching(state) {
         return;
     }
@@ -109,7 +109,7 @@ pub(super) fn work(state: &mut State) {
     let deadline = state.background_deadline();
     state.track.features.account = loop {
         match advance(&mut work) {
-            Poll::Ready(account) => break Proof::Done(account.map(|own| found(state, own))),
+            Poll::Ready(account) => break Proof::Done(account.map(|proved| found(state, proved))),
             Poll::Pending if deadline.passed() => break Proof::Running(work),
             Poll::Pending => {}
         }
@@ -119,8 +119,8 @@ pub(super) fn work(state: &mut State) {
 /// Decides which parts of a proved account the page tells.
 fn found(state: &State, account: Account) -> Box<FoundAccount> {
     let scenario = &state.track.scenario;
-    let opening = registry::system(scenario.spec.name).opening().preset;
-    let is_opening = opening.is_some_and(|name| account.presets.contains(&name));
+    let opening_preset = registry::system(scenario.spec.name).opening().preset;
+    let is_opening = opening_preset.is_some_and(|name| account.presets.contains(&name));
     let has_passages = Presentation::of(scenario).plays_whole();
     let shows_steps = (account.concludes
         || matches!(account.source, PointSource::Preset | PointSource::Count))
@@ -128,9 +128,9 @@ fn found(state: &State, account: Account) -> Box<FoundAccount> {
         && !has_passages
         && (is_opening || !account.has_violation);
     let bound = bound(scenario);
-    let is_beyond = bound.is_some_and(|bound| !bound.holds);
+    let exceeds_bound = bound.is_some_and(|bound| !bound.holds);
     Box::new(FoundAccount {
-        is_beyond_bound: is_beyond && account.concludes && !shows_steps && !has_passages,
+        is_beyond_bound: exceeds_bound && account.concludes && !shows_steps && !has_passages,
         shows_steps,
         account,
     })

@@ -44,18 +44,18 @@ const SEARCH_SLICE_MS: f64 = 30.0;
 /// Continues the search for one time slice. Starts a new search when the run has moved to another
 /// wait, and drops the search when no node waits.
 fn search_adversary(state: &mut State) {
-    let stop = state.deadline(SEARCH_SLICE_MS);
+    let deadline = state.deadline(SEARCH_SLICE_MS);
     let track = &mut state.track;
-    let own = &mut track.features.adversary;
+    let choice_search = &mut track.features.adversary;
     if state.playback.is_playing() || state.ui.mode.locked || track.present.awaited.is_empty() {
-        *own = ChoiceSearch::default();
+        *choice_search = ChoiceSearch::default();
         return;
     }
-    if own.events != Some(track.present.events) {
-        own.events = Some(track.present.events);
-        own.search = track.session.reader().with_world(AdversarySearch::new);
+    if choice_search.events != Some(track.present.events) {
+        choice_search.events = Some(track.present.events);
+        choice_search.search = track.session.reader().with_world(AdversarySearch::new);
     }
-    if let Some(search) = &mut own.search {
-        search.resume(&mut || !stop.passed());
+    if let Some(search) = &mut choice_search.search {
+        search.resume(&mut || !deadline.passed());
     }
 }

@@ -61,6 +61,8 @@ fn open_audit(state: &mut State, pools_all: bool) {
     form::edit(state, &Edit::standalone(move |_| audited.clone()));
     state.ui.side.panel = Panel::Audit;
     state.ui.selection.current = None;
+    // The pool has one bit for each server, so the shift leaves exactly the bits of this run's
+    // servers.
     state.ui.selection.pool(if pools_all {
         u64::MAX >> (MAX_SERVERS - servers)
     } else {

@@ -133,8 +133,8 @@ impl Captioner {
             .closing
             .as_ref()
             .and_then(|closing| closing.line(outcome));
-        let told = self.stop.as_ref().or(closing.as_ref());
-        Some(Rc::new(names.line(told.or(self.line())?)))
+        let replacement = self.stop.as_ref().or(closing.as_ref());
+        Some(Rc::new(names.line(replacement.or(self.line())?)))
     }
 
     /// Returns why the script action at the current instant has no effect, if it has none.
@@ -191,12 +191,14 @@ fn update_caption(state: &mut State) -> Vec<Violation> {
     let mut captioner = std::mem::take(&mut state.track.features.captions);
     let previous = captioner.playing.take();
     let (mut passage, passage_ms) = passage(state, &mut captioner).unzip();
-    let violated = state.track.session.reader().with_world(|world| {
+    let violations_so_far = state.track.session.reader().with_world(|world| {
         let narrator = narrator(state, world.event_log());
-        let mut violated = violations(&narrator);
+        let mut violations_so_far = violations(&narrator);
         if !viewer.visibility.allows(Fact::OtherNodes) {
-            violated.clear();
+            violations_so_far.clear();
         }
+        // A written passage has precedence. Otherwise a playing run gets a beat or a step, and a
+        // paused run gets a full sentence.
         if passage.is_some() {
             captioner.playing = passage.take();
         } else if state.playback.is_playing() {
@@ -226,31 +228,31 @@ fn update_caption(state: &mut State) -> Vec<Violation> {
                 .and_then(|previous| shortcut(state, &position, &caption, previous));
             captioner.playing = Some(shortcut.unwrap_or(caption));
         } else {
-            captioner.paused = full_caption(state, narrator, viewer, &violated);
+            captioner.paused = full_caption(state, narrator, viewer, &violations_so_far);
         }
-        violated
+        violations_so_far
     });
     state.track.features.captions = captioner;
     wait_for_caption(state, previous.as_ref(), passage_ms);
     keep_deadline(state, previous.as_ref());
-    violated
+    violations_so_far
 }
 
 /// Skips to the deciding event, instead of showing a new caption that could not be read before
 /// playback's deadline.
 fn keep_deadline(state: &mut State, previous: Option<&Caption>) {
-    let Some(event) = follow::rest_ahead(state) else {
+    let Some(rest_at) = follow::rest_ahead(state) else {
         return;
     };
     let shown = state.track.features.captions.playing.as_ref().zip(previous);
     if shown.is_none_or(|(caption, previous)| !caption.line.reads_as(&previous.line)) {
-        state.playback.apply(PlaybackCommand::KeepDeadline(event));
+        state.playback.apply(PlaybackCommand::KeepDeadline(rest_at));
     }
     if state.playback.is_skipping() && state.playback.is_playing() {
         let present = &state.track.present;
         let last_event = present.events.saturating_sub(1);
         state.track.features.captions.playing =
-            Some(beats::skipping(last_event, present.now, event));
+            Some(beats::skipping(last_event, present.now, rest_at));
         state.playback.apply(PlaybackCommand::WaitFor(None));
     }
 }
@@ -268,25 +270,31 @@ fn explains_phases(state: &State) -> bool {
 fn passage(state: &State, captioner: &mut Captioner) -> Option<(Caption, f64)> {
     let State { track, ui, .. } = state;
     let stories = stories::shown_stories(state);
-    let is_told =
+    let may_tell =
         state.playback.is_playing() && ui.allows(Fact::Outcome) && ui.place.study.is_none();
-    if let Some(account) = accounts::shown_account(state).filter(|_| is_told) {
+    if let Some(account) = accounts::shown_account(state).filter(|_| may_tell) {
         let delay = track.scenario.latency.sampled_mean();
         return written::caption(account, stories, &track.present, delay);
     }
-    let declared = Presentation::of(&track.scenario).account?.steps;
-    if !is_told || !track.session.is_end_known() {
+    let declared_steps = Presentation::of(&track.scenario).account?.steps;
+    if !may_tell || !track.session.is_end_known() {
         return None;
     }
-    let added = state.playback.rest().and_then(Rest::action);
-    let known = (stories.len(), added);
-    captioner.passages.take_if(|(then, _)| *then != known);
-    let last = state.timeline().end();
-    let end = follow::rest_ahead(state).map_or(last, |rest| rest.min(last));
+    let added_action = state.playback.rest().and_then(Rest::action);
+    // Build the passages again only if the number of stories or the added action has changed.
+    let cache_key = (stories.len(), added_action);
+    captioner
+        .passages
+        .take_if(|(cached_key, _)| *cached_key != cache_key);
+    let timeline_end = state.timeline().end();
+    let end = follow::rest_ahead(state).map_or(timeline_end, |rest| rest.min(timeline_end));
     track.session.reader().with_world(|world| {
-        let (_, passages) = captioner
-            .passages
-            .get_or_insert_with(|| (known, Passages::of(declared, world, stories, added)));
+        let (_, passages) = captioner.passages.get_or_insert_with(|| {
+            (
+                cache_key,
+                Passages::of(declared_steps, world, stories, added_action),
+            )
+        });
         passages::caption(passages, world, &track.present, end)
     })
 }
@@ -325,10 +333,10 @@ fn is_repeat(state: &State, caption: &Caption) -> bool {
 /// Returns whether playback hurries past `caption`. A caption that is still being read stays.
 fn skips(state: &State, caption: &Caption, previous: Option<&Caption>) -> bool {
     let now = state.track.session.now();
-    let is_read = state.playback.wait().is_some_and(|wait| wait.ms > 0.0);
+    let is_being_read = state.playback.wait().is_some_and(|wait| wait.ms > 0.0);
     match previous.filter(|shown| shown.during.contains(&now)) {
         Some(shown) if shown.topic != SKIP => false,
-        Some(_) if is_read => true,
+        Some(_) if is_being_read => true,
         _ => {
             state.playback.has_skip_speed()
                 && is_repeat(state, caption)
@@ -342,7 +350,7 @@ fn skips(state: &State, caption: &Caption, previous: Option<&Caption>) -> bool {
 fn wait_for_caption(state: &mut State, previous: Option<&Caption>, passage_ms: Option<f64>) {
     // Captions do not set the pace if the user has chosen a speed, an author's note is shown, or
     // playback is heading for a lesson's answer.
-    let is_paced = state.playback.is_speed_chosen()
+    let is_paced_otherwise = state.playback.is_speed_chosen()
         || state.track.has_goal
         || state.narration.notes.cursor.shown().is_some()
         || state.ui.mode.hidden.contains(&Part::Caption)
@@ -356,7 +364,7 @@ fn wait_for_caption(state: &mut State, previous: Option<&Caption>, passage_ms: O
         wait.map_or(0.0, |wait| wait.hold_ms)
     };
     let caption = match &state.track.features.captions.playing {
-        Some(caption) if !is_paced => caption,
+        Some(caption) if !is_paced_otherwise => caption,
         _ => return state.playback.apply(PlaybackCommand::WaitFor(None)),
     };
     let previous = previous.zip(wait);
@@ -387,10 +395,10 @@ fn has_closed_a_ring(state: &mut State) -> bool {
         .rings
         .closed_for_first_request(present.servers());
     let captioner = &mut state.track.features.captions;
-    let before = std::mem::replace(&mut captioner.closed_phases, closed);
+    let closed_before = std::mem::replace(&mut captioner.closed_phases, closed);
     // Like the wait for a caption, the hold applies only the first time that the viewer sees a
     // phase close.
-    if closed <= before.max(captioner.held_phases) || !state.playback.is_playing() {
+    if closed <= closed_before.max(captioner.held_phases) || !state.playback.is_playing() {
         return false;
     }
     captioner.held_phases = closed;
@@ -402,13 +410,13 @@ fn has_closed_a_ring(state: &mut State) -> bool {
 fn wait_ms(state: &State, caption: &Caption, previous: Option<(&Caption, Wait)>) -> f64 {
     // The title of a beat is taken in at a glance, so it does not count as a word.
     let words = caption.line.words() - usize::from(caption.line.beat.is_some());
-    let reading = WORD_MS * words as f64;
+    let reading_ms = WORD_MS * words as f64;
     let is_same = |shown: &Caption| {
         shown.line.reads_as(&caption.line) && shown.is_sequel == caption.is_sequel
     };
-    // `natural` is how long the caption would stay if playback did not wait.
+    // `natural_ms` is how long the caption would stay if playback did not wait.
     let remaining = caption.during.end.since(state.track.session.now());
-    let natural = remaining.0 as f64 / state.playback.speed();
+    let natural_ms = remaining.0 as f64 / state.playback.speed();
     match previous {
         // The same caption continues, and so does its wait.
         Some((shown, wait))
@@ -417,15 +425,15 @@ fn wait_ms(state: &State, caption: &Caption, previous: Option<(&Caption, Wait)>)
         {
             wait.ms
         }
-        _ if caption.is_sequel => natural.min(SEQUEL_MS),
-        Some((shown, _)) if is_same(shown) => natural.min(SEQUEL_MS),
-        _ if matches!(caption.tempo, Tempo::Wait | Tempo::Beat) => reading.max(BEAT_MS),
-        _ if !is_repeat(state, caption) => DWELL_MS.max(reading),
+        _ if caption.is_sequel => natural_ms.min(SEQUEL_MS),
+        Some((shown, _)) if is_same(shown) => natural_ms.min(SEQUEL_MS),
+        _ if matches!(caption.tempo, Tempo::Wait | Tempo::Beat) => reading_ms.max(BEAT_MS),
+        _ if !is_repeat(state, caption) => DWELL_MS.max(reading_ms),
         // A caption that was said before gets only a glimpse, or half its reading time.
         _ if caption.topic == LULL || caption.topic.0 == state.track.present.spec.name => {
             GLIMPSE_MS
         }
-        _ => DWELL_MS.max(reading / 2.0),
+        _ => DWELL_MS.max(reading_ms / 2.0),
     }
 }
 
@@ -441,15 +449,22 @@ fn full_caption(
 ) -> Option<Line> {
     let present = &state.track.present;
     let level = state.ui.level();
-    let events = present.events as usize;
+    let event_count = present.events as usize;
     let shown = |event: &Event| viewer.visibility.shows_once_past(event);
     let story = |level| NarratedLog::new(narrator, level, &shown);
-    let step_at = |level| most_important(story(level).step(events));
+    let step_at = |level| most_important(story(level).step(event_count));
     // The chosen level of detail may have no words for the event of a single step, so fall back to
     // the most detailed level.
     let step = || step_at(level).or_else(|| step_at(Level::Paper));
-    let mut recent = story(level).newest(events, RECENT_LINES);
-    recent.extend(fallback(narrator, level, &shown, events, recent.last()));
+    let mut recent = story(level).newest(event_count, RECENT_LINES);
+    recent.extend(fallback(
+        narrator,
+        level,
+        &shown,
+        event_count,
+        recent.last(),
+    ));
+    // Collect the candidates. The chain below picks the first that exists.
     let injected_at = state.edits.injected_at.filter(|at| present.now <= *at);
     let is_injected = |line: &&Line| line.tone == Tone::Action && Some(line.at) == injected_at;
     let violation = most_severe(violated).filter(|violation| violation.line.at == present.now);
@@ -462,8 +477,8 @@ fn full_caption(
         .or_else(|| {
             let mut line = violation?.line.clone();
             // If the account's steps have led to this violation, end on the account's point.
-            if let Some(account) =
-                accounts::shown_account(state).filter(|own| own.point.at == present.now)
+            if let Some(account) = accounts::shown_account(state)
+                .filter(|shown_account| shown_account.point.at == present.now)
             {
                 let tone = line.tone;
                 let point = written::point(account, present);
@@ -491,7 +506,7 @@ fn paused_beat(state: &State) -> Option<Line> {
         return None;
     }
     let stories = stories::shown_stories(state);
-    let of_account = accounts::shown_account(state).and_then(|account| {
+    let account_line = accounts::shown_account(state).and_then(|account| {
         if follow::is_resting(state) || present.now == account.point.at {
             Some(written::point(account, present))
         } else {
@@ -499,7 +514,7 @@ fn paused_beat(state: &State) -> Option<Line> {
         }
     });
     let beat = || StoryPosition::of(stories, present.now).main_beat();
-    of_account.or_else(|| Some(beats::line(beat()?, present)))
+    account_line.or_else(|| Some(beats::line(beat()?, present)))
 }
 
 pub(in crate::state) fn narrator<'a>(state: &'a State, log: &'a EventLog) -> Narrator<'a> {
@@ -522,10 +537,10 @@ fn answer_line(state: &State) -> Option<Line> {
     let study = state.ui.place.study.as_ref()?;
     let outcome = study.explained_outcome()?;
     let step = study.step()?;
-    let stop = study.rests_at()?;
+    let stop_at = study.rests_at()?;
     let present = &state.track.present;
-    let is_there = state.has_reached(stop) && present.now <= stop;
-    if !is_there || state.playback.is_playing() || state.playback.has_stepped() {
+    let is_at_stop = state.has_reached(stop_at) && present.now <= stop_at;
+    if !is_at_stop || state.playback.is_playing() || state.playback.has_stepped() {
         return None;
     }
     if let Some(ruling) = &outcome.ruling {
@@ -551,18 +566,18 @@ fn answer_line(state: &State) -> Option<Line> {
 /// Joins the narration lines that report violations into one line. If there are none, returns the
 /// last line.
 fn most_important(lines: Vec<Line>) -> Option<Line> {
-    let last = lines.last().cloned()?;
-    let mut violated = lines
+    let last_line = lines.last().cloned()?;
+    let mut violation_lines = lines
         .into_iter()
         .filter(|line| line.tone == Tone::Violation);
-    let Some(mut first) = violated.next() else {
-        return Some(last);
+    let Some(mut joined) = violation_lines.next() else {
+        return Some(last_line);
     };
-    for line in violated {
-        first.text.push(' ');
-        first.text.push_str(&line.text);
-        first.args.extend(line.args);
-        first.last = line.last;
+    for line in violation_lines {
+        joined.text.push(' ');
+        joined.text.push_str(&line.text);
+        joined.args.extend(line.args);
+        joined.last = line.last;
     }
-    Some(first)
+    Some(joined)
 }

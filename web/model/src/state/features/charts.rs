@@ -102,6 +102,8 @@ impl OpenChart {
         may_skip: bool,
         was_slow: &dyn Fn() -> bool,
     ) {
+        // Keep the old plot if it shows the same chart and pick, and is either current or may still
+        // skip an update.
         if let Some(old) = &mut self.plotted
             && let Input::Run {
                 progress,
@@ -186,15 +188,16 @@ impl Controller for Charts {
 fn move_to_point(state: &State) -> Option<Edit> {
     let may_edit =
         state.shows_main_settings() && !state.ui.mode.locked && state.ui.place.study.is_none();
+    // Only the chart of a slider's curve can move the slider.
     shown_chart(state).filter(|chart| may_edit && chart.name == curve::NAME)?;
     let plot = state.track.features.chart.plot()?;
     let scenario = &state.track.scenario;
     let slider = curve::slider(scenario, state.edits.last_slider);
-    let (across, down) = state.ui.bottom.cursor?;
+    let (cursor_x, cursor_y) = state.ui.bottom.cursor?;
     let nearest = match &plot.shape {
-        ChartShape::Curves(shape) => shape.nearest_run(across),
+        ChartShape::Curves(shape) => shape.nearest_run(cursor_x),
         ChartShape::Bars(shape) => {
-            let row = (down * shape.rows.len() as f64) as usize;
+            let row = (cursor_y * shape.rows.len() as f64) as usize;
             slider.values.get(row).copied().map(f64::from)
         }
         _ => None,
@@ -248,13 +251,13 @@ fn plot_main_run(state: &mut State, chart: Option<&Chart>) {
         progress: track.present.progress(),
         pick: state.ui.pick(),
     };
-    let open = &mut track.features.chart;
-    open.plot_run(chart, &run, state.playback.is_playing(), &|| stop.passed());
+    let open_chart = &mut track.features.chart;
+    open_chart.plot_run(chart, &run, state.playback.is_playing(), &|| stop.passed());
 }
 
 /// Continues a chart's background runs, and restarts them if the scenario has changed.
 fn plot_sweep(state: &mut State, name: &'static str, sweep: Sweep) {
-    let stop = state.background_deadline();
+    let deadline = state.background_deadline();
     let scenario = Rc::clone(&state.track.scenario);
     let old = state
         .track
@@ -264,12 +267,13 @@ fn plot_sweep(state: &mut State, name: &'static str, sweep: Sweep) {
         .as_mut()
         .filter(|plotted| plotted.name == name);
     let is_new = old.is_none();
+    // Continue the existing sweep if it still applies to the scenario.
     if let Some(old) = old
         && let Input::Sweep(runs) = &mut old.input
         && runs.follow(&scenario)
     {
         if !runs.is_shown() {
-            runs.resume(&mut || !stop.passed());
+            runs.resume(&mut || !deadline.passed());
             old.plot = Rc::new(runs.plot());
         }
         return;
@@ -277,12 +281,14 @@ fn plot_sweep(state: &mut State, name: &'static str, sweep: Sweep) {
     if is_new && name == COST_CHART {
         state.fetch_in_background(match &family(scenario.spec.name)[..] {
             [] => systems::absent_deciders(),
-            all => all
+            relatives => relatives
                 .iter()
                 .filter_map(|system| registry::system(system).missing_to_run())
                 .collect(),
         });
     }
+    // Otherwise start a new sweep, which adopts what it can from the earlier sweep of the same
+    // chart.
     let mut runs = Sweeping::new(sweep, &scenario);
     if let Some(old) = &state.track.features.chart.plotted
         && let Input::Sweep(earlier) = &old.input
@@ -296,7 +302,7 @@ fn plot_sweep(state: &mut State, name: &'static str, sweep: Sweep) {
     } else {
         runs
     });
-    runs.resume(&mut || !stop.passed());
+    runs.resume(&mut || !deadline.passed());
     state.track.features.chart.plotted = Some(Plotted {
         name,
         plot: Rc::new(runs.plot()),
@@ -311,7 +317,7 @@ fn plot_second_run(state: &mut State, chart: Option<&Chart>) {
         return;
     };
     let mut charts = registry::system(second.scenario.spec.name).charts().iter();
-    let chart = chart.and_then(|main| charts.find(|chart| chart.name == main.name));
+    let chart = chart.and_then(|main_chart| charts.find(|chart| chart.name == main_chart.name));
     let Some(chart) = chart.filter(|_| is_drawn) else {
         second.chart = OpenChart::default();
         return;

@@ -81,9 +81,9 @@ pub fn follows_account(state: &State) -> bool {
 /// Handles a press: steps by phase, or delegates the press to the controller that runs the replays.
 pub(crate) fn dispatch(state: &mut State, direction: StepDirection) {
     if follows_account(state) {
-        state.delegate(UiAction::Clicker(direction).into())
+        state.delegate(UiAction::Clicker(direction).into());
     } else {
-        state.navigate(&Navigation::Step(StepUnit::Phase, direction, 1))
+        state.navigate(&Navigation::Step(StepUnit::Phase, direction, 1));
     }
 }
 
@@ -91,8 +91,8 @@ pub(crate) fn dispatch(state: &mut State, direction: StepDirection) {
 fn shown(state: &State) -> Option<usize> {
     let clicker = &state.track.features.clicker;
     let is_there = |index: &usize| clicker.stops[*index].at == state.track.session.destination();
-    let is_told = follows_account(state) && !state.playback.is_playing();
-    clicker.shown.filter(|index| is_told && is_there(index))
+    let is_active = follows_account(state) && !state.playback.is_playing();
+    clicker.shown.filter(|index| is_active && is_there(index))
 }
 
 /// Returns whether the run stands at a step of the account. An earlier note must not cover that
@@ -131,14 +131,17 @@ pub(super) fn press(state: &mut State, direction: StepDirection) {
     let clicker = &mut state.track.features.clicker;
     clicker.presses.push(direction);
     if clicker.stops.is_empty() && !clicker.is_working() {
-        let added = state.playback.rest().and_then(Rest::action);
-        let all = Rc::clone(&notes.all);
-        let narrate = notes.narrate();
+        let added_action = state.playback.rest().and_then(Rest::action);
+        let all_notes = Rc::clone(&notes.all);
+        let notes_narrate = notes.narrate();
         clicker.work = Some(Box::pin(async move {
-            if narrate {
-                with_notes(Vec::new(), &all)
+            if notes_narrate {
+                with_notes(Vec::new(), &all_notes)
             } else {
-                with_notes(steps(&scenario.without_commentary(), added).await, &all)
+                with_notes(
+                    steps(&scenario.without_commentary(), added_action).await,
+                    &all_notes,
+                )
             }
         }));
     }
@@ -161,8 +164,8 @@ async fn steps(run: &Scenario, added: Option<usize>) -> Vec<Stop> {
 
 /// Adds a stop for each instant that has notes.
 fn with_notes(mut stops: Vec<Stop>, notes: &[Note]) -> Vec<Stop> {
-    for together in notes.chunk_by(|one, next| one.at == next.at) {
-        let at = together[0].at;
+    for same_instant in notes.chunk_by(|one, next| one.at == next.at) {
+        let at = same_instant[0].at;
         let caption = StopCaption::Note;
         stops.insert(
             stops.partition_point(|stop| stop.at <= at),
@@ -188,6 +191,7 @@ pub(super) fn work(state: &mut State) {
     }
     for direction in std::mem::take(&mut state.track.features.clicker.presses) {
         go(state, direction);
+        // Force a render in this frame.
         state.rendered_at = f64::NEG_INFINITY;
     }
 }
@@ -197,12 +201,13 @@ pub(super) fn work(state: &mut State) {
 fn go(state: &mut State, direction: StepDirection) {
     let now = state.track.session.destination();
     let stops = &state.track.features.clicker.stops;
-    let before = stops.partition_point(|stop| stop.at < now);
+    let stops_before = stops.partition_point(|stop| stop.at < now);
     let target = match (direction, shown(state)) {
         (StepDirection::Forward, Some(index)) => Some(index + 1),
-        (StepDirection::Forward, None) => Some(before),
-        (StepDirection::Back, index) => index.unwrap_or(before).checked_sub(1),
+        (StepDirection::Forward, None) => Some(stops_before),
+        (StepDirection::Back, index) => index.unwrap_or(stops_before).checked_sub(1),
     };
+    // Nothing happens beyond the last stop. No target means a move back from the first stop.
     let at = match target.map(|index| stops.get(index)) {
         Some(Some(stop)) => stop.at,
         Some(None) => return,

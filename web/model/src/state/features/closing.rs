@@ -57,11 +57,16 @@ pub(super) fn closing_caption(state: &State, has_beat: bool) -> Option<Closing> 
     let now = track.session.now();
     let is_resting = follow::is_resting(state);
     let rests_whole = is_resting && Presentation::of(&track.scenario).plays_whole();
-    let is_asking = present.awaited.iter().any(|held| held.transit.sent == now);
+    let awaits_choice = present.awaited.iter().any(|held| held.transit.sent == now);
     let has_own_caption = state.edits.injected_at == Some(now) || is_resting && has_beat;
-    let is_users = state.playback.has_stepped() || has_own_caption && !rests_whole;
-    let is_known = ui.allows(Fact::Outcome) && !track.features.account.is_working();
-    if !follow::is_over(state) || present.events == 0 || !is_known || is_asking || is_users {
+    let keeps_caption = state.playback.has_stepped() || has_own_caption && !rests_whole;
+    let is_result_known = ui.allows(Fact::Outcome) && !track.features.account.is_working();
+    if !follow::is_over(state)
+        || present.events == 0
+        || !is_result_known
+        || awaits_choice
+        || keeps_caption
+    {
         return None;
     }
     let written = accounts::closing(state);
@@ -84,9 +89,9 @@ pub(super) fn closing_caption(state: &State, has_beat: bool) -> Option<Closing> 
 /// deliberately trades away does not count.
 pub(super) fn tone(world: &dyn World) -> Tone {
     let scenario = world.scenario();
-    let is_unmeant =
+    let is_unintended =
         |violation: &FirstViolation<'_>| Some(violation.property.name) != trade_off(scenario);
-    FirstViolation::gravest(world.properties(), &is_unmeant)
+    FirstViolation::gravest(world.properties(), &is_unintended)
         .map_or_else(|| calm_tone(world), |_| Tone::Violation)
 }
 

@@ -201,30 +201,31 @@ impl Comparison {
 
     /// Follows an edit of the main run. The comparison run restarts, unless the edit only added
     /// future actions.
-    fn follow_edit(self, first: &Rc<Scenario>) -> Result<Self, Problem> {
-        if Rc::ptr_eq(&self.main_scenario, first)
+    fn follow_edit(self, main_scenario: &Rc<Scenario>) -> Result<Self, Problem> {
+        if Rc::ptr_eq(&self.main_scenario, main_scenario)
             || matches!(self.origin, ComparisonSource::Given(..))
         {
             return Ok(self);
         }
-        let mut next = Self::open(first, &self.origin)?;
-        if let Some(new) = appended_actions(&self.scenario, &next.scenario, self.session.now()) {
+        let mut next = Self::open(main_scenario, &self.origin)?;
+        if let Some(appended) = appended_actions(&self.scenario, &next.scenario, self.session.now())
+        {
             next.session = self.session;
-            next.session.inject(new);
+            next.session.inject(appended);
         }
         Ok(next)
     }
 
     /// Moves the run towards the instant `now`, for one time slice.
-    fn advance_to(&mut self, now: Time, recent: Span, stop: &Deadline) {
-        let more = &mut || !stop.passed();
+    fn advance_to(&mut self, now: Time, recent: Span, deadline: &Deadline) {
+        let has_time = &mut || !deadline.passed();
         if !self.session.busy() && now < self.session.now() {
             self.session.seek(now);
         }
         if self.session.busy() {
-            self.session.continue_move(more);
+            self.session.continue_move(has_time);
         } else {
-            self.session.advance(now, more);
+            self.session.advance(now, has_time);
         }
         if self.present_version != Some(self.session.version())
             || self.present.is_outdated(self.session.now())
@@ -244,13 +245,13 @@ impl Comparison {
     }
 
     /// Simulates ahead for one time slice, to find the run's end.
-    fn look_ahead(&mut self, stop: &Deadline) {
+    fn look_ahead(&mut self, deadline: &Deadline) {
         let is_wanted = !self.has_looked_ahead || self.session.is_precomputing();
         if is_wanted && !self.session.busy() {
             // Always simulate at least one batch per frame, so that the look-ahead finishes
             // eventually.
             let mut is_first = true;
-            (self.session).precompute(&mut || std::mem::take(&mut is_first) || !stop.passed());
+            (self.session).precompute(&mut || std::mem::take(&mut is_first) || !deadline.passed());
             self.has_looked_ahead = true;
         }
     }
@@ -265,7 +266,9 @@ impl Comparison {
         };
         let is_endless = horizon >= self.scenario.until;
         match self.last_response_time() {
-            Some(last) if is_endless && self.session.reader().event_log(is_served) => last,
+            Some(last_response) if is_endless && self.session.reader().event_log(is_served) => {
+                last_response
+            }
             _ => horizon,
         }
     }
@@ -334,14 +337,14 @@ impl Comparison {
 /// Returns the actions that `after` appends to `before`. Returns `None` unless nothing else differs
 /// and all the actions begin just after `now`, where [`Session::inject`] puts them.
 fn appended_actions(before: &Scenario, after: &Scenario, now: Time) -> Option<Vec<FaultInjection>> {
-    let new = after.script.strip_prefix(before.script.as_slice())?;
-    let same = Scenario {
+    let appended = after.script.strip_prefix(before.script.as_slice())?;
+    let without_appended = Scenario {
         script: before.script.clone(),
         ..after.clone()
     };
     let is_next = |action: &FaultInjection| now > Time::ZERO && action.at == now + Span(1);
-    let only_appends = same == *before && new.iter().all(is_next);
-    only_appends.then(|| new.to_vec())
+    let only_appends = without_appended == *before && appended.iter().all(is_next);
+    only_appends.then(|| appended.to_vec())
 }
 
 /// Returns the comparison that a preset opens by default, if any.
@@ -361,6 +364,8 @@ pub(crate) fn apply_preset_comparison(state: &mut State, previous: Option<&Prese
 
 /// Opens or closes the comparison runs as needed, and moves them towards the main run's time.
 pub(crate) fn sync_comparison(state: &mut State) {
+    // If a compared system is missing, close the comparison, and request it again once the system
+    // has loaded.
     if let Some(variation) = state.ui.shown_comparison().cloned()
         && let Some(absent) = variation
             .systems()
@@ -370,6 +375,7 @@ pub(crate) fn sync_comparison(state: &mut State) {
         state.ui.comparison = None;
         state.load_then(absent, UiAction::Compare(Some(variation)).into());
     }
+    // Pair each wanted run with the existing run at the same position, so that it can be continued.
     let mut existing = std::mem::take(&mut state.compared.runs).into_iter();
     let origins = origins(state).into_iter().flatten();
     match origins
@@ -407,6 +413,7 @@ fn share_layout(state: &mut State) {
         )
     };
     let is_alike = shape(first) == shape(second);
+    // Each board's partner is made from the other run's board, hence the swapped order.
     let partners = [&*second, &*first].map(|present| is_alike.then(|| partner(&present.board)));
     for (present, partner) in [first, second].into_iter().zip(partners) {
         if present.board.partner.as_deref() != partner.as_ref() {
@@ -422,17 +429,17 @@ fn synced(
     origin: &ComparisonSource,
     existing: Option<Comparison>,
 ) -> Result<Comparison, Problem> {
-    let first = &state.track.scenario;
+    let main_scenario = &state.track.scenario;
     let mut run = match existing.filter(|run| run.origin == *origin) {
-        Some(run) => run.follow_edit(first)?,
-        None => Comparison::open(first, origin)?,
+        Some(run) => run.follow_edit(main_scenario)?,
+        None => Comparison::open(main_scenario, origin)?,
     };
     if state.has_twin() {
         run.session.stage_like(&state.track.session);
         run.session.set_callouts(state.track.features.twin.callouts);
     }
-    let stop = state.deadline(SLICE_MS);
-    run.advance_to(target_time(state, &run), state.flash_span(), &stop);
+    let deadline = state.deadline(SLICE_MS);
+    run.advance_to(target_time(state, &run), state.flash_span(), &deadline);
     if has_three_runs(state) || state.ui.bottom.aligned == Some(true) || state.has_twin() {
         run.look_ahead(&state.background_deadline());
     }
@@ -496,7 +503,9 @@ fn target_time(state: &State, comparison: &Comparison) -> Time {
     } else {
         comparison
             .last_response_time()
-            .map_or(comparison.scenario.until, |last| last.max(now))
+            .map_or(comparison.scenario.until, |last_response| {
+                last_response.max(now)
+            })
     }
 }
 

@@ -70,12 +70,12 @@ impl Controller for CriticalPaths {
 
 /// Continues the trials of regions until they finish or the time for background work is up.
 fn run_trials(state: &mut State) {
-    let stop = state.background_deadline();
-    let kept = &mut state.track.features.path;
-    while let Some(trials) = &mut kept.trials {
-        if let Poll::Ready(found) = advance(trials) {
-            (kept.trials, kept.placement) = (None, found.map(Rc::new));
-        } else if stop.passed() {
+    let deadline = state.background_deadline();
+    let path_state = &mut state.track.features.path;
+    while let Some(trials) = &mut path_state.trials {
+        if let Poll::Ready(result) = advance(trials) {
+            (path_state.trials, path_state.placement) = (None, result.map(Rc::new));
+        } else if deadline.passed() {
             break;
         }
     }
@@ -89,19 +89,21 @@ fn refresh(state: &mut State) -> Option<PathPanel> {
         track.features.path = PathState::default();
         return None;
     }
-    let kept = &mut track.features.path;
-    if !(kept.scenario.as_ref()).is_some_and(|scenario| Rc::ptr_eq(scenario, &track.scenario)) {
-        (kept.scenario, kept.shown) = (Some(Rc::clone(&track.scenario)), None);
-        kept.trials = Some(Box::pin(placement(Rc::clone(&track.scenario))));
+    let path_state = &mut track.features.path;
+    // A new scenario discards the shown path, and restarts the trials.
+    if !(path_state.scenario.as_ref()).is_some_and(|scenario| Rc::ptr_eq(scenario, &track.scenario))
+    {
+        (path_state.scenario, path_state.shown) = (Some(Rc::clone(&track.scenario)), None);
+        path_state.trials = Some(Box::pin(placement(Rc::clone(&track.scenario))));
     }
-    kept.is_measuring = kept.trials.is_some();
+    path_state.is_measuring = path_state.trials.is_some();
     let panel = (track.session.reader()).with_world(|world| panel(state, world));
-    let kept = &mut state.track.features.path;
+    let path_state = &mut state.track.features.path;
     let path = panel.path.clone().ok();
-    if kept.shown.as_ref().map(|shown| shown.0.op) != path.as_ref().map(|path| path.op) {
-        kept.shown = path.clone().map(|path| (path, state.environment.now_ms()));
+    if path_state.shown.as_ref().map(|shown| shown.0.op) != path.as_ref().map(|path| path.op) {
+        path_state.shown = path.clone().map(|path| (path, state.environment.now_ms()));
     }
-    kept.overlay = path.map(|path| path as Rc<dyn Overlay>);
+    path_state.overlay = path.map(|path| path as Rc<dyn Overlay>);
     Some(panel)
 }
 
@@ -111,19 +113,19 @@ fn responses<'a>(
     state: &State,
     world: &'a dyn World,
 ) -> impl Iterator<Item = (Response, &'a RequestRecord)> + Clone {
-    let all = &world.event_log().requests[..];
-    let lists = match state.ui.selection.current {
+    let by_client = &world.event_log().requests[..];
+    let chosen_clients = match state.ui.selection.current {
         Some(Target::Node(node))
-            if all
+            if by_client
                 .get(node.index())
                 .is_some_and(|request| !request.is_empty()) =>
         {
-            &all[node.index()..=node.index()]
+            &by_client[node.index()..=node.index()]
         }
-        _ => all,
+        _ => by_client,
     };
     let until = (!state.ui.allows(Fact::Future)).then(|| state.track.session.now());
-    lists.iter().flatten().filter_map(move |request| {
+    chosen_clients.iter().flatten().filter_map(move |request| {
         let (at, _) = request
             .response
             .filter(|response| until.is_none_or(|now| response.0 <= now))?;
@@ -133,10 +135,11 @@ fn responses<'a>(
 
 /// Chooses a response, and builds the panel for its critical path.
 fn panel(state: &State, world: &dyn World) -> PathPanel {
-    let kept = &state.track.features.path;
+    let path_state = &state.track.features.path;
     let now = state.track.session.now();
-    let all = responses(state, world);
-    let wanted = match &kept.shown {
+    let candidates = responses(state, world);
+    // During playback, the shown path stays until there has been time to read it.
+    let wanted = match &path_state.shown {
         Some((path, since))
             if state.playback.is_playing() && state.environment.now_ms() - since < READING_MS =>
         {
@@ -145,14 +148,17 @@ fn panel(state: &State, world: &dyn World) -> PathPanel {
         _ => state.ui.bottom.request.map(|request| (now, request)),
     };
     // Prefer the wanted response, then the next response, and then the last one.
-    let chosen = (all.clone().find(|response| Some(response.0) == wanted))
-        .or_else(|| {
-            all.clone()
-                .filter(|response| response.0.0 >= now)
-                .min_by_key(|response| response.0)
-        })
-        .or_else(|| all.clone().max_by_key(|response| response.0));
-    let path = match (chosen, &kept.shown) {
+    let chosen = (candidates
+        .clone()
+        .find(|response| Some(response.0) == wanted))
+    .or_else(|| {
+        candidates
+            .clone()
+            .filter(|response| response.0.0 >= now)
+            .min_by_key(|response| response.0)
+    })
+    .or_else(|| candidates.clone().max_by_key(|response| response.0));
+    let path = match (chosen, &path_state.shown) {
         (Some((_, record)), Some((path, _))) if path.op == record.op => Ok(Rc::clone(path)),
         (Some(((at, _), record)), _) => (Paths::between(world, record.at, at).of(record))
             .map(Rc::new)
@@ -161,8 +167,8 @@ fn panel(state: &State, world: &dyn World) -> PathPanel {
         _ => Err(t!("No request has a response so far.")),
     };
     let chosen = chosen.map(|response| response.0);
-    let keys = all.clone().map(|response| response.0);
-    let slowest = all.max_by_key(|(response, record)| response.0.since(record.at));
+    let keys = candidates.clone().map(|response| response.0);
+    let slowest = candidates.max_by_key(|(response, record)| response.0.since(record.at));
     let is_over = world.ended() || state.track.steady_since().is_some_and(|since| since <= now);
     let is_lost = |request: &&RequestRecord| {
         request.response.is_none() && (is_over || request.failed.is_some_and(|(at, _)| at <= now))
@@ -178,10 +184,10 @@ fn panel(state: &State, world: &dyn World) -> PathPanel {
             .filter(|key| Some(*key) != chosen),
         unanswered: issued_requests(world).filter(is_lost).count(),
         placement: if may_compare {
-            kept.placement.clone()
+            path_state.placement.clone()
         } else {
             None
         },
-        is_measuring: kept.is_measuring,
+        is_measuring: path_state.is_measuring,
     }
 }

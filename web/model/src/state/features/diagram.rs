@@ -24,10 +24,10 @@ pub struct Diagram;
 impl Controller for Diagram {
     fn on(&self, state: &mut State, signal: Signal<'_>) {
         if let Signal::Painting = signal {
-            let on = state.ui.shows_timestamps(state.track.scenario.spec)
+            let shows_timestamps = state.ui.shows_timestamps(state.track.scenario.spec)
                 && state.ui.bottom.panel.has(BottomPanel::SpaceTime);
             let nodes = state.track.present.actors.len();
-            state.track.marks.update_timestamps(nodes, on);
+            state.track.marks.update_timestamps(nodes, shows_timestamps);
             compress_idle_time(state);
             fit_window(state);
             include_named_events(state);
@@ -41,10 +41,10 @@ fn compress_idle_time(state: &mut State) {
     let ui = &state.ui;
     let session = &state.track.session;
     let is_shared = state.compared.second().is_some() || session.shown_ghost().is_some();
-    let measures = ui.exhibits()[0]
+    let measures_interval = ui.exhibits()[0]
         .iter()
         .any(|exhibit| exhibit.interval.is_some());
-    let until = if is_shared || measures {
+    let until = if is_shared || measures_interval {
         Time::ZERO
     } else if ui.allows(Fact::Outcome) {
         Time::NEVER
@@ -80,23 +80,23 @@ fn fit_window(state: &mut State) {
         ui.bottom.window = window.on(&track.marks.scale);
         return;
     }
-    let hidden = !ui.allows(Fact::Outcome);
+    let is_outcome_hidden = !ui.allows(Fact::Outcome);
     let scale = &track.marks.scale;
-    let first = Extent::of(&track.session, &track.present, hidden).on(scale);
-    let first = if hidden {
-        first
+    let main_extent = Extent::of(&track.session, &track.present, is_outcome_hidden).on(scale);
+    let main_extent = if is_outcome_hidden {
+        main_extent
     } else {
-        track.baseline.keep_axis(first, &track.scenario)
+        track.baseline.keep_axis(main_extent, &track.scenario)
     };
-    let second = match state.compared.second() {
+    let second_extent = match state.compared.second() {
         // Only a lesson and a figure draw their second run on this axis.
         Some(run) if ui.place.study.is_some() || track.features.twin.is_shown() => {
-            Extent::of(&run.session, &run.present, hidden)
+            Extent::of(&run.session, &run.present, is_outcome_hidden)
         }
-        _ => first,
+        _ => main_extent,
     };
     ui.bottom.window = ui.bottom.window.fitted(
-        &[first, second],
+        &[main_extent, second_extent],
         Time(scale.position(track.session.now().0 as f64) as u64),
         !state.playback.is_playing(),
     );

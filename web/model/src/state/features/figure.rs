@@ -148,7 +148,7 @@ fn open(state: &mut State) {
     let scenario = Rc::clone(&state.track.scenario);
     let options = state.options.figure.clone().unwrap_or_default();
     let mut problems = options.warnings(&scenario);
-    let further = positions::read(&options, &scenario).unwrap_or_else(|problem| {
+    let further_positions = positions::read(&options, &scenario).unwrap_or_else(|problem| {
         problems.push(problem);
         Vec::new()
     });
@@ -167,7 +167,7 @@ fn open(state: &mut State) {
     }
     if let Some(name) = &options.chart {
         let mut names = state.view.charts().iter().map(|chart| chart.name);
-        match names.clone().position(|own| own == name) {
+        match names.clone().position(|entry| entry == name) {
             Some(index) => state.ui.bottom.panel = BottomPanel::Chart(index as u8),
             None => problems.push(t!(
                 "chart={name} is no chart of this run. It has: {names}.",
@@ -195,29 +195,33 @@ fn open(state: &mut State) {
     let is_presented = state.options.present.is_some();
     state.track.features.figure.change(|shown| {
         shown.is_presented = is_presented;
-        if shown.further.all != further {
+        if shown.further.all != further_positions {
             shown.further = FurtherPositions {
-                all: further,
+                all: further_positions,
                 ..FurtherPositions::default()
             };
         }
-        let ranges = offered.iter().map(|own| Some((own.field, own.range?)));
+        let ranges = offered
+            .iter()
+            .map(|entry| Some((entry.field, entry.range?)));
         shown.ranges = ranges.flatten().collect();
         let button = |experiment| Button {
             experiment,
             is_spent: false,
         };
         shown.buttons = buttons.into_iter().map(button).collect();
-        shown.fields = offered.iter().map(|own| own.field).collect();
+        shown.fields = offered.iter().map(|entry| entry.field).collect();
     });
 }
 
 /// Requests the steps of a new run, once the run's time limit is known.
 fn follow_run(state: &mut State) {
     let run = Rc::clone(&state.track.scenario);
-    let known = state.track.features.figure.request.as_ref();
+    let current_request = state.track.features.figure.request.as_ref();
     // Resolving a name such as "leader" creates a new scenario value, but the run is the same.
-    if known.is_some_and(|known| Rc::ptr_eq(&known.run, &run) || known.run == run) {
+    if current_request.is_some_and(|current_request| {
+        Rc::ptr_eq(&current_request.run, &run) || current_request.run == run
+    }) {
         return;
     }
     let Poll::Ready(twin) = super::twin::current(state) else {
@@ -226,21 +230,32 @@ fn follow_run(state: &mut State) {
     if state.options.present.is_some() {
         presenting::note_change(state);
     }
+    // A run without an original is the author's own, for which the figure is set up afresh.
     let original = state.ui.side.original.clone();
     if original.is_none() {
         open(state);
     }
     let original = original.filter(|original| original.canonical() != run.canonical());
     positions::follow_run(state, &run, original.is_none());
+    // Describe the run whose steps are needed.
     let mut request = Request::of(Rc::clone(&run));
     request.original.clone_from(&original);
     request.twin = twin;
     request.moment = state.options.view.moment;
-    request.caption = (state.options.figure.as_ref()).and_then(|own| own.caption.clone());
+    request.caption = (state.options.figure.as_ref()).and_then(|options| options.caption.clone());
     let is_searching = settings::is_searching(state);
-    request.cost = state.options.figure.as_ref().and_then(|own| own.cost);
-    let table = state.options.figure.as_ref().and_then(|own| own.table);
+    request.cost = state
+        .options
+        .figure
+        .as_ref()
+        .and_then(|options| options.cost);
+    let table = state
+        .options
+        .figure
+        .as_ref()
+        .and_then(|options| options.table);
     let figure = &mut state.track.features.figure;
+    // Keep the previous run for comparison, and mark what is shown as outdated.
     if figure.halt().is_some() {
         figure.former = figure.request.take().map(|former| former.run);
     }
@@ -281,7 +296,7 @@ fn start_table_runs(
 /// Continues finding the steps. The replays get most of a frame, because nothing moves while the
 /// reader waits for them.
 fn work(state: &mut State) {
-    let stop = state.deadline(LOOK_AHEAD_MS);
+    let deadline = state.deadline(LOOK_AHEAD_MS);
     loop {
         let figure = &mut state.track.features.figure;
         let Some(request) = &figure.request else {
@@ -303,7 +318,7 @@ fn work(state: &mut State) {
             },
             StepSearch::Unstarted => match replays::available_replays(figure.replays) {
                 Some(replays) => {
-                    figure.work = StepSearch::Replaying(replays.find_steps(request.clone()))
+                    figure.work = StepSearch::Replaying(replays.find_steps(request.clone()));
                 }
                 None => return,
             },
@@ -317,7 +332,7 @@ fn work(state: &mut State) {
                     figure.change(|shown| shown.change = text.map(Rc::from));
                     figure.work = StepSearch::Done;
                 }
-                Poll::Pending if stop.passed() => return,
+                Poll::Pending if deadline.passed() => return,
                 Poll::Pending => {}
             },
         }
@@ -346,7 +361,7 @@ fn arrive(state: &mut State, instant: KeyInstant) {
     }
     compare(state);
     match state.options.present {
-        Some(first) => presenting::begin(state, first),
+        Some(first_step) => presenting::begin(state, first_step),
         None => stepping::begin(state),
     };
 }

@@ -23,8 +23,8 @@ use std::rc::Rc;
 /// the picture that the figure asks for.
 pub(crate) fn choose(figure: &Figure, scenario: &Scenario) -> Result<Staging, String> {
     hooks::install_figures();
-    if let Some(why) = figure.table.and_then(|table| table.refusal(scenario)) {
-        return Err(why.into());
+    if let Some(refusal) = figure.table.and_then(|table| table.refusal(scenario)) {
+        return Err(refusal.into());
     }
     let is_unmeasured = |cost: &Cost| cost.metric(scenario.spec.name).is_none();
     if let Some(cost) = figure.cost.filter(is_unmeasured) {
@@ -42,20 +42,20 @@ pub(crate) fn choose(figure: &Figure, scenario: &Scenario) -> Result<Staging, St
     // Lay the stage out for the largest size in the author's range. Without a range, the slider
     // reaches sizes that only dots can show.
     let role = scenario.spec.main_role();
-    let size = Field::Count(role);
+    let size_field = Field::Count(role);
     let mut offered = figure.offered(scenario).unwrap_or_default().into_iter();
-    let range = offered.find_map(|setting| setting.range.filter(|_| setting.field == size));
+    let range = offered.find_map(|setting| setting.range.filter(|_| setting.field == size_field));
     Ok(match range {
         None => Staging::Usual,
         // The nodes of a system that votes are round at every size.
         Some(_) if has_votes => Staging::Usual,
-        Some([_, most]) => {
-            let largest = with_count(scenario, role, most as u16);
-            let start = Session::open(&largest).present(Span::ZERO);
+        Some([_, max_size]) => {
+            let largest = with_count(scenario, role, max_size as u16);
+            let first_present = Session::open(&largest).present(Span::ZERO);
             Staging::Like(Rc::new(Largest {
-                membership: start.membership,
-                partner: Rc::new(partner(&start.board)),
-                board: start.board,
+                membership: first_present.membership,
+                partner: Rc::new(partner(&first_present.board)),
+                board: first_present.board,
             }))
         }
     })

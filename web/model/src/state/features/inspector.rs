@@ -41,13 +41,13 @@ fn look_up(track: &mut Track, target: Target) -> Option<MessageDetails> {
     let reader = track.session.reader();
     let fresh = reader.event_log(|log| MessageDetails::open(&focus, log, track.present.events))?;
     // The contents never change, and finding them may take a replay, so reuse them.
-    if let Some(known) = &track.features.inspector.details
-        && (known.transit, known.sent) == (fresh.transit, fresh.sent)
-        && known.contents.is_some()
+    if let Some(previous) = &track.features.inspector.details
+        && (previous.transit, previous.sent) == (fresh.transit, fresh.sent)
+        && previous.contents.is_some()
     {
         return Some(MessageDetails {
-            contents: known.contents.clone(),
-            readable: known.readable.clone(),
+            contents: previous.contents.clone(),
+            readable: previous.readable.clone(),
             ..fresh
         });
     }

@@ -102,11 +102,11 @@ impl Controller for Links {
     }
 
     fn apply(&self, state: &mut State, action: &Action) -> bool {
-        let is_own = matches!(action, Action::External(External::Address));
-        if is_own {
+        let is_address_change = matches!(action, Action::External(External::Address));
+        if is_address_change {
             follow_address(state);
         }
-        is_own
+        is_address_change
     }
 
     fn on(&self, state: &mut State, signal: Signal<'_>) {
@@ -150,8 +150,8 @@ impl Controller for Links {
 
 /// Updates what is derived from the scenario: its preset, its estimated size and its link.
 fn identify_scenario(state: &mut State) {
-    let revealed = state.ui.allows(Fact::Script) && state.ui.allows(Fact::Future);
-    state.track.preset = revealed
+    let is_revealed = state.ui.allows(Fact::Script) && state.ui.allows(Fact::Future);
+    state.track.preset = is_revealed
         .then(|| presets::matching(&state.track.scenario))
         .flatten();
     if let Some(preset) = state.track.preset {
@@ -218,10 +218,10 @@ fn restore(state: &mut State, requested: &RequestedRun) {
 
 /// Returns the language that the address names, or otherwise the language that the user has chosen.
 fn chosen_language(state: &State) -> Option<&'static str> {
-    let named = options(&query_of(&state.address.url)).view.language;
+    let from_address = options(&query_of(&state.address.url)).view.language;
     let stored = state.stored(LANGUAGE_KEY);
     let mut codes = LANGUAGES.iter().map(|language| language.0);
-    named.or_else(|| codes.find(|code| stored.as_deref() == Some(code)))
+    from_address.or_else(|| codes.find(|code| stored.as_deref() == Some(code)))
 }
 
 /// Restores the bookmarks that the page had before a reload.
@@ -239,16 +239,18 @@ fn restore_bookmarks(state: &mut State) {
     if state.workspaces.owner != Owner::Nobody {
         return;
     }
+    // The visitor has no run on the stage. Prefetch the systems of their bookmarked run, or
+    // bookmark the run of the address.
     let key = Bookmarks::key(Section::Explore);
     match state.bookmarks.get(key) {
-        Some(own) => state.fetch_in_background(missing_systems(&own)),
+        Some(visitor_run) => state.fetch_in_background(missing_systems(&visitor_run)),
         None => {
-            let own = address::read(&state.address.url)
+            let visitor_run = address::read(&state.address.url)
                 .unwrap_or_default()
                 .scenario;
             state
                 .bookmarks
-                .set(key, &address::link(&own, None).unwrap_or_default());
+                .set(key, &address::link(&visitor_run, None).unwrap_or_default());
         }
     }
 }
@@ -268,6 +270,7 @@ fn follow_address(state: &mut State) {
         .loading
         .queued
         .retain(|action| !action.is_for_course());
+    // A page of the course is named by the entry's bookmark, or by the address itself.
     let page = Bookmarks::read(entry).get(Bookmarks::PAGE);
     let page = page.or_else(|| address::is_lesson(&address).then(|| address.as_str().into()));
     if let Some(page) = page
@@ -276,6 +279,7 @@ fn follow_address(state: &mut State) {
         state.ui.place.dialog = None;
         return follow_lesson(state, page);
     }
+    // Otherwise the address describes a run, whose systems must be loaded first.
     if let Some(&absent) = missing_systems(&address).first() {
         history::hold_address(state);
         return state.load_then(absent, External::Address.into());
@@ -338,13 +342,13 @@ fn open_requested(state: &mut State, requested: &RequestedRun, is_return: bool) 
 
 /// Shows a notice if the run differs from the one that the link's author saw.
 fn verify_trace(state: &mut State) {
-    let Some(end) = state.track.session.final_hash() else {
+    let Some(final_hash) = state.track.session.final_hash() else {
         return;
     };
     let Some(expected) = state.track.features.link.expected.take() else {
         return;
     };
-    state.track.features.link.is_confirmed = address::hash_prefix(end) == expected.name;
+    state.track.features.link.is_confirmed = address::hash_prefix(final_hash) == expected.name;
     if state.track.features.link.is_confirmed {
         return;
     }
@@ -387,7 +391,7 @@ fn write_link(state: &mut State) {
     if link.is_err() && !state.track.features.link.fragment.is_empty() {
         state.notice = Some(Notice::info(t!("This run no longer fits in a link, so the URL will not restore it. Save it as a file.").into()));
     }
-    let own = &mut state.track.features.link;
-    own.fragment = link.unwrap_or_default().into();
-    own.shared = shared.unwrap_or_default().into();
+    let run_link = &mut state.track.features.link;
+    run_link.fragment = link.unwrap_or_default().into();
+    run_link.shared = shared.unwrap_or_default().into();
 }

@@ -18,33 +18,37 @@ pub(crate) fn script_warning(state: &State) -> Option<Rc<str>> {
     }
     let track = &state.track;
     let now = track.session.now();
-    let reported = track.features.captions.action_time();
-    let over = track.present.ended || track.steady_since().is_some_and(|since| now >= since);
-    let start_or_end = now == Time::ZERO || over;
+    let reported_at = track.features.captions.action_time();
+    let is_over = track.present.ended || track.steady_since().is_some_and(|since| now >= since);
+    let is_at_start_or_end = now == Time::ZERO || is_over;
     let text = track.session.reader().with_world(|world| {
         let scenario = world.scenario();
         let script = || (0..).zip(&scenario.script);
-        let current =
-            script().filter(|(_, injection)| injection.at == now || Some(injection.at) == reported);
-        let never = script().filter(|(_, injection)| {
-            start_or_end && injection.at > scenario.until
-                || over && injection.must_act && !injection.is_resolved()
+        let current_actions = script()
+            .filter(|(_, injection)| injection.at == now || Some(injection.at) == reported_at);
+        let never_begun = script().filter(|(_, injection)| {
+            is_at_start_or_end && injection.at > scenario.until
+                || is_over && injection.must_act && !injection.is_resolved()
         });
-        current.chain(never).find_map(|(index, injection)| {
-            let at = injection.at;
-            let warning = warning(world, index)?;
-            // The caption already describes this action, so the warning need not repeat it.
-            if Some(at) == reported && script().filter(|action| action.1.at == at).count() == 1 {
-                return Some(warning);
-            }
-            let action = sentence(injection, scenario, None, false).text;
-            Some(t!(
-                "Action at {at}: {action} {warning}",
-                at,
-                action,
-                warning
-            ))
-        })
+        current_actions
+            .chain(never_begun)
+            .find_map(|(index, injection)| {
+                let at = injection.at;
+                let warning = warning(world, index)?;
+                // The caption already describes this action, so the warning need not repeat it.
+                if Some(at) == reported_at
+                    && script().filter(|action| action.1.at == at).count() == 1
+                {
+                    return Some(warning);
+                }
+                let action = sentence(injection, scenario, None, false).text;
+                Some(t!(
+                    "Action at {at}: {action} {warning}",
+                    at,
+                    action,
+                    warning
+                ))
+            })
     })?;
     Some(text.into())
 }

@@ -265,8 +265,8 @@ fn announce_result(state: &mut State) {
         let bound = announcer::spoken_bound(state);
         let outcome = &explanation.outcome;
         let title = outcome.heading(state.track.present.spec);
-        let says = state.track.present.names().sentence(&outcome.text());
-        let text = format!("{bound} {title}. {says}");
+        let reason = state.track.present.names().sentence(&outcome.text());
+        let text = format!("{bound} {title}. {reason}");
         state.narration.announcer.queue_result(text);
     }
 }
@@ -326,9 +326,9 @@ fn explain_outcome(state: &mut State) -> Option<Rc<Explanation>> {
 
 /// Works out the outcome of each run in a comparison, once the main run is over.
 fn explain_compared(state: &mut State) {
-    let own = &mut state.track.features.outcomes;
-    let mut known = std::mem::take(&mut own.compared);
-    own.shown_compared = Default::default();
+    let outcomes = &mut state.track.features.outcomes;
+    let mut earlier = std::mem::take(&mut outcomes.compared);
+    outcomes.shown_compared = Default::default();
     let track = &state.track;
     let ui = &state.ui;
     let is_over = track.present.ended
@@ -357,11 +357,12 @@ fn explain_compared(state: &mut State) {
         {
             continue;
         }
-        let explained = match known
+        // Reuse the explanation that is already known or under way for this scenario.
+        let explained = match earlier
             .iter()
             .position(|(known_scenario, _)| Rc::ptr_eq(known_scenario, scenario))
         {
-            Some(place) => known.swap_remove(place).1,
+            Some(position) => earlier.swap_remove(position).1,
             None => Explained {
                 work: Some(Box::pin(explain(Rc::clone(scenario), Time::NEVER))),
                 ..Explained::default()
@@ -423,14 +424,14 @@ fn explain_rest(state: &State) -> Option<Rc<Explanation>> {
 
 /// Gives the replays their share of a frame.
 fn continue_explaining(state: &mut State) {
-    let stop = state.background_deadline();
+    let deadline = state.background_deadline();
     let scenario = Rc::clone(&state.track.scenario);
     // A read-only page offers no next step.
-    let editable = (!state.ui.mode.locked).then_some(&scenario);
+    let for_next_step = (!state.ui.mode.locked).then_some(&scenario);
     for explained in state.track.features.outcomes.of_main_run() {
-        explained.work_on(editable, &|| !stop.passed());
+        explained.work_on(for_next_step, &|| !deadline.passed());
     }
     for (_, explained) in &mut state.track.features.outcomes.compared {
-        explained.work_on(None, &|| !stop.passed());
+        explained.work_on(None, &|| !deadline.passed());
     }
 }

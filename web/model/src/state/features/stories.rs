@@ -81,8 +81,9 @@ pub fn needs_stories(state: &State) -> bool {
 
 /// Returns the stories that the page may tell. There are none while the outcome is hidden.
 pub(crate) fn shown_stories(state: &State) -> &[Story] {
-    let all = state.track.features.stories.all.as_deref();
-    all.filter(|_| state.ui.allows(Fact::Outcome))
+    let stories = state.track.features.stories.all.as_deref();
+    stories
+        .filter(|_| state.ui.allows(Fact::Outcome))
         .unwrap_or_default()
 }
 
@@ -104,10 +105,10 @@ pub(crate) fn is_awaited(state: &mut State, elapsed: f64) -> bool {
 ///
 /// Returns zero in a lesson, whose run ends where its author saw it end.
 pub(crate) fn last_beat(state: &State) -> Time {
-    let last = shown_stories(state)
+    let last_story = shown_stories(state)
         .last()
         .filter(|story| !story.is_attack && state.ui.place.study.is_none());
-    last.map_or(Time::ZERO, Story::end)
+    last_story.map_or(Time::ZERO, Story::end)
 }
 
 /// Returns whether a story only delays some kinds of message from the start, with no node waiting
@@ -144,16 +145,16 @@ fn work(state: &mut State) {
         .work
         .get_or_insert_with(|| Box::pin(async move { story::stories_of(&scenario).await }));
     // The deadline is checked after a slice, so that even a slow frame makes progress.
-    let mut all = loop {
+    let mut found = loop {
         match advance(work) {
-            Poll::Ready(all) => break all,
+            Poll::Ready(found) => break found,
             Poll::Pending if deadline.passed() => return,
             Poll::Pending => {}
         }
     };
-    all.retain(|story| !sets_scene(story, &state.track.scenario));
+    found.retain(|story| !sets_scene(story, &state.track.scenario));
     stories.work = None;
-    stories.all = Some(all.into());
+    stories.all = Some(found.into());
     stories.is_new = true;
     // The last beat may begin after the last event.
     notes::update_min_end(state);

@@ -83,10 +83,11 @@ fn requested(state: &State) -> Option<&String> {
 /// Returns the twin of the run on the stage. The result is pending until it is known whether that
 /// run has a twin.
 pub(super) fn current(state: &State) -> Poll<Option<Rc<TwinRun>>> {
-    let own = &state.track.features.twin;
-    let is_current = (own.first.as_ref()).is_some_and(|run| Rc::ptr_eq(run, &state.track.scenario));
+    let pairing = &state.track.features.twin;
+    let is_current =
+        (pairing.first.as_ref()).is_some_and(|run| Rc::ptr_eq(run, &state.track.scenario));
     if is_current || !is_requested(state) {
-        Poll::Ready(own.run.as_ref().map(|(run, _)| Rc::clone(run)))
+        Poll::Ready(pairing.run.as_ref().map(|(run, _)| Rc::clone(run)))
     } else {
         Poll::Pending
     }
@@ -122,7 +123,8 @@ fn derive(state: &mut State) -> bool {
     let Some(value) = requested(state).cloned() else {
         return false;
     };
-    let first = Rc::clone(&state.track.scenario);
+    let main_run = Rc::clone(&state.track.scenario);
+    // The address is parsed only once, as soon as the twin's system is available.
     if state.track.features.twin.twin.is_none() {
         if let Some(absent) = Twin::missing(&value) {
             if !std::mem::replace(&mut state.track.features.twin.has_asked_for_system, true) {
@@ -130,16 +132,16 @@ fn derive(state: &mut State) -> bool {
             }
             return false;
         }
-        let authors = state.ui.side.original.as_ref().unwrap_or(&first);
-        let twin = Twin::read(&value, &state.environment.address(), authors);
+        let authors_run = state.ui.side.original.as_ref().unwrap_or(&main_run);
+        let twin = Twin::read(&value, &state.environment.address(), authors_run);
         state.track.features.twin.twin = Some(reported(state, twin));
     }
     let twin = state.track.features.twin.twin.iter().flatten().next();
-    let run = twin.map(|twin| twin.run(&first));
+    let run = twin.map(|twin| twin.run(&main_run));
     let run = run.and_then(|run| reported(state, run));
-    let own = &mut state.track.features.twin;
-    own.show(run.map(Rc::new));
-    own.first = Some(first);
+    let pairing = &mut state.track.features.twin;
+    pairing.show(run.map(Rc::new));
+    pairing.first = Some(main_run);
     true
 }
 
@@ -147,9 +149,9 @@ fn derive(state: &mut State) -> bool {
 /// its first run alone.
 fn reported<T>(state: &mut State, result: Result<T, String>) -> Option<T> {
     let report = |problem: String| {
-        let earlier = state.notice.as_ref().map_or("", |notice| &notice.text);
-        if !earlier.contains(&problem) {
-            let text = format!("{earlier} {problem}");
+        let existing_text = state.notice.as_ref().map_or("", |notice| &notice.text);
+        if !existing_text.contains(&problem) {
+            let text = format!("{existing_text} {problem}");
             state.notice = Some(Notice::info(text.trim_start().into()));
         }
     };
@@ -161,6 +163,6 @@ fn reported<T>(state: &mut State, result: Result<T, String>) -> Option<T> {
 fn follow_callouts(state: &mut State) -> bool {
     let figure = state.track.features.figure.shown();
     let sides = (figure.as_ref()).and_then(|figure| figure.current()?.sides.as_ref());
-    let own = &mut state.track.features.twin.callouts;
-    sides.is_some_and(|sides| std::mem::replace(own, sides[1].callouts) != sides[1].callouts)
+    let callouts = &mut state.track.features.twin.callouts;
+    sides.is_some_and(|sides| std::mem::replace(callouts, sides[1].callouts) != sides[1].callouts)
 }

@@ -31,12 +31,12 @@ pub(super) fn follow(state: &mut State, chart: Option<&'static Chart>) {
     let (Some(figure), Some(instant), Some(chart)) = (&figure, instant, chart) else {
         return;
     };
-    let stop = state.background_deadline();
+    let deadline = state.background_deadline();
     let source = (runs(state), instant.at);
     let axes = &mut state.track.features.chart.axes;
-    let is_known = |(known, rest): &(Vec<Rc<Scenario>>, Time)| {
+    let is_known = |(known_runs, rest): &(Vec<Rc<Scenario>>, Time)| {
         *rest == source.1
-            && known
+            && known_runs
                 .iter()
                 .map(Rc::as_ptr)
                 .eq(source.0.iter().map(Rc::as_ptr))
@@ -52,7 +52,7 @@ pub(super) fn follow(state: &mut State, chart: Option<&'static Chart>) {
     while let Some(work) = &mut axes.work {
         match advance(work) {
             Poll::Ready(plot) => (axes.plot, axes.work) = (plot.map(Rc::new), None),
-            Poll::Pending if stop.passed() => break,
+            Poll::Pending if deadline.passed() => break,
             Poll::Pending => {}
         }
     }
@@ -69,8 +69,8 @@ pub(crate) async fn fix(state: &mut State, rest: Time, ranges: &[(Field, [u32; 2
 /// Returns a figure's run, followed by its twin (the second run) if it has one.
 fn runs(state: &State) -> Vec<Rc<Scenario>> {
     let twin = state.compared.second().map(|twin| &twin.scenario);
-    let all = std::iter::once(&state.track.scenario).chain(twin);
-    all.cloned().collect()
+    let scenarios = std::iter::once(&state.track.scenario).chain(twin);
+    scenarios.cloned().collect()
 }
 
 /// Returns a plot whose axes fit all of `runs` at the instant `rest`.
@@ -84,8 +84,8 @@ async fn widest(
     ranges: &[(Field, [u32; 2])],
 ) -> Option<Plot> {
     let (first, twins) = runs.split_first()?;
-    let highest = match *ranges {
-        [(Field::Script(number), [_, top])] => Some(Rc::new(number.with(first, top.into()))),
+    let at_top_of_range = match *ranges {
+        [(Field::Script(field), [_, top])] => Some(Rc::new(field.with(first, top.into()))),
         _ => None,
     };
     // A chart can read only the runs of its own system.
@@ -93,10 +93,14 @@ async fn widest(
         return None;
     }
     let mut plot = plot_at(chart, first, rest).await?;
-    for run in twins.iter().chain(&highest) {
+    for run in twins.iter().chain(&at_top_of_range) {
         match (&mut plot.shape, plot_at(chart, run, rest).await?.shape) {
-            (ChartShape::Curves(own), ChartShape::Curves(other)) => own.curves.extend(other.curves),
-            (ChartShape::Bars(own), ChartShape::Bars(other)) => own.rows.extend(other.rows),
+            (ChartShape::Curves(combined), ChartShape::Curves(other)) => {
+                combined.curves.extend(other.curves);
+            }
+            (ChartShape::Bars(combined), ChartShape::Bars(other)) => {
+                combined.rows.extend(other.rows);
+            }
             _ => {}
         }
     }
@@ -111,6 +115,7 @@ async fn plot_at(chart: &Chart, run: &Scenario, at: Time) -> Option<Plot> {
     let mut session = Session::open(run);
     session.seek(at);
     while session.busy() {
+        // The callback is true only once, so the seek does a single batch of work between pauses.
         let mut is_first = true;
         session.continue_move(&mut || std::mem::take(&mut is_first));
         pause().await;

@@ -85,12 +85,13 @@ impl<'a> AlignedRun<'a> {
     /// still has all of them.
     fn between(&self, from: Time, to: Time) -> Strip {
         let count = |log: &EventLog| {
+            // The count would be too low if the log has dropped events of the interval.
             log.events
                 .first()
                 .filter(|event| event.id == 0 || event.at < from)?;
-            let [first, end] =
+            let [start_index, end_index] =
                 [from, to].map(|at| log.events.partition_point(|event| event.at < at));
-            let copies = log.events[first..end]
+            let copies = log.events[start_index..end_index]
                 .iter()
                 .map(|event| match &event.kind {
                     EventKind::Sent { to, .. } => to.copies(),
@@ -133,19 +134,27 @@ impl Alignment {
     pub fn of(view: &View) -> Self {
         let runs = AlignedRun::all(view);
         let span = view.scenario.latency.sampled_mean().times(DELAYS);
-        let selected = view
+        let selected_client = view
             .focus
             .node
             .and_then(|node| node.0.checked_sub(view.scenario.servers()));
-        let mut clients = selected.into_iter().chain(0..view.scenario.clients());
+        let mut clients = selected_client
+            .into_iter()
+            .chain(0..view.scenario.clients());
         clients
             .find_map(|client| Self::of_request(&runs, client, span))
             .unwrap_or_else(|| {
-                let last = runs
+                let last_send = runs
                     .iter()
                     .filter_map(|run| run.last_send(view.present.now))
                     .max();
-                let from = Time(last.unwrap_or_default().0.saturating_sub(span.0 * 5 / 6));
+                // The latest message lies five sixths of the way along the interval.
+                let from = Time(
+                    last_send
+                        .unwrap_or_default()
+                        .0
+                        .saturating_sub(span.0 * 5 / 6),
+                );
                 Self {
                     request: None,
                     strips: runs
@@ -158,24 +167,25 @@ impl Alignment {
 
     /// Aligns the runs at the latest request of `client` that all of them have issued. Returns
     /// `None` if a run has no such request.
-    fn of_request(runs: &[AlignedRun<'_>], client: u16, least: Span) -> Option<Self> {
+    fn of_request(runs: &[AlignedRun<'_>], client: u16, min_span: Span) -> Option<Self> {
         let issued = |run: &AlignedRun<'_>| {
-            run.requests(client, |all| {
-                all.partition_point(|request| request.at <= run.now)
+            run.requests(client, |requests| {
+                requests.partition_point(|request| request.at <= run.now)
             })
         };
         let index = runs.iter().map(issued).min()?.saturating_sub(1);
-        let request = |run: &AlignedRun<'_>| run.requests(client, |all| all.get(index).copied());
-        let first = &runs[0];
+        let request =
+            |run: &AlignedRun<'_>| run.requests(client, |requests| requests.get(index).copied());
+        let main_run = &runs[0];
         let strips = runs
             .iter()
-            .map(|run| Some(run.strip(&request(run)?, least)));
-        let op = request(first)?.op;
+            .map(|run| Some(run.strip(&request(run)?, min_span)));
+        let op = request(main_run)?.op;
         Some(Self {
             request: Some(
-                first
+                main_run
                     .reader
-                    .event_log(|log| Operations::new(first.scenario, Some(log)).name(op)),
+                    .event_log(|log| Operations::new(main_run.scenario, Some(log)).name(op)),
             ),
             strips: strips.collect::<Option<_>>()?,
         })
@@ -209,19 +219,20 @@ pub fn scene(state: &mut State, size: (f32, f32)) -> Scene {
     }
     let Alignment { request, strips } = Alignment::of(&state.view);
     let track = &state.track;
-    let longest = strips
+    // The axis covers the longest strip, or at least 100 microseconds, plus a margin of 4 %.
+    let longest_micros = strips
         .iter()
         .map(|strip| strip.interval.1.since(strip.interval.0).0)
         .fold(100, u64::max);
     let sheet = Sheet {
         size,
         strips: strips.len(),
-        span: Span(longest + longest / 25),
+        span: Span(longest_micros + longest_micros / 25),
     };
     let mut scene = Scene::default();
     let origin = request.map_or(strips[0].interval.0, |_| Time::ZERO);
     sheet.draw_axis(&mut scene, origin, track.present.membership);
-    let first = (
+    let main_run = (
         &track.session,
         &track.visible_scenario,
         &track.present,
@@ -232,7 +243,7 @@ pub fn scene(state: &mut State, size: (f32, f32)) -> Scene {
         .iter()
         .map(|run| (&run.session, &run.scenario, &run.present, &run.marks));
     for ((index, strip), (session, scenario, present, marks)) in
-        strips.iter().enumerate().zip(once(first).chain(others))
+        strips.iter().enumerate().zip(once(main_run).chain(others))
     {
         session.reader().event_log(|log| {
             sheet.draw(

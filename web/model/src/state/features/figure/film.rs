@@ -49,9 +49,14 @@ pub(super) struct Film {
 }
 
 impl Film {
-    /// Creates a film of the steps from the index `first` on. That step has already been played up
-    /// to `now`.
-    pub(super) fn of_steps(instant: &KeyInstant, first: usize, now: Time, manner: Manner) -> Self {
+    /// Creates a film of the steps from the index `first_step` on. The step at that index has
+    /// already been played up to `now`.
+    pub(super) fn of_steps(
+        instant: &KeyInstant,
+        first_step: usize,
+        now: Time,
+        manner: Manner,
+    ) -> Self {
         let mut legs = VecDeque::new();
         let mut add = |step, (from, to): (Time, Time), ms: f64, is_gap| {
             legs.push_back(Leg {
@@ -62,26 +67,31 @@ impl Film {
                 is_gap,
             });
         };
-        for (index, step) in instant.lead.iter().enumerate().skip(first) {
+        for (index, step) in instant.lead.iter().enumerate().skip(first_step) {
             let ms = f64::from(step.ms);
             if manner.jumps {
                 add(index, (step.at, step.at), ms, false);
                 continue;
             }
             if now <= step.end {
-                let done =
+                let played_share =
                     now.since(step.from).0 as f64 / step.end.since(step.from).0.max(1) as f64;
-                add(index, (step.from, step.end), ms * (1.0 - done), false);
+                add(
+                    index,
+                    (step.from, step.end),
+                    ms * (1.0 - played_share),
+                    false,
+                );
             }
-            let next = instant
+            let next_start = instant
                 .lead
                 .get(index + 1)
                 .map_or(instant.at, |next| next.from);
-            let gap_ms = (next.since(step.end.max(now)).0 as f64 / manner.speed).min(GAP_MS);
+            let gap_ms = (next_start.since(step.end.max(now)).0 as f64 / manner.speed).min(GAP_MS);
             // Stop just before the next step, so that its events appear together with its sentence.
             add(
                 index,
-                (step.end, Time(next.0.saturating_sub(1))),
+                (step.end, Time(next_start.0.saturating_sub(1))),
                 gap_ms,
                 true,
             );
@@ -104,12 +114,12 @@ impl Film {
         }
     }
 
-    /// Creates a film that moves from `now` to a step's instant `to`. At most the last `span` of
-    /// the way is shown.
-    pub(super) fn of_glide(step: usize, now: Time, to: Time, span: Span) -> Self {
+    /// Creates a film that moves from `now` to a step's instant `to`. At most the last `max_span`
+    /// of the way is shown.
+    pub(super) fn of_glide(step: usize, now: Time, to: Time, max_span: Span) -> Self {
         let leg = Leg {
             step,
-            from: Time(to.0.saturating_sub(span.0)).max(now),
+            from: Time(to.0.saturating_sub(max_span.0)).max(now),
             to,
             ms: GLIDE_MS,
             is_gap: false,
@@ -145,12 +155,12 @@ impl Film {
             } else {
                 1.0
             };
-        let done = if self.elapsed < leg.ms {
+        let played_share = if self.elapsed < leg.ms {
             self.elapsed / leg.ms
         } else {
             1.0
         };
-        Some(leg.from + Span((leg.to.since(leg.from).0 as f64 * done) as u64))
+        Some(leg.from + Span((leg.to.since(leg.from).0 as f64 * played_share) as u64))
     }
 
     /// Returns the instant at which the current leg ends.

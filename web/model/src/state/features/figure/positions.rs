@@ -33,7 +33,7 @@ impl Visited {
     }
 
     fn has(&self, position: usize, run: &Scenario) -> bool {
-        (self.run(position)).is_some_and(|own| own.canonical() == run.canonical())
+        (self.run(position)).is_some_and(|visited| visited.canonical() == run.canonical())
     }
 }
 
@@ -73,11 +73,13 @@ pub(super) fn travel(state: &mut State, dot: usize) -> Option<()> {
     let figure = &mut state.track.features.figure;
     let shown = figure.shown()?;
     let further = &shown.further;
-    let nearest = (further.position_of(dot)).min(figure.visited.runs.len().checked_sub(1)?);
+    // Start from the dot's own position if that has been visited, and otherwise from the last
+    // visited position.
+    let nearest_visited = (further.position_of(dot)).min(figure.visited.runs.len().checked_sub(1)?);
     figure.presentation.forget_changes();
     figure.change(|shown| shown.further.goal = Some(dot));
-    if further.is_left || nearest != further.reached {
-        restore(state, nearest);
+    if further.is_left || nearest_visited != further.reached {
+        restore(state, nearest_visited);
     } else if shown.is_current || needs_editing(state) {
         proceed(state);
     }
@@ -101,6 +103,7 @@ pub(super) fn proceed(state: &mut State) -> Option<()> {
         stepping::go_to(state, if is_position { usize::MAX } else { goal }, false);
         return Some(());
     }
+    // The next position has been visited before, so its run is known.
     if figure.visited.run(further.reached + 1).is_some() {
         restore(state, further.reached + 1);
         return Some(());
@@ -113,12 +116,13 @@ pub(super) fn proceed(state: &mut State) -> Option<()> {
         let figure = &mut state.track.features.figure;
         figure.change(|shown| shown.is_current = false);
     }
+    // Move the control of the next position, as a reader would.
     let is_moved = match further.all.get(further.reached)? {
         Position::Setting(field, value) => {
-            let authors = state.track.features.figure.visited.run(0)?;
+            let authors_run = state.track.features.figure.visited.run(0)?;
             // `read` has already tried this edit. If it fails all the same, the position repeats
             // the previous run.
-            if let Ok(edit) = edit(*field, value, &state.track.scenario, authors) {
+            if let Ok(edit) = edit(*field, value, &state.track.scenario, authors_run) {
                 state.edits.field = None;
                 state.dispatch(Action::Edit(edit));
                 state.edits.field = None;

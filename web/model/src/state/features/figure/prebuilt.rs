@@ -62,15 +62,15 @@ pub async fn entry(mut request: Request) -> (String, Value) {
 
 /// Encodes a key instant and its steps as compact JSON.
 fn write(instant: &KeyInstant) -> Value {
-    let spotlight = |own: &Spotlight| {
-        let nodes = Vec::from_iter(own.nodes.iter().map(|node| node.0));
-        json!([nodes, own.messages])
+    let spotlight = |value: &Spotlight| {
+        let nodes = Vec::from_iter(value.nodes.iter().map(|node| node.0));
+        json!([nodes, value.messages])
     };
     let step = |step: &LeadStep| {
         let times = [step.from.0, step.at.0, step.end.0, step.ms.into()];
         json!([times, *step.sentence, spotlight(&step.spotlight)])
     };
-    let callouts = |own: Callouts| match own {
+    let callouts = |value: Callouts| match value {
         Callouts::Any => json!(true),
         Callouts::First(index) => json!(index),
         Callouts::Off => json!(false),
@@ -99,11 +99,11 @@ fn write(instant: &KeyInstant) -> Value {
 fn read(entry: &Value) -> Option<KeyInstant> {
     let numbers =
         |list: &Value| -> Option<Vec<u64>> { list.as_array()?.iter().map(Value::as_u64).collect() };
-    let spotlight = |own: &Value| {
-        let nodes = numbers(&own[0])?.into_iter();
+    let spotlight = |json: &Value| {
+        let nodes = numbers(&json[0])?.into_iter();
         Some(Spotlight {
             nodes: nodes.map(|node| NodeId(node as u16)).collect(),
-            messages: numbers(&own[1])?.into_iter().map(MessageId).collect(),
+            messages: numbers(&json[1])?.into_iter().map(MessageId).collect(),
         })
     };
     let step = |step: &Value| {
@@ -119,7 +119,7 @@ fn read(entry: &Value) -> Option<KeyInstant> {
             spotlight: spotlight(&step[2])?,
         })
     };
-    let callouts = |own: &Value| match own {
+    let callouts = |json: &Value| match json {
         Value::Bool(true) => Some(Callouts::Any),
         Value::Bool(false) => Some(Callouts::Off),
         index => Some(Callouts::First(index.as_u64()? as usize)),

@@ -53,10 +53,10 @@ pub(super) fn note_change(state: &mut State) -> Option<()> {
     } = &mut figure.presentation;
     // Dragging a slider counts as a single change.
     let is_setting = state.track.scenario.script.len() <= run.script.len();
-    let continued = what_ifs.last_mut().filter(|last| {
+    let continued_change = what_ifs.last_mut().filter(|last| {
         is_setting && last.landing == Some(shown.step) && last.run.script.len() >= run.script.len()
     });
-    match continued {
+    match continued_change {
         _ if restoring.is_some() => {}
         Some(last) => last.landing = None,
         None => what_ifs.push(WhatIf {
@@ -74,26 +74,29 @@ pub(super) fn note_change(state: &mut State) -> Option<()> {
 pub(super) fn begin(state: &mut State, first: FirstStep) -> Option<()> {
     let shown = current(state)?;
     let instant = shown.current()?;
-    let point = instant.lead.len();
+    let point_index = instant.lead.len();
     let figure = &mut state.track.features.figure;
     let request = figure.request.as_ref()?;
     let presentation = &mut figure.presentation;
-    let restored = presentation.restoring.take();
-    let change = presentation.what_ifs.last_mut();
+    let restored_step = presentation.restoring.take();
+    let what_if = presentation.what_ifs.last_mut();
     // After *Reset*, the figure must not return to the position at which it opened.
-    let is_opening = restored.is_none() && change.is_none() && figure.visited.run(1).is_none();
-    let (step, glides) = match (restored, change) {
+    let is_opening =
+        restored_step.is_none() && what_if.is_none() && figure.visited.run(1).is_none();
+    // A restored run returns to its earlier step. A changed run continues at its new fault, or else
+    // at the step where the change was made.
+    let (step, glides) = match (restored_step, what_if) {
         (Some(step), _) => (step, false),
-        (None, Some(change)) => {
-            let is_fault = request.run.script.len() > change.run.script.len();
+        (None, Some(what_if)) => {
+            let is_fault = request.run.script.len() > what_if.run.script.len();
             let fault = request.added().filter(|_| is_fault);
             let step = match fault.map(|index| request.run.script[index].at) {
                 Some(at) => instant.lead.iter().position(|step| step.from >= at),
-                None => (!change.was_at_point).then_some(change.step),
+                None => (!what_if.was_at_point).then_some(what_if.step),
             };
-            let step = *change
+            let step = *what_if
                 .landing
-                .insert(step.map_or(point, |step| step.min(point)));
+                .insert(step.map_or(point_index, |step| step.min(point_index)));
             (step, fault.is_some())
         }
         (None, None) => (first_step(first, instant), false),
@@ -105,7 +108,7 @@ pub(super) fn begin(state: &mut State, first: FirstStep) -> Option<()> {
     }
     let waiting = std::mem::take(&mut presentation.waiting);
     go_to(state, step, glides);
-    if is_opening && step > point {
+    if is_opening && step > point_index {
         go_to_dot(state, step);
     }
     for direction in waiting {
@@ -150,6 +153,7 @@ pub(super) fn turn(state: &mut State, direction: StepDirection) {
             state.on_run_changed();
         }
         StepDirection::Back if dots.now > 0 => go_to_dot(state, dots.now - 1),
+        // No step lies in this direction. Counting the press lets the host page be told.
         _ => figure.change(|shown| {
             shown.exit = Some((direction, shown.exit.map_or(0, |(_, count)| count + 1)));
         }),

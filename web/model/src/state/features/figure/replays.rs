@@ -80,8 +80,8 @@ impl Replays for Replaying {
             None => [Some(shown.original.clone()?), figure.former.clone()],
         };
         Some(Box::pin(async move {
-            for older in earlier.iter().flatten() {
-                if let Some(moved) = Moved::of_setting(older, &run, &shown.fields, at).await {
+            for earlier_run in earlier.iter().flatten() {
+                if let Some(moved) = Moved::of_setting(earlier_run, &run, &shown.fields, at).await {
                     return ReplayResult::Change(moved.after(sentence).describe().await);
                 }
             }

@@ -55,10 +55,11 @@ pub(super) fn begin(state: &mut State) -> Option<()> {
         return Some(());
     }
     let request = state.track.features.figure.request.as_ref()?;
-    let branch = request.added().map(|index| request.run.script[index].at);
+    let added_at = request.added().map(|index| request.run.script[index].at);
     let mut steps = instant.lead.iter();
-    let first = steps.position(|step| Some(step.from) >= branch);
-    play_from(state, first.unwrap_or(instant.lead.len()))
+    // `None` is less than any time, so without an added action this finds the first step.
+    let first_step = steps.position(|step| Some(step.from) >= added_at);
+    play_from(state, first_step.unwrap_or(instant.lead.len()))
 }
 
 /// Plays a step from its beginning, and then all later steps.
@@ -96,38 +97,39 @@ pub(super) fn follow_playback(state: &mut State) -> Option<()> {
     let playback = &state.playback;
     let is_playing = playback.is_playing();
     // If a link sets the speed, the pace or a loop, playback's own clock is used instead of a film.
-    let is_free = playback.is_speed_chosen()
+    let uses_own_clock = playback.is_speed_chosen()
         || playback.pace() == Pace::Events
         || state.ui.timeline.loop_range != (None, None);
     let now = state.track.session.destination();
     let figure = &mut state.track.features.figure;
-    figure.is_steering = !is_free;
+    figure.is_steering = !uses_own_clock;
     let was_playing = std::mem::replace(&mut figure.was_playing, is_playing);
-    let is_moved = figure.film.as_ref().is_some_and(|film| film.reached != now);
-    if is_moved || was_playing != is_playing {
+    let was_moved_elsewhere = figure.film.as_ref().is_some_and(|film| film.reached != now);
+    if was_moved_elsewhere || was_playing != is_playing {
         figure.film = None;
     }
     let has_film = figure.film.is_some();
     let shown = current(state)?;
     let instant = shown.current()?;
-    let point = instant.lead.len();
+    let point_index = instant.lead.len();
     let step = instant.step_at(now, shown.step);
+    // *Play* has just been pressed. Continue the current step, or start again from the first.
     if is_playing && !was_playing {
         state
             .track
             .features
             .figure
             .change(|shown| shown.was_stepped = true);
-        let is_on_the_way = shown.step < point && step == shown.step;
+        let is_on_the_way = shown.step < point_index && step == shown.step;
         return if is_on_the_way {
             play_on(state, step)
         } else {
             play_from(state, 0)
         };
     }
-    if is_free && was_playing && state.has_reached(instant.at) {
-        rest(state, point, instant.at);
-    } else if is_playing && !is_free && !has_film {
+    if uses_own_clock && was_playing && state.has_reached(instant.at) {
+        rest(state, point_index, instant.at);
+    } else if is_playing && !uses_own_clock && !has_film {
         play_on(state, step);
     } else if !has_film {
         show(state, step);
@@ -148,10 +150,10 @@ pub(super) fn play_frame(state: &mut State) -> Option<()> {
     // as idle.
     let is_idle = !session.has_moving_messages() && !state.ui.mode.hidden.contains(&Part::Stage);
     let has_followed = session.now() >= film.goal() || is_stuck;
-    if let Some(due) = film.advance(figure.frame_ms, has_followed, is_idle) {
+    if let Some(target) = film.advance(figure.frame_ms, has_followed, is_idle) {
         // `advance` stops early where a puppet's messages could be chosen, so call it again until
         // the run is there.
-        while session.advance(due, &mut || !deadline.passed()) && !deadline.passed() {}
+        while session.advance(target, &mut || !deadline.passed()) && !deadline.passed() {}
     }
     film.reached = session.destination();
     match film.step() {
@@ -209,8 +211,8 @@ pub(super) fn go_to_dot(state: &mut State, dot: usize) {
         go_to(state, dot, dot == dots.now + 1);
     } else {
         let further = &shown.further;
-        let next_position = further.authors_steps + further.reached;
-        positions::travel(state, next_position + dot - dots.steps);
+        let next_position_dot = further.authors_steps + further.reached;
+        positions::travel(state, next_position_dot + dot - dots.steps);
     }
 }
 

@@ -112,7 +112,7 @@ fn diagrams(state: &mut State, figure: &FigureView, size: (f32, f32)) -> Option<
     let second = &*second;
     Some(track.session.reader().event_log(|first_log| {
         reader.event_log(|second_log| {
-            let both = [
+            let sources = [
                 Sources::plain(
                     &track.scenario,
                     &track.present,
@@ -128,13 +128,17 @@ fn diagrams(state: &mut State, figure: &FigureView, size: (f32, f32)) -> Option<
                     now,
                 ),
             ];
-            let both = [0, 1].map(|side| Sources {
-                visibility: both[side].visibility.in_figure(now < instant.at),
+            let sources = [0, 1].map(|side| Sources {
+                visibility: sources[side].visibility.in_figure(now < instant.at),
                 spotlight: sides[side].spotlights.get(figure.step),
-                ..both[side]
+                ..sources[side]
             });
-            let plain = plain::draw_twins(&both, &(instant.start..instant.at), size);
-            plain.unwrap_or_else(|| both.each_ref().map(|own| spacetime(own, window, size)))
+            let plain = plain::draw_twins(&sources, &(instant.start..instant.at), size);
+            plain.unwrap_or_else(|| {
+                sources
+                    .each_ref()
+                    .map(|side_sources| spacetime(side_sources, window, size))
+            })
         })
     }))
 }
@@ -153,9 +157,10 @@ pub fn describe(view: &View, figure: &FigureView) -> String {
     let halves = [0, 1].map(|side| {
         let Heading { title, verdict } = heading(&sides[side], figure);
         let (scenario, present) = runs[side];
-        let shown = view.describe_picture(panel(&view.ui), scenario, present, plots(view)[side]);
+        let picture_text =
+            view.describe_picture(panel(&view.ui), scenario, present, plots(view)[side]);
         let verdict = verdict.map_or_else(String::new, |(_, text)| format!(" {text}."));
-        format!("{title}.{verdict} {shown}")
+        format!("{title}.{verdict} {picture_text}")
     });
     halves.join(" ")
 }

@@ -21,7 +21,7 @@ use quorumscope_export::link::read_over;
 /// # Errors
 /// Says what is wrong with the first invalid position. Later positions build on it, so no position
 /// is kept.
-pub fn read(figure: &Figure, authors: &Scenario) -> Result<Vec<Position>, String> {
+pub fn read(figure: &Figure, authors_run: &Scenario) -> Result<Vec<Position>, String> {
     if figure.positions.len() > MAX_POSITIONS {
         return Err(t!(
             "then has at most {count} positions.",
@@ -31,14 +31,17 @@ pub fn read(figure: &Figure, authors: &Scenario) -> Result<Vec<Position>, String
     if figure.positions.is_empty() {
         return Ok(Vec::new());
     }
-    let fields = figure.fields(authors)?;
-    let buttons = figure.buttons(authors);
-    let mut settings = choices(authors);
+    let fields = figure.fields(authors_run)?;
+    let buttons = figure.buttons(authors_run);
+    let mut settings = choices(authors_run);
     settings.retain(|(_, field)| fields.contains(field));
-    let mut run = authors.clone();
+    let mut run = authors_run.clone();
     let mut positions = Vec::new();
     for entry in &figure.positions {
-        if let Some(button) = buttons.iter().find(|own| button_name(own) == *entry) {
+        if let Some(button) = buttons
+            .iter()
+            .find(|candidate| button_name(candidate) == *entry)
+        {
             // A button that only adds a fault does not change the limits of the settings, so it
             // need not be applied here.
             if let Some(Plan::Rerun(changed)) = button.plan(&run) {
@@ -49,12 +52,12 @@ pub fn read(figure: &Figure, authors: &Scenario) -> Result<Vec<Position>, String
         }
         let (name, value) = entry.split_once(':').unwrap_or((entry, ""));
         let value = value.trim();
-        let Some(field) = named_setting(&settings, name.trim(), authors) else {
+        let Some(field) = named_setting(&settings, name.trim(), authors_run) else {
             let mut names = Vec::from_iter(settings.iter().map(|(name, _)| name.clone()));
             names.extend(buttons.iter().map(|button| button_name(button)));
             return Err(unknown_control(entry, &names));
         };
-        run = tried(field, value, &run, authors)
+        run = tried(field, value, &run, authors_run)
             .map_err(|problem| t!("then={entry} is impossible: {problem}", entry, problem))?;
         positions.push(Position::Setting(field, value.into()));
     }
@@ -78,9 +81,9 @@ fn tried(
     field: Field,
     value: &str,
     run: &Scenario,
-    authors: &Scenario,
+    authors_run: &Scenario,
 ) -> Result<Scenario, String> {
-    let edit = edit(field, value, run, authors)?;
+    let edit = edit(field, value, run, authors_run)?;
     let edited = (edit.change)(run, &Sliders::default()).map_err(|problem| problem.to_string())?;
     match check(&edited.scenario) {
         // A missing part of the system is not an error, because the page loads it when it makes the
@@ -96,13 +99,14 @@ pub(crate) fn edit(
     field: Field,
     value: &str,
     run: &Scenario,
-    authors: &Scenario,
+    authors_run: &Scenario,
 ) -> Result<Edit, String> {
     let spec = run.spec;
     let name = field.name(spec);
     if value.is_empty() {
         return Err(t!("a setting needs a value after a colon, as in n:3.").into());
     }
+    // A setting without numeric limits takes its value as a link parameter would.
     let Some(limits) = limits::field_limits(field, run, run.servers().into()) else {
         return Ok(replacing(name, with_parameter(run, name, value)?));
     };
@@ -116,19 +120,21 @@ pub(crate) fn edit(
             let mean = Span::from_ms(number.into());
             return Ok(Edit::moving(name, Move::Latency(mean)));
         }
+        // The control shows percent, and the move takes thousandths.
         Field::Loss => return Ok(Edit::moving(name, Move::Loss(number as u16 * 10))),
-        Field::Script(own) => return Ok(Edit::of_script(own, number.into())),
+        Field::Script(script_field) => return Ok(Edit::of_script(script_field, number.into())),
         Field::Bandwidth => {
             let mut changed = run.clone();
+            // The control shows Mbit/s.
             changed.set_bandwidth_kbit(Some(number.saturating_mul(1000)));
             changed
         }
         Field::System(index) if spec.parameters[index].value_type == ParameterType::Votes => {
-            with_quorum(run, number, has_fixed_quorum(authors))
+            with_quorum(run, number, has_fixed_quorum(authors_run))
         }
         _ => {
-            let (parts, _) = limits::scale(name);
-            let stored = u64::from(number) * parts as u64;
+            let (factor, _) = limits::scale(name);
+            let stored = u64::from(number) * factor as u64;
             with_parameter(run, name, &stored.to_string())?
         }
     };
