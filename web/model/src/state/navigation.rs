@@ -17,7 +17,7 @@ impl State {
     /// Moves to another instant, or plays or pauses.
     pub(crate) fn navigate(&mut self, navigation: &Navigation) {
         let is_step = matches!(navigation, Navigation::Step(..) | Navigation::GoTo(_));
-        let plays = match navigation {
+        let plays_afterwards = match navigation {
             Navigation::Toggle => !self.playback.is_playing(),
             Navigation::Seek(_) | Navigation::Tenth(_) | Navigation::Restart => {
                 self.playback.is_playing()
@@ -28,6 +28,7 @@ impl State {
             | Navigation::End => false,
             Navigation::DropEventLog => true,
         };
+        // Tell playback, the announcer, the clicker and the notes about the move, before making it.
         self.playback.apply(PlaybackCommand::Moved { is_step });
         match navigation {
             Navigation::End => self.narration.announcer.await_result(),
@@ -45,7 +46,7 @@ impl State {
         }
         match *navigation {
             // Pressing Play at the end starts the run again.
-            Navigation::Toggle if plays && self.is_played_out() => {
+            Navigation::Toggle if plays_afterwards && self.is_played_out() => {
                 self.track.session.seek(Time::ZERO);
             }
             Navigation::Toggle => {}
@@ -64,22 +65,27 @@ impl State {
                 let at = self.timeline().time_at(f64::from(tenth) / 10.0);
                 self.track.session.seek(at);
             }
+            // The first press goes to where the run begins to repeat itself. From there, it goes to
+            // the time limit.
             Navigation::End => {
                 let now = self.track.session.now();
                 let until = self.track.scenario.until;
-                let since = self.track.steady_since().filter(|since| now < *since);
-                self.track.session.seek(since.unwrap_or(until));
+                let steady_since = self
+                    .track
+                    .steady_since()
+                    .filter(|steady_since| now < *steady_since);
+                self.track.session.seek(steady_since.unwrap_or(until));
             }
             Navigation::Restart => self.track.session.seek(Time::ZERO),
             Navigation::DropEventLog => {
                 self.track.session.free_memory();
             }
         }
-        let stop = self.deadline(LOOK_AHEAD_MS);
-        self.track.session.continue_move(&mut || !stop.passed());
+        let deadline = self.deadline(LOOK_AHEAD_MS);
+        self.track.session.continue_move(&mut || !deadline.passed());
         let is_over = matches!(navigation, Navigation::End) || self.has_reached(Time::NEVER);
         let reason = if is_over { Pause::Moment } else { Pause::User };
-        self.playback.apply(if plays {
+        self.playback.apply(if plays_afterwards {
             PlaybackCommand::Play
         } else {
             PlaybackCommand::Pause(reason)

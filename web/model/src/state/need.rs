@@ -40,7 +40,7 @@ impl State {
             Need::Dialog(dialog) => {
                 self.ui.place.dialog.as_ref().map(discriminant) == Some(discriminant(&dialog))
             }
-            Need::Action(is_own) => self.loading.queued.iter().any(is_own),
+            Need::Action(is_match) => self.loading.queued.iter().any(is_match),
             Need::If(holds) => holds(self),
         }
     }

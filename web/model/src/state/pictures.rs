@@ -72,10 +72,10 @@ impl Pictures {
 }
 
 /// Returns the target after `last`, so that repeated clicks cycle through overlapping targets.
-pub(super) fn next_target(all: &[Target], last: Option<Target>) -> Option<Target> {
-    let after = last.and_then(|last| all.iter().position(|target| *target == last));
-    let next = after.map_or(0, |index| (index + 1) % all.len());
-    all.get(next).copied()
+pub(super) fn next_target(targets: &[Target], last: Option<Target>) -> Option<Target> {
+    let last_index = last.and_then(|last| targets.iter().position(|target| *target == last));
+    let next = last_index.map_or(0, |index| (index + 1) % targets.len());
+    targets.get(next).copied()
 }
 
 /// Returns the version of the space-time diagrams, which changes when they must be repainted.
@@ -85,5 +85,6 @@ pub(super) fn next_target(all: &[Target], last: Option<Target>) -> Option<Target
 #[must_use]
 pub fn diagram_version(state: &State) -> u64 {
     let is_halved = state.playback.is_advancing() && state.track.scenario.servers() > SMALL_CLUSTER;
+    // Clearing the lowest bit makes the version change only in every second frame.
     state.pictures.version & !u64::from(is_halved)
 }

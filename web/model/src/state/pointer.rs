@@ -80,9 +80,9 @@ fn begin_stroke(state: &mut State, picture: Picture, is_touch: bool, point: Poin
     // A frame has no menu for a link, and no regions to move to.
     let is_offered =
         state.ui.mode.abilities().has_editors || state.ui.can_break() && grabbed.is_none();
-    let allowed = is_offered && !(state.ui.mode.locked || scrolls);
-    let draws = allowed && picture == Picture::Stage;
-    state.ui.tools.stroke = draws.then_some(Stroke {
+    let is_allowed = is_offered && !(state.ui.mode.locked || scrolls);
+    let begins_stroke = is_allowed && picture == Picture::Stage;
+    state.ui.tools.stroke = begins_stroke.then_some(Stroke {
         from: grabbed.unwrap_or(point),
         to: point,
         from_node: grabbed.is_some(),
@@ -125,16 +125,16 @@ fn continue_stroke(state: &mut State, phase: PointerPhase, x: f32, y: f32) -> bo
 fn move_to_region(state: &mut State, stroke: Stroke) -> Option<()> {
     let layout = state.view.layout();
     let atlas = layout.atlas.as_ref()?;
-    let from = atlas.region_at(stroke.from)?;
-    let to = atlas.region_at(stroke.to)?;
+    let from_region = atlas.region_at(stroke.from)?;
+    let to_region = atlas.region_at(stroke.to)?;
     let may_link = state.ui.tools.partitioning || !layout.has_pins();
-    let links = may_link && layout.node_at(stroke.to).is_some();
-    if from == to || links {
+    let selects_link = may_link && layout.node_at(stroke.to).is_some();
+    if from_region == to_region || selects_link {
         return None;
     }
     let node = layout.node_at(stroke.from)?;
     state.dispatch(Action::Edit(Edit::standalone(move |scenario| {
-        moved(scenario, node, to)
+        moved(scenario, node, to_region)
     })));
     Some(())
 }
@@ -203,8 +203,8 @@ fn position_of(state: &State, node: NodeId) -> Option<Point> {
         return Some(state.view.layout().nodes.get(node.index())?.at);
     }
     let mut regions = state.pictures.diagram.hit_regions.iter();
-    let name = regions.find(|region| region.target == Target::Node(node));
-    Some(name.map_or(at(0.0, 0.0), |name| name.to))
+    let name_region = regions.find(|region| region.target == Target::Node(node));
+    Some(name_region.map_or(at(0.0, 0.0), |name_region| name_region.to))
 }
 
 /// Opens the context menu at `node`, or otherwise at the selected node, or otherwise in a corner of
@@ -216,6 +216,7 @@ pub(crate) fn open_menu_at_node(state: &mut State, node: Option<NodeId>) {
     state.update_focus();
     let node = state.ui.selection.current.and(state.track.focus.node);
     let position = node.and_then(|node| position_of(state, node));
+    // The fallback lies near the bottom left corner of the stage.
     let corner = at(12.0, state.view.layout().size.1 - 48.0);
     set_menu(state, Some(position.unwrap_or(corner)));
 }
@@ -321,14 +322,19 @@ pub(crate) fn set_partition_tool(state: &mut State, on: bool) {
     }
 }
 
-/// Fits the viewport to the stage's new size. `text` is the size of the page's text relative to the
-/// default.
-pub(crate) fn on_resize(state: &mut State, (width, height): (f32, f32), text: f32, narrow: bool) {
-    state.ui.viewport.text_scale = text;
-    state.ui.viewport.wide = width / text >= MIN_WIDE_WIDTH;
+/// Fits the viewport to the stage's new size. `text_scale` is the size of the page's text relative
+/// to the default.
+pub(crate) fn on_resize(
+    state: &mut State,
+    (width, height): (f32, f32),
+    text_scale: f32,
+    narrow: bool,
+) {
+    state.ui.viewport.text_scale = text_scale;
+    state.ui.viewport.wide = width / text_scale >= MIN_WIDE_WIDTH;
     state.ui.viewport.narrow = narrow;
-    state.ui.viewport.scale = text;
-    state.ui.viewport.stage = (width / text, height / text);
+    state.ui.viewport.scale = text_scale;
+    state.ui.viewport.stage = (width / text_scale, height / text_scale);
     state.ui.viewport.fit(&state.track.scenario.membership);
 }
 
@@ -349,6 +355,7 @@ fn click(state: &mut State, hits: &[Target]) -> bool {
 
 /// If the audit is open, adds a clicked server's log to the pool or removes it, and returns true.
 fn try_toggle_witness(state: &mut State, hits: &[Target]) -> bool {
+    // The pool has one bit for each of at most 64 servers.
     let servers = state.track.scenario.servers().min(64);
     let bit = hits.iter().find_map(|hit| match hit {
         Target::Node(node) if state.ui.visibility().shows_audit() && node.0 < servers => {
@@ -379,13 +386,13 @@ fn inspect_selection(state: &mut State) {
 
 /// If a fault's form is open, applies that fault to the clicked target and returns true.
 fn try_apply_fault(state: &mut State, hits: &[Target]) -> bool {
-    let armed = state.ui.side.panel == Panel::Faults
+    let is_armed = state.ui.side.panel == Panel::Faults
         && state.ui.tools.fault.is_some()
         && !state.ui.mode.locked;
-    if armed {
+    if is_armed {
         state.dispatch(Action::Change(Change::ApplyFault(hits.to_vec())));
     }
-    armed
+    is_armed
 }
 
 /// Selects the clicked element of a chart, or shows its values.
@@ -404,8 +411,12 @@ fn click_diagram(state: &mut State, x: f32, y: f32) {
     let has_timeline = state.ui.mode.abilities().has_timeline;
     // In a figure, many arrows are within reach, so a second press selects the nearest again
     // instead of cycling.
-    let last = state.ui.selection.current.filter(|_| has_timeline);
-    let Some(target) = state.pictures.target_at(Picture::Diagram, x, y, last) else {
+    let previous_target = state.ui.selection.current.filter(|_| has_timeline);
+    // A click on empty space seeks to the time under the pointer.
+    let Some(target) = state
+        .pictures
+        .target_at(Picture::Diagram, x, y, previous_target)
+    else {
         let membership = state.track.scenario.membership;
         let fraction = Window::fraction(x, state.pictures.diagram_width, &membership);
         // A figure's diagram has an axis of its own, and stays at its rest.

@@ -90,13 +90,15 @@ impl Snippet {
     /// Says which parameter is wrong, or that the run is too long for a link.
     pub fn of(scenario: &Scenario, link: &str) -> Result<Self, String> {
         let mut query = query_of(link);
+        // Treat the link as a figure even if it has no parameter `figure`. A later value in the
+        // link overrides this one.
         query.insert(0, ("figure".into(), String::new()));
         let options = options(&query);
         if !options.errors.is_empty() {
             return Err(options.errors.join(" "));
         }
         let figure = options.figure.unwrap_or_default();
-        let shown = address::read(link).map_or(options.view, |requested| requested.view);
+        let link_view = address::read(link).map_or(options.view, |requested| requested.view);
         let mut presets = registry::system(scenario.spec.name)
             .presets()
             .iter()
@@ -122,6 +124,7 @@ impl Snippet {
             "dark" => Some(Theme::Dark),
             _ => None,
         });
+        // The positions are parsed only to validate them.
         positions::read(&figure, scenario)?;
         Ok(Self {
             scenario: scenario.clone(),
@@ -132,18 +135,19 @@ impl Snippet {
             positions: figure.positions.join(","),
             panel: panel(&options.views, &figure, scenario)?,
             ranges: Vec::from_iter(
-                (figure.offered(scenario)?.iter()).filter_map(|own| Some((own.field, own.range?))),
+                (figure.offered(scenario)?.iter())
+                    .filter_map(|setting| Some((setting.field, setting.range?))),
             ),
             cost: figure.cost,
             staging: figure_stage::choose(&figure, scenario)?,
             // A link that plays from before a fault has chosen no instant to look at.
-            moment: shown
+            moment: link_view
                 .moment
-                .filter(|_| !shown.plays && figure.table.is_none()),
+                .filter(|_| !link_view.plays && figure.table.is_none()),
             warnings: figure.warnings(scenario),
             caption: figure.caption,
             theme,
-            language: shown.language,
+            language: link_view.language,
             live_steps: None,
         })
     }
@@ -229,10 +233,12 @@ impl Snippet {
     /// controls.
     fn picture_heights(&self) -> [f32; 2] {
         let names = self.settings.split(',').filter(|name| *name != "none");
+        // Each pair is the height of the controls in CSS pixels, first in a column of text and then
+        // on a phone.
         let controls = match names.count() as u16 {
             0 => [44, 36],
             1 => [44, 72],
-            several => [56, 32 + 24 * several],
+            count => [56, 32 + 24 * count],
         };
         controls.map(|controls| f32::from(self.height() - SENTENCE - controls))
     }
@@ -249,7 +255,7 @@ impl Snippet {
             BottomPanel::Hidden => (self.staging == Staging::Votes).then_some("votes"),
             panel => panel.name(),
         };
-        let all = [
+        let candidates = [
             ("figure", Some(self.settings.clone())),
             (
                 "then",
@@ -266,7 +272,7 @@ impl Snippet {
             // figure takes over.
             ("lang", Some(self.language.unwrap_or(language).into())),
         ];
-        let given = all
+        let given = candidates
             .into_iter()
             .filter_map(|(name, value)| Some((name, value?)));
         given.collect()
@@ -275,13 +281,14 @@ impl Snippet {
     /// Returns the address of the run in the full page.
     fn link(&self, page: &str, language: &str) -> String {
         let language = self.language.unwrap_or(language);
-        let own = self.attributes(language).into_iter();
-        let own = Vec::from_iter(own.map(|(name, value)| (name.into(), value)));
+        let figure_parameters = self.attributes(language).into_iter();
+        let figure_parameters =
+            Vec::from_iter(figure_parameters.map(|(name, value)| (name.into(), value)));
         let query = [
             self.twin.as_ref().and_then(|twin| twin.beside.clone()),
             self.moment.map(|at| format!("t={}", millionths(at.0))),
             (language != "en").then(|| format!("lang={language}")),
-            handover(self.scenario.spec.name, &own),
+            handover(self.scenario.spec.name, &figure_parameters),
         ];
         self.address(page, query.into_iter().flatten())
     }
@@ -291,9 +298,9 @@ impl Snippet {
         let is_packed = self.run.starts_with('#');
         let typed = (!is_packed).then(|| self.run.clone());
         let query = Vec::from_iter(typed.into_iter().chain(parameters)).join("&");
-        let mark = if query.is_empty() { "" } else { "?" };
+        let question_mark = if query.is_empty() { "" } else { "?" };
         let fragment = if is_packed { &self.run[..] } else { "" };
-        format!("{page}{mark}{query}{fragment}")
+        format!("{page}{question_mark}{query}{fragment}")
     }
 
     /// Returns the HTML of the still, the sentence and the link. The styles are inline, so that
@@ -306,12 +313,12 @@ impl Snippet {
         // A figure without a theme of its own inherits the theme of the site.
         let scheme = self.theme.map_or("inherit", theme_name);
         let [wide, narrow] = self.picture_heights();
-        let picture = by_width(narrow, wide);
+        let picture_height = by_width(narrow, wide);
         let alt = inert(&still.description);
         let image = image_url(&still.drawings, self.theme);
-        let open = t!("Open");
+        let open_label = t!("Open");
         let title = inert(&still.title);
-        let (size, line) = if sentence.chars().count() > LONG_SENTENCE {
+        let (font_size, line_height) = if sentence.chars().count() > LONG_SENTENCE {
             (by_width(12.0, 13.0), by_width(12.6, 16.9))
         } else {
             (by_width(13.0, 15.0), by_width(15.0, 19.5))
@@ -321,22 +328,24 @@ impl Snippet {
         format!(
             "<div lang=\"{language}\" style=\"display:flex;flex-direction:column;height:100%;container-type:inline-size;\
              color-scheme:{scheme};{background}{ink}font:15px/1.3 system-ui,sans-serif;-webkit-print-color-adjust:exact;print-color-adjust:exact\">\n\
-             <img alt=\"{alt}\" style=\"flex:none;width:100%;max-width:none;height:{picture};margin:0;border:0;border-radius:0\" src=\"{image}\">\n\
+             <img alt=\"{alt}\" style=\"flex:none;width:100%;max-width:none;height:{picture_height};margin:0;border:0;border-radius:0\" src=\"{image}\">\n\
              <div style=\"flex:none;display:grid;place-items:center;min-height:{SENTENCE}px;padding:0 8px;text-align:center;\
-             text-wrap:balance;overflow-wrap:anywhere;font-size:{size};line-height:{line}\">{sentence}</div>\n\
-             <a href=\"{link}\" target=\"_blank\" rel=\"noopener\" aria-label=\"{open}: {title}\" \
-             style=\"flex:1;align-self:end;display:flex;align-items:center;padding:0 12px;font-size:12px;outline-offset:-4px;{accent}\">{open} &#8599;&#65038;</a></div>"
+             text-wrap:balance;overflow-wrap:anywhere;font-size:{font_size};line-height:{line_height}\">{sentence}</div>\n\
+             <a href=\"{link}\" target=\"_blank\" rel=\"noopener\" aria-label=\"{open_label}: {title}\" \
+             style=\"flex:1;align-self:end;display:flex;align-items:center;padding:0 12px;font-size:12px;outline-offset:-4px;{accent}\">{open_label} &#8599;&#65038;</a></div>"
         )
     }
 
     /// Returns a CSS declaration of a colour. An older browser ignores `light-dark`, and keeps the
     /// light colour.
     fn declaration(&self, property: &str, ink: Ink) -> String {
-        let first = colour(ink, self.theme.unwrap_or(Theme::Light));
+        let main_colour = colour(ink, self.theme.unwrap_or(Theme::Light));
         let dark = colour(ink, Theme::Dark);
         match self.theme {
-            Some(_) => format!("{property}:{first};"),
-            None => format!("{property}:{first};{property}:light-dark({first},{dark});"),
+            Some(_) => format!("{property}:{main_colour};"),
+            None => {
+                format!("{property}:{main_colour};{property}:light-dark({main_colour},{dark});")
+            }
         }
     }
 }
@@ -344,6 +353,8 @@ impl Snippet {
 /// Returns a CSS length that is `narrow` pixels in a figure up to 480 pixels wide, and `wide`
 /// pixels in a wider figure. `clamp` is used because an inline style cannot have a media query.
 fn by_width(narrow: f32, wide: f32) -> String {
+    // The factor 999 makes the middle term jump past both limits within one pixel of the
+    // breakpoint.
     if narrow <= wide {
         format!("clamp({narrow}px,(100cqw - 480px)*999,{wide}px)")
     } else {
@@ -361,17 +372,19 @@ const fn theme_name(theme: Theme) -> &'static str {
 /// Returns the value of the parameter `figure`, with every control named explicitly. The figure
 /// then keeps its settings even if a later version lists others first.
 fn settings(figure: &Figure, scenario: &Scenario) -> Result<String, String> {
-    let all = choices(scenario);
+    let available = choices(scenario);
     let offered = figure.offered(scenario)?;
-    let named = offered.iter().filter_map(|setting| {
-        let (name, _) = all.iter().find(|(_, field)| *field == setting.field)?;
+    let setting_names = offered.iter().filter_map(|setting| {
+        let (name, _) = available
+            .iter()
+            .find(|(_, field)| *field == setting.field)?;
         Some(match setting.range {
             Some([from, to]) => format!("{name}:{from}..{to}"),
             None => name.clone(),
         })
     });
     let buttons = figure.buttons(scenario).into_iter().map(button_name);
-    Ok(match &Vec::from_iter(named.chain(buttons))[..] {
+    Ok(match &Vec::from_iter(setting_names.chain(buttons))[..] {
         [] => "none".into(),
         names => names.join(","),
     })
@@ -408,10 +421,12 @@ fn panel(views: &[&str], figure: &Figure, scenario: &Scenario) -> Result<BottomP
 /// if the address names none.
 fn split_page(page: &str) -> (String, &str) {
     let page = page.split(['?', '#']).next().unwrap_or_default();
-    let (folder, last) = page.split_at(page.rfind('/').map_or(0, |slash| slash + 1));
-    let extension = last.rsplit_once('.').map(|(_, extension)| extension);
+    let (folder, last_segment) = page.split_at(page.rfind('/').map_or(0, |slash| slash + 1));
+    let extension = last_segment
+        .rsplit_once('.')
+        .map(|(_, extension)| extension);
     match extension {
-        Some("html" | "htm") => (folder.into(), last),
+        Some("html" | "htm") => (folder.into(), last_segment),
         _ if page.ends_with('/') => (page.into(), ""),
         _ if page.is_empty() => ("./".into(), ""),
         _ => (format!("{page}/"), ""),

@@ -47,6 +47,7 @@ impl FittedRun {
 
     /// Returns whether `scenario` has the same mean latency as the baseline.
     pub(crate) fn fits(self, scenario: &Scenario) -> bool {
+        // The latencies are in microseconds, so any smaller difference is rounding error.
         (mean_latency(scenario) - self.latency).abs() < 1.0
     }
 
@@ -65,9 +66,10 @@ impl FittedRun {
             self.drawn = Some((nodes, extent));
         }
         match self.drawn.filter(|drawn| drawn.0 == nodes) {
-            Some((_, usual)) => {
-                extent.sized_like(usual, mean_latency(scenario) / self.latency / stretch)
-            }
+            Some((_, baseline_extent)) => extent.sized_like(
+                baseline_extent,
+                mean_latency(scenario) / self.latency / stretch,
+            ),
             None => extent.sized_like(extent, 1.0 / stretch),
         }
     }
@@ -77,9 +79,17 @@ impl FittedRun {
     fn adjusted_speed(self, scenario: &Scenario) -> Option<f64> {
         let ratio = exact_speed(scenario) / self.exact;
         // Where timers set a far higher speed, messages may slow down until they set the pace.
-        let is_timed = self.speed > self.exact * 1.5;
-        let least = if is_timed { self.exact } else { self.speed } * ratio / MAX_STRETCH;
-        let speed = self.speed.max(least).min(self.speed * ratio * MAX_STRETCH);
+        let is_paced_by_timers = self.speed > self.exact * 1.5;
+        let min_speed = if is_paced_by_timers {
+            self.exact
+        } else {
+            self.speed
+        } * ratio
+            / MAX_STRETCH;
+        let speed = self
+            .speed
+            .max(min_speed)
+            .min(self.speed * ratio * MAX_STRETCH);
         (!self.fits(scenario) && (speed / self.speed - 1.0).abs() > MIN_CHANGE).then_some(speed)
     }
 
@@ -110,8 +120,8 @@ pub(crate) fn fit_speed(state: &mut State) {
 pub(crate) fn set_baseline(state: &mut State, baseline: FittedRun) {
     let scenario = &state.track.scenario;
     let window = &mut state.ui.bottom.window;
-    let before = std::mem::replace(&mut state.track.baseline, baseline);
-    if window.default_span.is_some() || (before.latency - baseline.latency).abs() >= 1.0 {
+    let old_baseline = std::mem::replace(&mut state.track.baseline, baseline);
+    if window.default_span.is_some() || (old_baseline.latency - baseline.latency).abs() >= 1.0 {
         let latency = mean_latency(scenario) / baseline.stretch(scenario);
         let fitted = Window::initial(scenario, Span(latency.round() as u64));
         if fitted.default_span != window.default_span {

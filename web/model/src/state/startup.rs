@@ -60,13 +60,14 @@ impl Startup {
         }
         let reduced_motion = options.reduced_motion || environment.prefers_reduced_motion();
         let moment = requested.view.moment;
-        let is_still = moment.is_some() && !requested.view.plays;
+        let is_at_chosen_moment = moment.is_some() && !requested.view.plays;
         if options.figure.is_some() {
             // A figure's author may have packed their moment with the run.
-            options.view.moment = moment.filter(|_| is_still);
+            options.view.moment = moment.filter(|_| is_at_chosen_moment);
         }
-        let waits = notice.is_some() || is_still || options.lesson.is_some();
-        let paused = options.embed || reduced_motion || waits;
+        let has_reason_to_wait =
+            notice.is_some() || is_at_chosen_moment || options.lesson.is_some();
+        let pauses_by_default = options.embed || reduced_motion || has_reason_to_wait;
         let mut playback = Playback::default();
         let usual = || default_speed(&requested.scenario);
         playback.apply(PlaybackCommand::FitSpeed(
@@ -74,8 +75,8 @@ impl Startup {
         ));
         playback.apply(PlaybackCommand::Loop(options.looping));
         requested.view.set_pacing(&mut playback);
-        let asks_for_pause = options.autoplay == Some(false) || is_still;
-        playback.apply(if options.autoplay.unwrap_or(!paused) {
+        let asks_for_pause = options.autoplay == Some(false) || is_at_chosen_moment;
+        playback.apply(if options.autoplay.unwrap_or(!pauses_by_default) {
             PlaybackCommand::Play
         } else if asks_for_pause && !options.shows_sliders() {
             PlaybackCommand::Pause(Pause::User)
@@ -134,14 +135,18 @@ fn ignored_notice(errors: &[String], requested: &RequestedRun) -> Option<Notice>
         .notices
         .iter()
         .map(|problem| format!("{problem}."));
-    let mut all: Vec<String> = errors.iter().cloned().chain(notices).collect();
-    for question in all.iter_mut().filter(|question| question.ends_with("?.")) {
-        question.pop();
+    let mut sentences: Vec<String> = errors.iter().cloned().chain(notices).collect();
+    // A problem that ends in a question mark loses the full stop that was added above.
+    for sentence in sentences
+        .iter_mut()
+        .filter(|sentence| sentence.ends_with("?."))
+    {
+        sentence.pop();
     }
-    (!all.is_empty()).then(|| {
+    (!sentences.is_empty()).then(|| {
         Notice::info(t!(
             "In the URL, {problems} It was ignored.",
-            problems = all.join(" ")
+            problems = sentences.join(" ")
         ))
     })
 }

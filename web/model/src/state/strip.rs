@@ -113,8 +113,8 @@ impl Strip {
             let sentence = view.with_operations(caption);
             // Leave out a caption that has not changed, because it says nothing about the later
             // picture.
-            let mut told = steps.iter().rev().map(|step: &AccountStep| &step.sentence);
-            let is_new = told.find(|told| !told.is_empty()) != Some(&sentence);
+            let mut earlier_sentences = steps.iter().rev().map(|step: &AccountStep| &step.sentence);
+            let is_new = earlier_sentences.find(|earlier| !earlier.is_empty()) != Some(&sentence);
             steps.push(AccountStep::new(
                 at,
                 if is_new { sentence } else { String::new() },
@@ -137,9 +137,9 @@ impl Strip {
         matches!(schematic, Some(Schematic::Job(_)))
     }
 
-    /// Returns one still for each step. If there are more than `most`, the further steps of a phase
-    /// are dropped first, and then the last phases.
-    pub(crate) fn stills(&self, most: usize) -> Vec<StripPanel> {
+    /// Returns one still for each step. If there are more than `max_stills`, the further steps of a
+    /// phase are dropped first, and then the last phases.
+    pub(crate) fn stills(&self, max_stills: usize) -> Vec<StripPanel> {
         let Account {
             lead,
             point,
@@ -155,8 +155,8 @@ impl Strip {
             // A job's data flow shows what a phase has produced, so its still is taken at the end
             // of the phase. Other stages show the phase's messages.
             let next = lead.get(index + 1).unwrap_or(point);
-            let is_product = self.is_job() && is_phase(step) && !next.is_cause;
-            let (at, moment) = if is_product {
+            let shows_phase_result = self.is_job() && is_phase(step) && !next.is_cause;
+            let (at, moment) = if shows_phase_result {
                 (next.at, next.at)
             } else {
                 (shown.at, step.at)
@@ -173,21 +173,30 @@ impl Strip {
                 },
             ));
         }
-        while stills.len() >= most {
+        // Drop stills until there is room for the point. A phase's name is the part of its caption
+        // before the colon.
+        while stills.len() >= max_stills {
             let mut phases = (0..stills.len()).filter(|index| stills[*index].0);
             let phase = |index: usize| stills[index].1.caption.split(':').next();
             let repeats = |index: &usize| *index > 0 && phase(*index) == phase(index - 1);
-            let spare = phases.clone().find(repeats).or_else(|| phases.next_back());
-            let Some(spare) = spare else { break };
-            stills.remove(spare);
+            let dispensable = phases.clone().find(repeats).or_else(|| phases.next_back());
+            let Some(dispensable) = dispensable else {
+                break;
+            };
+            stills.remove(dispensable);
         }
-        let last = StripPanel {
+        let point_still = StripPanel {
             at: point.at,
             moment: point.at,
             caption: titled(point),
             spotlight: Spotlight::of(point),
         };
-        Vec::from_iter(stills.into_iter().map(|(_, still)| still).chain([last]))
+        Vec::from_iter(
+            stills
+                .into_iter()
+                .map(|(_, still)| still)
+                .chain([point_still]),
+        )
     }
 
     /// Draws the strip as an SVG image. Without a `size`, the image fits a page of notes.
@@ -200,53 +209,63 @@ impl Strip {
         } = self.sheet(size);
         let (width, pixels) =
             size.map_or(NOTES, |size| (figure::room(size).0, size.pixels().0 as f32));
-        let each = (width - GAP) / columns as f32 - GAP;
+        let still_width = (width - GAP) / columns as f32 - GAP;
         // A demo's conclusion gets no time, because it is about the whole run and states times of
         // its own.
         let is_demo = Presentation::of(&self.state.view.scenario).plays_whole();
         let captions = Vec::from_iter((1..).zip(&stills).map(|(number, still)| {
             let is_dated = !is_demo || number < stills.len();
-            lines(&caption(number, still, is_dated), each)
+            lines(&caption(number, still, is_dated), still_width)
         }));
-        let heights = captions
+        // Each row is as tall as its longest caption needs. The stages share the height that is
+        // left, and have an aspect ratio of at least 5:4.
+        let caption_heights = captions
             .chunks(columns)
             .map(|row| LINE * row.iter().map(Vec::len).max().unwrap_or(0) as f32 + 2.0 * GAP);
-        let heights = Vec::from_iter(heights);
-        let used = TITLE + heights.iter().map(|height| height + GAP).sum::<f32>();
-        let most = size.map_or(NOTES_STAGE, |size| {
-            (figure::room(size).1 - used) / heights.len() as f32
+        let caption_heights = Vec::from_iter(caption_heights);
+        let used_height = TITLE
+            + caption_heights
+                .iter()
+                .map(|height| height + GAP)
+                .sum::<f32>();
+        let max_stage_height = size.map_or(NOTES_STAGE, |size| {
+            (figure::room(size).1 - used_height) / caption_heights.len() as f32
         });
-        let stage = (each, (each * 0.8).min(most).floor());
+        let stage_size = (
+            still_width,
+            (still_width * 0.8).min(max_stage_height).floor(),
+        );
 
-        let is_cramped = is_cramped(&Layout::of(stage, &self.state.view.present));
+        let is_cramped = is_cramped(&Layout::of(stage_size, &self.state.view.present));
         if is_cramped {
             self.state.track.session.set_staging(Staging::Small);
             // In so little room, the callouts would cover the messages.
             self.state.track.session.set_callouts(Callouts::Off);
         }
+        // Draw the title, and then the stills row by row.
         let mut heading = Scene::default();
-        let short = abridged(title, 13.0, true, width - 2.0 * GAP).unwrap_or_default();
-        write(&mut heading, (GAP, TITLE / 2.0), short, 13.0, true);
+        let short_title = abridged(title, 13.0, true, width - 2.0 * GAP).unwrap_or_default();
+        write(&mut heading, (GAP, TITLE / 2.0), short_title, 13.0, true);
         let mut scenes = vec![(heading, (0.0, 0.0))];
         let mut y = TITLE;
         for (index, (still, caption)) in stills.iter().zip(captions).enumerate() {
             let column = index % columns;
-            let below = heights[index / columns];
+            let caption_height = caption_heights[index / columns];
             if index + 1 == stills.len() && !is_cramped {
                 self.state.track.session.set_callouts(self.account.callouts);
             }
             still::seek(&mut self.state, still.at).await;
             let layout = if has_headlines {
-                Layout::of(stage, &self.state.view.present)
+                Layout::of(stage_size, &self.state.view.present)
             } else {
-                Layout::without_headline(stage, &self.state.view.present)
+                Layout::without_headline(stage_size, &self.state.view.present)
             };
             scenes.push((
-                self.draw(still, &layout, stage, caption, below),
-                (GAP + column as f32 * (each + GAP), y),
+                self.draw(still, &layout, stage_size, caption, caption_height),
+                (GAP + column as f32 * (still_width + GAP), y),
             ));
             if column + 1 == columns || index + 1 == stills.len() {
-                y += stage.1 + below + GAP;
+                y += stage_size.1 + caption_height + GAP;
             }
         }
         figure::image_of_width(&scenes, (width, y), pixels, title)
@@ -285,8 +304,9 @@ impl Strip {
     /// single column.
     fn has_lanes_in(&self, size: Size) -> bool {
         let (w, h) = figure::room(size);
-        let each = (h - TITLE) / JOB_STILLS as f32 - LINE - 3.0 * GAP;
-        let layout = Layout::without_headline((w - 2.0 * GAP, each), &self.state.view.present);
+        let stage_height = (h - TITLE) / JOB_STILLS as f32 - LINE - 3.0 * GAP;
+        let layout =
+            Layout::without_headline((w - 2.0 * GAP, stage_height), &self.state.view.present);
         layout.schematic.is_some()
     }
 
@@ -300,7 +320,7 @@ impl Strip {
         below: f32,
     ) -> Scene {
         let view = &self.state.view;
-        let shown = StageView {
+        let stage_view = StageView {
             is_resting: true,
             spotlight: Some(&still.spotlight),
             viewpoint: view
@@ -310,7 +330,7 @@ impl Strip {
                 .zip(view.last_received.as_deref()),
             ..StageView::still(view.present.now)
         };
-        let mut scene = draw_stage(&view.present, layout, &shown);
+        let mut scene = draw_stage(&view.present, layout, &stage_view);
         let frame = Rect {
             x: 0.0,
             y: 0.0,
@@ -346,6 +366,7 @@ fn is_cramped(layout: &Layout) -> bool {
 
 /// Returns a still's number and caption, followed by its time if `is_dated` is true.
 fn caption(number: usize, still: &StripPanel, is_dated: bool) -> String {
+    // A no-break space keeps the time and its unit on one line.
     let time = duration(Span(still.moment.0)).replace(' ', "\u{a0}");
     if is_dated {
         format!("{number}. {} ({time})", still.caption)

@@ -109,6 +109,7 @@ impl Track {
             baseline,
             annotated: Rc::clone(&self.annotated),
         };
+        // Pad the list up to this depth.
         while self.kept.len() <= depth {
             self.kept.push(kept(None));
         }
@@ -146,13 +147,14 @@ impl Track {
     /// Refreshes the scenario once the run has resolved references such as `"leader"` to nodes,
     /// or has met a new message kind or a service.
     fn sync_bindings(&mut self) {
-        let behind = self.session.reader().with_world(|world| {
-            let mut both = world.scenario().script.iter().zip(&self.scenario.script);
-            both.any(|(run, known)| run.is_bound() != known.is_bound())
+        let is_behind = self.session.reader().with_world(|world| {
+            let mut action_pairs = world.scenario().script.iter().zip(&self.scenario.script);
+            action_pairs
+                .any(|(in_world, in_scenario)| in_world.is_bound() != in_scenario.is_bound())
                 || world.kinds().len() != self.scenario.spec.kinds.len()
                 || world.nodes() != usize::from(self.scenario.membership.services().end)
         });
-        if behind && self.session.scenario() == *self.scenario {
+        if is_behind && self.session.scenario() == *self.scenario {
             self.scenario = Rc::new(self.session.scenario());
             self.visible_scenario = visible_scenario(&self.session, &self.scenario);
         }

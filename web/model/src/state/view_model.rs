@@ -98,9 +98,9 @@ impl State {
     pub(crate) fn update_focus(&mut self) {
         let selection = &self.ui.selection;
         let open = |target: Option<Target>| target.filter(|_| target != selection.collapsed);
-        let attention = ActiveNodes::of(open(selection.current), open(selection.hovered));
-        let attention = attention.seen_through(self.ui.visibility().viewpoint());
-        self.track.set_attention(attention, self.flash_span());
+        let expanded = ActiveNodes::of(open(selection.current), open(selection.hovered));
+        let expanded = expanded.seen_through(self.ui.visibility().viewpoint());
+        self.track.set_attention(expanded, self.flash_span());
         self.track
             .update_focus(self.ui.selection.hovered.or(self.ui.selection.current));
         self.track
@@ -154,15 +154,15 @@ impl State {
 /// Returns the part of the playback state that needs only the run and its clock.
 fn clock(track: &Track, playback: &Playback) -> Clock {
     let session = &track.session;
-    let steady = track.steady_since();
+    let steady_since = track.steady_since();
     let (horizon, complete) = session.horizon();
     // After a step within the first instant, record the event. Without it, a link to that instant
     // would play from there.
     let is_at_start = playback.has_stepped() && session.now() == Time::ZERO;
-    let first = is_at_start.then(|| session.reader().with_world(World::events));
+    let events_at_start = is_at_start.then(|| session.reader().with_world(World::events));
     let within = session
         .position_within()
-        .or(first.filter(|events| *events > 0));
+        .or(events_at_start.filter(|events| *events > 0));
     Clock {
         playing: playback.is_playing(),
         pace: playback.pace(),
@@ -175,9 +175,9 @@ fn clock(track: &Track, playback: &Playback) -> Clock {
         is_moment_chosen: false,
         within: within.filter(|_| !playback.is_playing()),
         rate: playback.rate(),
-        horizon: steady.map_or(horizon, |steady| steady.max(session.now())),
+        horizon: steady_since.map_or(horizon, |steady_since| steady_since.max(session.now())),
         complete,
-        repeats_from: steady,
+        repeats_from: steady_since,
         busy: session.busy(),
         fast_forwarding: playback.is_fast_forwarding() && !track.features.captions.is_in_passage(),
         out_of_memory: session.is_out_of_memory(),

@@ -120,11 +120,12 @@ pub(super) fn leave_page(state: &mut State) {
     if visits.len() > MAX_VISITS {
         visits.remove(0);
     }
-    let mut kept = visits
+    // Each call adds at most one workspace, so at most one exceeds the limit.
+    let mut with_workspace = visits
         .iter_mut()
         .rev()
         .filter(|visit| visit.workspace.is_some());
-    if let Some(oldest) = kept.nth(MAX_WORKSPACES) {
+    if let Some(oldest) = with_workspace.nth(MAX_WORKSPACES) {
         oldest.workspace = None;
     }
 }
@@ -147,6 +148,7 @@ pub(super) fn show_own_run(state: &mut State) {
         state.workspaces.owner = Owner::Visitor;
         return resume(state, *own);
     }
+    // No workspace was set aside, so reopen the run from its bookmark.
     let link = state
         .bookmarks
         .get(Bookmarks::key(Section::Explore))
@@ -165,6 +167,8 @@ pub(super) fn show_own_run(state: &mut State) {
         state.navigate(&Navigation::Seek(moment));
     }
     if requested.has_tabs {
+        // On a page of the course, the lesson keeps the side panel. The restored panel is saved for
+        // the return to Explore.
         let panel = state.ui.side.panel;
         links::restore_view(state, &requested);
         if state.ui.place.study.is_some() {

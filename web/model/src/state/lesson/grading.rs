@@ -110,10 +110,10 @@ pub fn advance_step(state: &mut State) {
         Some(outcome) if !study.runs.changed => outcome.evidence,
         _ => None,
     };
-    let arrived = study.runs.given.is_none() || state.has_reached(stop);
+    let has_reached_stop = study.runs.given.is_none() || state.has_reached(stop);
     match (study.phase, &step.task) {
         (Phase::Evaluating(answer), _) => grade(state, &step, &study, answer),
-        (Phase::Open | Phase::Running(_), Task::Read) if arrived => {
+        (Phase::Open | Phase::Running(_), Task::Read) if has_reached_stop => {
             if !study.progress.is_done(&step.name) {
                 edited::record_answer(state, &step, &|progress| {
                     progress.record_attempt(&step.name, true, None);
@@ -121,7 +121,7 @@ pub fn advance_step(state: &mut State) {
             }
             staging::show_result(state, Phase::Explained(Answer::Ungraded), evidence);
         }
-        (Phase::Running(answer), _) if arrived => {
+        (Phase::Running(answer), _) if has_reached_stop => {
             staging::show_result(state, Phase::Explained(answer), evidence);
         }
         (Phase::Open | Phase::Missed, Task::Goal(goal)) if !goal.is_tested() => {
@@ -142,7 +142,7 @@ pub fn advance_step(state: &mut State) {
 }
 
 /// Continues the background runs, and takes their result once they have finished.
-pub fn evaluate(state: &mut State, step: &Rc<Step>, more: &mut dyn FnMut() -> bool) {
+pub fn evaluate(state: &mut State, step: &Rc<Step>, has_time: &mut dyn FnMut() -> bool) {
     let running = state
         .lesson
         .evaluation
@@ -151,11 +151,11 @@ pub fn evaluate(state: &mut State, step: &Rc<Step>, more: &mut dyn FnMut() -> bo
     let (Some(evaluation), Some(study)) = (running, &mut state.ui.place.study) else {
         return;
     };
-    evaluation.go_on(more);
+    evaluation.go_on(has_time);
     let Some(result) = evaluation.result().cloned() else {
         return;
     };
-    let ends: Vec<Time> = evaluation
+    let end_times: Vec<Time> = evaluation
         .worlds()
         .iter()
         .map(|world| world.now())
@@ -163,11 +163,12 @@ pub fn evaluate(state: &mut State, step: &Rc<Step>, more: &mut dyn FnMut() -> bo
     state.lesson.evaluation = None;
     match result {
         Err(error) => study.runs.problem = Some(error.to_string().into()),
+        // Once the step's own runs have been evaluated, a result belongs to the learner's attempt.
         Ok(outcome) if is_evaluated(study) => study.runs.attempt = Some(Shared::new(outcome)),
         Ok(outcome) => {
-            study.runs.end = step.beside().map_or(Time::ZERO, |second| ends[second]);
+            study.runs.end = step.beside().map_or(Time::ZERO, |second| end_times[second]);
             if study.runs.given.is_some() && matches!(step.task, Task::Read) {
-                state.track.has_goal = ends.iter().any(|end| outcome.stop < *end);
+                state.track.has_goal = end_times.iter().any(|end| outcome.stop < *end);
             }
             staging::begin_step(state, step, outcome);
             on_scenario_change(state, step);
@@ -190,11 +191,10 @@ fn on_scenario_change(state: &mut State, step: &Rc<Step>) {
     let Some(given) = study.runs.given.clone() else {
         return;
     };
-    let last = state.lesson.last_checked.replace(Rc::clone(&scenario));
-    if last
-        .as_ref()
-        .is_some_and(|last| Rc::ptr_eq(last, &scenario) || *last == scenario)
-    {
+    let last_checked = state.lesson.last_checked.replace(Rc::clone(&scenario));
+    if last_checked.as_ref().is_some_and(|last_checked| {
+        Rc::ptr_eq(last_checked, &scenario) || *last_checked == scenario
+    }) {
         return;
     }
     study.runs.changed = given.unannotated() != scenario.unannotated();
@@ -202,7 +202,9 @@ fn on_scenario_change(state: &mut State, step: &Rc<Step>) {
         return;
     };
     // A lab's verdict depends on the program alone.
-    if goal.is_lab() && last.is_some_and(|last| last.code() == scenario.code()) {
+    if goal.is_lab()
+        && last_checked.is_some_and(|last_checked| last_checked.code() == scenario.code())
+    {
         return;
     }
     (study.phase, study.runs.stop_at, study.runs.attempt) = (Phase::Open, None, None);
@@ -218,7 +220,7 @@ fn evaluate_attempt(state: &mut State, step: &Rc<Step>) {
     match Evaluation::of_changed_run(step, &state.track.scenario) {
         Ok(evaluation) => state.lesson.evaluation = Some(Box::new(evaluation)),
         Err(error) => {
-            state.update_study(|study| study.runs.problem = Some(error.to_string().into()))
+            state.update_study(|study| study.runs.problem = Some(error.to_string().into()));
         }
     }
 }
@@ -260,14 +262,14 @@ pub fn write(state: &mut State, words: &str) {
 /// answer.
 fn show_saved_answer(state: &mut State, step: &Step, answer: Answer) {
     state.update_study(|study| {
-        let first = study
+        let first_answer = study
             .progress
             .steps
             .get(&step.name)
             .and_then(|record| record.first);
         study.runs.typed = study.progress.typed(&step.name).unwrap_or_default().into();
-        study.phase = Phase::Explained(match (answer, first) {
-            (Answer::Option(_), Some(first)) => Answer::Option(first.into()),
+        study.phase = Phase::Explained(match (answer, first_answer) {
+            (Answer::Option(_), Some(first_answer)) => Answer::Option(first_answer.into()),
             _ => answer,
         });
     });
@@ -289,6 +291,8 @@ fn grade(state: &mut State, step: &Step, study: &Study, answer: Answer) {
     let runs = &study.runs;
     let name = &step.name;
     let accused = Accusation::read(&runs.typed).unwrap_or_default();
+    // In a step whose result is withheld, the answer is only recorded, and is neither graded nor
+    // revealed.
     if step.withheld && answer == Answer::Ungraded {
         return set_phase(state, Phase::Open);
     }
@@ -301,6 +305,7 @@ fn grade(state: &mut State, step: &Step, study: &Study, answer: Answer) {
         });
         return show_saved_answer(state, step, answer);
     }
+    // Grade the answer against the outcome of the step's runs.
     let outcome = runs.outcome.as_deref();
     match (
         answer,
@@ -315,16 +320,16 @@ fn grade(state: &mut State, step: &Step, study: &Study, answer: Answer) {
             }
         }
         (Answer::Number, Task::Number(number), Some(value)) => {
-            let right = number.accepts(&runs.typed, value);
+            let is_correct = number.accepts(&runs.typed, value);
             edited::record_answer(state, step, &|progress| {
-                progress.record_number(name, &runs.typed, right);
+                progress.record_number(name, &runs.typed, is_correct);
             });
         }
         (Answer::Accusation, ..) => {
             if let Some(ruling) = outcome.and_then(|outcome| outcome.ruling.as_ref()) {
-                let right = ruling.accepts(&runs.typed);
+                let is_correct = ruling.accepts(&runs.typed);
                 edited::record_answer(state, step, &|progress| {
-                    progress.record_accusation(name, &accused, right);
+                    progress.record_accusation(name, &accused, is_correct);
                 });
             }
         }
@@ -360,16 +365,27 @@ fn await_goal(state: &mut State, step: &Rc<Step>, study: &Study) {
         _ => {
             // Defer failure to the end of the run while the learner may still inject a fault or
             // choose for a Byzantine node.
-            let is_due = study.runs.changed && state.track.present.awaited.is_empty();
+            let may_fail_early = study.runs.changed && state.track.present.awaited.is_empty();
             let has_begun = study.runs.changed
                 || study
                     .runs
                     .outcome
                     .as_ref()
                     .is_none_or(|outcome| outcome.start < state.track.session.now());
-            let missed =
-                has_begun && state.has_reached(if is_due { attempt.stop } else { Time::NEVER });
-            set_phase(state, if missed { Phase::Missed } else { Phase::Open });
+            let is_missed = has_begun
+                && state.has_reached(if may_fail_early {
+                    attempt.stop
+                } else {
+                    Time::NEVER
+                });
+            set_phase(
+                state,
+                if is_missed {
+                    Phase::Missed
+                } else {
+                    Phase::Open
+                },
+            );
         }
     }
 }
@@ -378,17 +394,18 @@ fn await_goal(state: &mut State, step: &Rc<Step>, study: &Study) {
 fn record_solution(state: &mut State, step: &Rc<Step>, attempt: &Outcome, stars: Option<u8>) {
     let extras = LinkExtras {
         engine: Some(ENGINE.into()),
-        view: edited::fingerprint(state, step).map(|asked| json!({ fingerprint::KEY: asked })),
+        view: edited::fingerprint(state, step)
+            .map(|step_fingerprint| json!({ fingerprint::KEY: step_fingerprint })),
         ..LinkExtras::default()
     };
     // No solution beats three stars, so the recorded solution need not be replayed in that case.
-    let best = match (&state.ui.place.study, stars) {
+    let best_stars = match (&state.ui.place.study, stars) {
         (Some(study), Some(..3)) => recorded_stars(study, step),
         _ => None,
     };
     let program = lab::submitted_program(state, step);
     let solution = program.as_ref().unwrap_or(&state.track.scenario);
-    let run = (stars >= best).then(|| encode(solution, &extras));
+    let run = (stars >= best_stars).then(|| encode(solution, &extras));
     if step.is_lab() && lab::refuse_if_too_large(state, step, run.clone()) {
         return;
     }
@@ -471,29 +488,30 @@ pub(crate) fn submit_event(state: &mut State) {
     let event = state.track.selection(selected).event.map(|(id, _)| id);
     // A message in the diagram stands for its sending as well as its arrival.
     let is_selected = |run: &EventLog, id: EventId| {
-        let sends = matches!((selected, run.event(id).map(|event| &event.kind)),
+        let sends_selected = matches!((selected, run.event(id).map(|event| &event.kind)),
             (Some(Target::Message(chosen, _)), Some(EventKind::Sent { message, .. })) if chosen == *message);
-        sends || event == Some(id)
+        sends_selected || event == Some(id)
     };
     let reader = state.track.session.reader();
-    let events: Vec<String> = reader.event_log(|run| {
+    let event_ids: Vec<String> = reader.event_log(|run| {
         let matching = run.events.iter().filter(|event| is_selected(run, event.id));
         matching.map(|event| event.id.to_string()).collect()
     });
     if step.withheld {
         edited::record_answer(state, &step, &|progress| {
-            progress.record_number(&step.name, &events.join(" "), false);
+            progress.record_number(&step.name, &event_ids.join(" "), false);
         });
         if study.progress.is_done(&step.name) {
             state.ui.selection.current = None;
         }
         return show_saved_answer(state, &step, Answer::Ungraded);
     }
-    let right = reader.event_log(|run| outcome.right_selections().any(|id| is_selected(run, id)));
+    let is_correct =
+        reader.event_log(|run| outcome.right_selections().any(|id| is_selected(run, id)));
     edited::record_answer(state, &step, &|progress| {
-        progress.record_selection(&step.name, &events.join(" "), right);
+        progress.record_selection(&step.name, &event_ids.join(" "), is_correct);
     });
-    if right {
+    if is_correct {
         staging::show_result(state, Phase::Reached(None), None);
     } else {
         set_phase(state, Phase::Missed);

@@ -60,6 +60,7 @@ impl TestOrder {
 pub fn advance_lab_tests(state: &mut State) -> Option<TestOrder> {
     let running = state.lesson.evaluation.as_mut()?;
     let study = state.ui.place.study.as_mut()?;
+    // Replace the placeholder with an inbox, and return the order that will fill the inbox.
     if running.is::<TestRequest>() {
         let step = study.step()?;
         let inbox = Rc::<Cell<TestInbox>>::default();
@@ -133,10 +134,10 @@ pub(crate) fn refuse_if_too_large(state: &mut State, step: &Step, run: Option<St
     progress.record_attempt(&step.name, true, run);
     let is_too_large = code::decode(&code::encode(&progress)).is_err();
     if is_too_large {
-        let why = t!(
+        let rejection = t!(
             "The tests pass, but the program does not fit into your result code, which holds 64 kB after compression. Shorten it."
         );
-        (study.phase, study.runs.rejection) = (Phase::Missed, Some(why.into()));
+        (study.phase, study.runs.rejection) = (Phase::Missed, Some(rejection.into()));
     }
     is_too_large
 }

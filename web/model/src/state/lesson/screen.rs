@@ -88,6 +88,7 @@ pub(crate) fn advance_screen(state: &mut State, runner: &dyn Runner) {
         return;
     }
     match (study.phase, runs.attempt) {
+        // Start evaluating the choice, or play the choice once its outcome is known.
         (EVALUATING, attempt) => match (runner.scenarios(step, runs.choice), attempt) {
             (Err(error), _) => {
                 state.update_study(|study| study.runs.problem = Some(error.to_string().into()));
@@ -128,7 +129,7 @@ fn open_choice(state: &mut State, step: &Step, scenarios: &[Scenario], deciding:
 /// Plays a choice up to its result. All choices of a step play at the same speed, so that they can
 /// be compared.
 fn play_choice(state: &mut State, step: &Step, scenarios: &[Scenario], outcome: &Outcome) {
-    let usual = default_speed(&state.track.scenario);
+    let usual_speed = default_speed(&state.track.scenario);
     open_choice(
         state,
         step,
@@ -136,9 +137,9 @@ fn play_choice(state: &mut State, step: &Step, scenarios: &[Scenario], outcome: 
         outcome.evidence.map_or(0, |evidence| evidence.run),
     );
     state.track.has_goal = true;
-    let length = outcome.stop.since(outcome.start).ms();
+    let length_ms = outcome.stop.since(outcome.start).ms();
     state.playback.apply(PlaybackCommand::OverrideSpeed(
-        usual.max(length / MAX_SECONDS),
+        usual_speed.max(length_ms / MAX_SECONDS),
     ));
     follow(state, Cue::Passage(outcome.start, outcome.stop));
     state.update_study(|study| (study.phase, study.runs.stop_at) = (RUNNING, Some(outcome.stop)));
@@ -170,11 +171,11 @@ fn leave_screen(state: &mut State, runner: &dyn Runner) {
 /// Leaves the lesson, and opens a step's run in the full page. The run gets the step's title, and
 /// also the step's text unless the run has its own description.
 pub(crate) fn open_in_full_page(state: &mut State, step: &Step, run: &Scenario) {
-    let clipped = |text: &str, most| text.chars().take(most).collect::<String>();
+    let clipped = |text: &str, max_chars| text.chars().take(max_chars).collect::<String>();
     let title = clipped(&step.title, Commentary::MAX_TITLE_CHARACTERS);
     let text = match run.description().as_str() {
         "" => step.question.plain(&Figures::default()),
-        own => own.into(),
+        existing => existing.into(),
     };
     let description = clipped(&text, Commentary::MAX_DESCRIPTION_CHARACTERS);
     let mut run = run.clone();

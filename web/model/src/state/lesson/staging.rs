@@ -42,9 +42,9 @@ fn bottom_panel_of(view: &View, scenario: &Scenario) -> Option<BottomPanel> {
 /// Returns the labels of the first run and of the run at the index `second`.
 fn labels(step: &Step, scenarios: &[Scenario], second: usize) -> [Rc<str>; 2] {
     let same_system = scenarios[0].spec == scenarios[second].spec;
-    [(0, t!("First run")), (second, t!("Second run"))].map(|(index, unnamed)| {
+    [(0, t!("First run")), (second, t!("Second run"))].map(|(index, default_label)| {
         match step.runs[index].label.as_str() {
-            "" if same_system => unnamed.into(),
+            "" if same_system => default_label.into(),
             "" => short_title(scenarios[index].spec).into(),
             label => label.into(),
         }
@@ -56,8 +56,8 @@ pub(crate) fn stage_step(state: &mut State, step: &Rc<Step>, scenarios: &[Scenar
     stage_runs(state, step, scenarios, step.has_cards());
     let evaluation = Evaluation::new(step, scenarios).without_unread_runs();
     state.lesson.evaluation = Some(Box::new(evaluation));
-    let stop = state.deadline(OPENING_MS);
-    grading::evaluate(state, step, &mut || !stop.passed());
+    let deadline = state.deadline(OPENING_MS);
+    grading::evaluate(state, step, &mut || !deadline.passed());
 }
 
 /// Shows the runs of a step, and opens the view with which the step begins.
@@ -74,26 +74,26 @@ pub(crate) fn stage_runs(state: &mut State, step: &Step, scenarios: &[Scenario],
         }
         study.runs.labels = labels(step, scenarios, second);
     }
-    if let Some(first) = scenarios.first() {
-        let before = step.start_view.as_ref();
+    if let Some(first_run) = scenarios.first() {
+        let start_view = step.start_view.as_ref();
         let view = match step.task {
-            _ if step.task.is_question() => before,
-            Task::OwnWords => before.or(step.view.as_ref()),
-            _ => step.view.as_ref().or(before),
+            _ if step.task.is_question() => start_view,
+            Task::OwnWords => start_view.or(step.view.as_ref()),
+            _ => step.view.as_ref().or(start_view),
         };
-        let panel = view.and_then(|view| bottom_panel_of(view, first));
+        let panel = view.and_then(|view| bottom_panel_of(view, first_run));
         let predicts = study.predicts;
         study.runs.start_view = panel;
-        study.runs.given = Some(Shared::new(first.clone()));
+        study.runs.given = Some(Shared::new(first_run.clone()));
         // The summary level merges the events of several nodes, so the learner could not select a
         // single event there.
         study.runs.min_level = matches!(step.task, Task::Point(_)).then_some(Level::Steps);
-        open_run(state, step, first);
+        open_run(state, step, first_run);
         // Avoid a chart if it could give the answer away, or if the learner must select an event in
         // the diagram.
-        let no_chart =
+        let avoids_chart =
             predicts || !state.ui.allows(Fact::Faults) || matches!(step.task, Task::Point(_));
-        let fallback = BottomPanel::default_visible(first, &state.ui.mode.hidden, no_chart);
+        let fallback = BottomPanel::default_visible(first_run, &state.ui.mode.hidden, avoids_chart);
         panels::show_bottom_panel(state, panel.unwrap_or(fallback));
     }
 }
@@ -103,7 +103,8 @@ pub(crate) fn begin_step(state: &mut State, step: &Step, outcome: Outcome) {
     let Some(study) = &mut state.ui.place.study else {
         return;
     };
-    // A second run is shown after its events at time zero, so the first run must be too.
+    // A second run is shown after its events at time zero, so the first run must be too. With a
+    // second run, the earliest start is therefore one microsecond.
     let earliest = Time(step.beside().is_some().into());
     let start = outcome.start.max(earliest);
     let stop = outcome.stop;
@@ -170,8 +171,8 @@ pub(crate) fn play_to_stop(state: &mut State, step: &Step, outcome: &Outcome) {
             speed = speed.max(stop.since(from).ms() / MAX_LEAD_IN_SECONDS);
         }
         state.playback.apply(PlaybackCommand::OverrideSpeed(speed));
-        let lead = state.playback.speed() * 1000.0 * MAX_LEAD_IN_SECONDS;
-        from = from.max(Time(stop.0.saturating_sub(lead as u64)));
+        let lead_micros = state.playback.speed() * 1000.0 * MAX_LEAD_IN_SECONDS;
+        from = from.max(Time(stop.0.saturating_sub(lead_micros as u64)));
     }
     match step.task {
         Task::OwnWords | Task::Accusation(_) => state.navigate(&Navigation::PauseAt(stop)),
@@ -196,13 +197,13 @@ pub(super) fn play_failed_test(state: &mut State, scenario: &Scenario) {
     editing::apply_revision(state, scenario);
     state.lesson.last_checked = Some(Rc::clone(&state.track.scenario));
     state.update_study(|study| study.runs.changed = study.runs.given.as_deref() != Some(scenario));
-    let first = scenario
+    let first_action_at = scenario
         .script
         .iter()
         .map(|action| action.at)
         .min()
         .unwrap_or_default();
-    follow(state, Cue::Passage(first, Time::NEVER));
+    follow(state, Cue::Passage(first_action_at, Time::NEVER));
 }
 
 /// Seeks to the instant that shows the answer.
@@ -219,6 +220,8 @@ pub(crate) fn show_result(state: &mut State, phase: Phase, evidence: Option<Mome
     reveal_step(state);
     speed::set_baseline(state, state.track.baseline);
 
+    // If the result marks events and the step names no view, open the diagram, which shows those
+    // marks.
     let step = state.ui.place.study.as_ref().and_then(Study::step);
     let marks_events = state
         .ui

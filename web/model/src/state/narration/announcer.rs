@@ -100,13 +100,13 @@ impl Announcer {
 
     /// Announces an author's note once, when it appears. Returns whether a note is shown.
     pub(crate) fn announce_note(&mut self, wall: f64, text: String) -> bool {
-        let shown = !text.is_empty();
-        if shown && text != self.authors_note {
+        let is_shown = !text.is_empty();
+        if is_shown && text != self.authors_note {
             self.interrupt(wall, text.clone());
         }
         self.authors_note = text;
-        self.is_pending &= !shown;
-        shown
+        self.is_pending &= !is_shown;
+        is_shown
     }
 
     /// Announces `text` at once.
@@ -118,6 +118,7 @@ impl Announcer {
 
     /// Announces a caption once enough time has passed, unless the last announcement contained it.
     pub(crate) fn announce_caption(&mut self, wall: f64, playing: bool, text: String) {
+        // Every text contains the empty string, so a change to an empty caption needs its own test.
         self.is_pending = !self.text.contains(&text) || text.is_empty() != self.text.is_empty();
         let interval = if playing || self.is_pinned {
             PLAYING_INTERVAL_MS
@@ -168,13 +169,14 @@ pub(crate) fn announce(state: &mut State, wall: f64) {
 /// no reason or lesson will explain.
 fn is_caption_result(state: &State) -> bool {
     let view = &state.view;
-    let is_coming = follow::may_jump(state)
+    let is_explanation_coming = follow::may_jump(state)
         || state.track.features.outcomes.is_working()
         || view.can_explain()
             && outcome::needs_outcome(state)
             && !outcome::is_outcome_costly(state);
-    let is_told = is_coming || view.explanation.is_some() || view.ui.place.study.is_some();
-    view.is_over() && !view.clock.playing && !is_told
+    let is_explained =
+        is_explanation_coming || view.explanation.is_some() || view.ui.place.study.is_some();
+    view.is_over() && !view.clock.playing && !is_explained
 }
 
 /// Returns a sentence that says whether the bound on the main settings holds. The sentence is empty
@@ -191,8 +193,8 @@ pub(crate) fn spoken_bound(state: &State) -> String {
 
 /// Describes the violations since the last announcement.
 fn new_violations(state: &mut State) -> String {
-    let new = state.track.features.captions.take_new_violations();
-    let texts: Vec<String> = new
+    let violations = state.track.features.captions.take_new_violations();
+    let texts: Vec<String> = violations
         .iter()
         .map(|violation| spoken_text(&violation.line))
         .collect();

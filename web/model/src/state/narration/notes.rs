@@ -37,17 +37,18 @@ impl Notes {
 /// Loads the notes of a new or changed scenario. No notes are loaded if the caption is hidden.
 pub(crate) fn load_notes(state: &mut State) {
     let track = &mut state.track;
+    // If the notes themselves have changed, they count as written for the current scenario.
     if track.annotated.commentary.notes != track.scenario.commentary.notes {
         track.annotated = Rc::clone(&track.scenario);
     }
     let scenario = &track.visible_scenario;
-    let mut all = scenario.reached_notes();
-    all.truncate(fitting(track));
+    let mut shown_notes = scenario.reached_notes();
+    shown_notes.truncate(fitting(track));
     if state.ui.mode.hidden.contains(&Part::Caption) {
-        all.clear();
+        shown_notes.clear();
     }
     state.narration.notes = Notes {
-        all: all.into(),
+        all: shown_notes.into(),
         cursor: NoteCursor::default(),
         linger: stale_span(scenario.latency.sampled_mean()),
     };
@@ -77,14 +78,14 @@ pub(crate) fn report_outdated(state: &mut State) {
         return;
     }
     let before = track.session.previous_scenario();
-    let has_hidden = !track.session.last_change().is_unrelated
+    let has_hidden_notes = !track.session.last_change().is_unrelated
         && before.is_some_and(|before| notes::fitting(&before, &track.annotated) > fitting(track));
     let text = t!(
         "Notes that were written for the run before this change are now hidden. To show them again, apply them in the scenario editor."
     );
-    let earlier = state.notice.as_ref().map_or("", |notice| &notice.text);
-    if has_hidden && !earlier.contains(text) {
-        let joined = format!("{earlier} {text}");
+    let existing_text = state.notice.as_ref().map_or("", |notice| &notice.text);
+    if has_hidden_notes && !existing_text.contains(text) {
+        let joined = format!("{existing_text} {text}");
         state.notice.get_or_insert_default().text = joined.trim_start().into();
     }
 }
@@ -97,13 +98,13 @@ pub(crate) fn are_outdated(track: &Track) -> bool {
 /// Lets the clock run until the last note, the last beat of a story, the clicker's last stop and
 /// the end of the other runs.
 pub(crate) fn update_min_end(state: &mut State) {
-    let last = state
+    let last_note_at = state
         .narration
         .notes
         .all
         .last()
         .map_or(Time::ZERO, |note| note.at);
-    let end = last
+    let end = last_note_at
         .max(other_runs_end(state))
         .max(stories::last_beat(state))
         .max(state.track.features.clicker.end());

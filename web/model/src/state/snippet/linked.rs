@@ -53,18 +53,22 @@ impl Snippet {
         let still = Still::of(self).await;
         let (folder, file) = split_page(page);
         let link = self.live_link(&format!("{folder}{file}"), language);
+        // The picture file is the widest drawing, with the sentence in a band below it.
         let mut drawing = still.drawings[0].clone();
-        let top = drawing.height;
+        let drawing_height = drawing.height;
         drawing.height = self.height().into();
-        let band = sentence_band(&still.sentence, (drawing.width, drawing.height - top));
-        drawing.scenes.push((band, top));
+        let band = sentence_band(
+            &still.sentence,
+            (drawing.width, drawing.height - drawing_height),
+        );
+        drawing.scenes.push((band, drawing_height));
         let size = (SIZE.0, self.height());
         Drawn {
             svg: themed::file(&drawing, self.theme, &still.sentence, language),
             run: self.run_name(),
             name: self.file_name(&link),
             is_in_gallery: self.is_in_gallery(),
-            drawing_height: top as u16,
+            drawing_height: drawing_height as u16,
             html: self.html_around(&still, page, language),
             iframe: format_link(Format::WebPage, &link, &still.title, "", size, None),
             link,
@@ -75,11 +79,12 @@ impl Snippet {
 
     /// Returns the address of the live figure.
     fn live_link(&self, page: &str, language: &str) -> String {
-        let mut all = self.attributes(language);
+        let mut parameters = self.attributes(language);
         // Leave out `lang=en` unless the author chose it, so that an English figure takes the
         // language of the notes around it.
-        all.retain(|(name, value)| *name != "lang" || value != "en" || self.language.is_some());
-        let pairs = all.into_iter().map(|(name, value)| match name {
+        parameters
+            .retain(|(name, value)| *name != "lang" || value != "en" || self.language.is_some());
+        let pairs = parameters.into_iter().map(|(name, value)| match name {
             // The names and ranges of the controls need no escapes, and are easier to read without
             // them.
             "figure" => format!("{name}={value}"),
@@ -96,8 +101,10 @@ impl Snippet {
         let point = self
             .preset
             .and_then(|preset| registry::system(system).point(preset.name));
-        let shown = point.and_then(|point| Self::of(&self.scenario, &point.link()).ok());
-        shown.is_some_and(|shown| shown.picture_parameters() == self.picture_parameters())
+        let gallery_figure = point.and_then(|point| Self::of(&self.scenario, &point.link()).ok());
+        gallery_figure.is_some_and(|gallery_figure| {
+            gallery_figure.picture_parameters() == self.picture_parameters()
+        })
     }
 
     /// Returns the parameters that determine the figure's picture.
@@ -105,11 +112,13 @@ impl Snippet {
     /// The controls matter only in two cases. A chart's axes depend on their ranges, and the room
     /// for any picture depends on their number.
     fn picture_parameters(&self) -> Vec<(&'static str, String)> {
-        let mut all = self.attributes("");
+        let mut parameters = self.attributes("");
         let has_own_axes = matches!(self.panel, BottomPanel::Chart(_));
-        let is_any = !has_own_axes && !self.settings.contains(',');
-        all.retain(|(name, _)| !["lang", "then"].contains(name) && (*name != "figure" || !is_any));
-        all
+        let ignores_controls = !has_own_axes && !self.settings.contains(',');
+        parameters.retain(|(name, _)| {
+            !["lang", "then"].contains(name) && (*name != "figure" || !ignores_controls)
+        });
+        parameters
     }
 
     fn run_name(&self) -> &'static str {
@@ -125,6 +134,7 @@ impl Snippet {
             return run.into();
         }
         let query = link.split_once('?').map_or("", |(_, query)| query);
+        // The suffix is the top 20 bits of the query's hash, as five hexadecimal digits.
         format!("{run}-{:05x}", fnv::hash32(query.bytes()) >> 12)
     }
 }

@@ -57,10 +57,10 @@ impl Still {
         };
         let mut state = page_at(snippet, instant).await;
         let view = Rc::clone(&state.view);
-        let of_preset = snippet.preset.and_then(title_alone);
+        let preset_title = snippet.preset.and_then(title_alone);
         let title = view
             .given_title()
-            .or(of_preset.map(|title| t(title).into()))
+            .or(preset_title.map(|title| t(title).into()))
             .unwrap_or_else(|| view.title_alone());
         let figure = FigureView::at_point(instant.clone());
         let description = match snippet.twin {
@@ -78,7 +78,7 @@ impl Still {
             width,
             height,
             scenes: match twin::picture::draw(&mut state, &figure, (width, height)) {
-                Some(both) => vec![(both, 0.0)],
+                Some(twin_scene) => vec![(twin_scene, 0.0)],
                 None => draw(&state, instant, (width, height)),
             },
         }));
@@ -184,13 +184,13 @@ fn draw(state: &State, instant: &KeyInstant, (width, height): (f32, f32)) -> Vec
             0.0,
         )];
     }
-    let top = if view.phases.is_empty() { 0.0 } else { PHASES };
-    let phases = PhaseBar {
+    let phase_bar_height = if view.phases.is_empty() { 0.0 } else { PHASES };
+    let phase_bar = PhaseBar {
         present: Rc::clone(&view.present),
         phases: Rc::clone(&view.phases),
         verdict: None,
     };
-    let layout = Layout::of((width, height - top), &view.present);
+    let layout = Layout::of((width, height - phase_bar_height), &view.present);
     let as_figure = StageView {
         is_figure: true,
         is_resting: true,
@@ -198,5 +198,5 @@ fn draw(state: &State, instant: &KeyInstant, (width, height): (f32, f32)) -> Vec
         ..StageView::still(view.present.now)
     };
     let stage = draw_stage(&view.present, &layout, &as_figure);
-    vec![(stage, top), (phases.arrows(width), 0.0)]
+    vec![(stage, phase_bar_height), (phase_bar.arrows(width), 0.0)]
 }

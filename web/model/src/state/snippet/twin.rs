@@ -28,8 +28,8 @@ impl NamedTwin {
         let typed = typed.map(|(name, value)| format!("{}={}", encoded(&name), encoded(&value)));
         let typed = Vec::from_iter(typed).join("&");
         let query = format!("?{typed}");
-        let is_typed =
-            !typed.is_empty() && address::read(&query).is_ok_and(|own| own.scenario == *first);
+        let is_typed = !typed.is_empty()
+            && address::read(&query).is_ok_and(|requested| requested.scenario == *first);
         let twin = Twin::read(value, if is_typed { &query } else { "" }, first)?;
         let beside = twin
             .variation()
