@@ -51,15 +51,15 @@ impl Standing {
     pub fn all(audit: &Audit<'_>, witnesses: Servers) -> Vec<(NodeId, Self)> {
         let pool = witnesses & audit.correct();
         let suspects = pool.iter().map(|node| audit.suspects(node));
-        let sets = [
+        let standings = [
             (audit.culprits(pool), Self::Proved),
             (audit.known_to_any(pool), Self::Known),
             (
-                suspects.fold(Servers::NONE, |all, suspected| all | suspected),
+                suspects.fold(Servers::NONE, |union, suspected| union | suspected),
                 Self::Suspected,
             ),
         ];
-        let strongest = |node| Some((node, sets.iter().find(|set| set.0.contains(node))?.1));
+        let strongest = |node| Some((node, standings.iter().find(|set| set.0.contains(node))?.1));
         let nodes = (0..audit.scenario().servers()).map(NodeId);
         nodes.filter_map(strongest).collect()
     }
@@ -140,10 +140,11 @@ impl Evidence {
         let cited: Vec<&Statement> = exhibits.map(|exhibit| &exhibit.receipt.statement).collect();
         let reader = tables::Reader::new(world, audit, &receipts);
         let suspected = |node| {
-            let by = witnesses
+            let suspecting_witnesses = witnesses
                 .iter()
                 .filter(|witness| audit.suspects(*witness).contains(node));
-            Some((node, by.collect::<Servers>())).filter(|suspicion| !suspicion.1.is_empty())
+            Some((node, suspecting_witnesses.collect::<Servers>()))
+                .filter(|suspicion| !suspicion.1.is_empty())
         };
         let scenario = world.scenario();
         let servers = (0..scenario.servers()).map(NodeId);
@@ -181,16 +182,18 @@ fn offences(audit: &Audit<'_>, witnesses: Servers) -> Vec<Proof> {
     if audit.is_signed() {
         return audit.proofs(witnesses);
     }
-    let mut all: Vec<Proof> = Vec::new();
-    for known in witnesses.iter().flat_map(|node| audit.known_offences(node)) {
-        let is_same =
-            |proof: &&mut Proof| (proof.culprit, proof.offence) == (known.culprit, known.offence);
-        match all.iter_mut().find(is_same) {
-            Some(first) => first.witnesses = first.witnesses | known.witnesses,
-            None => all.push(known),
+    let mut offences: Vec<Proof> = Vec::new();
+    for offence in witnesses.iter().flat_map(|node| audit.known_offences(node)) {
+        let is_same = |proof: &&mut Proof| {
+            (proof.culprit, proof.offence) == (offence.culprit, offence.offence)
+        };
+        // An offence that several witnesses know of is listed once, with all of them.
+        match offences.iter_mut().find(is_same) {
+            Some(existing) => existing.witnesses = existing.witnesses | offence.witnesses,
+            None => offences.push(offence),
         }
     }
-    all
+    offences
 }
 
 /// Converts a proof into a finding, with its messages and explanation ready for display.
@@ -206,7 +209,7 @@ fn finding(reader: &tables::Reader<'_>, proof: &Proof) -> Finding {
     };
     let messages: Vec<Message> = proof.statements.iter().map(message).collect();
     // Make the explanation use the same names for the values as the tables.
-    let renamed = proof
+    let renamings = proof
         .statements
         .iter()
         .zip(&messages)
@@ -216,12 +219,12 @@ fn finding(reader: &tables::Reader<'_>, proof: &Proof) -> Finding {
                 &message.value.name,
             ))
         });
-    let mut renamed = Vec::from_iter(renamed);
+    let mut renamings = Vec::from_iter(renamings);
     // If one name is a prefix of the other, the longer name must be replaced first.
-    if matches!(&renamed[..], [one, other] if one.0.len() < other.0.len()) {
-        renamed.reverse();
+    if matches!(&renamings[..], [one, other] if one.0.len() < other.0.len()) {
+        renamings.reverse();
     }
-    let explanation = renamed
+    let explanation = renamings
         .iter()
         .fold(proof.description.clone(), |text, (old, new)| {
             text.replace(old, new)

@@ -104,8 +104,9 @@ impl Question {
         })
     }
 
-    /// Runs one failure model in every column. `bases` holds each column's run without a failure.
-    async fn row(&self, class: Class, plan: &Plan, bases: &[Baseline]) -> Row {
+    /// Runs one failure model in every column. `baselines` holds each column's run without a
+    /// failure.
+    async fn row(&self, class: Class, plan: &Plan, baselines: &[Baseline]) -> Row {
         let mut row = Row {
             class,
             fault: String::new(),
@@ -116,17 +117,18 @@ impl Question {
         };
         let (fault, run) = match class.run(&self.base, plan).await {
             Ok(found) => found,
-            Err(why) => {
+            Err(reason_cell) => {
                 // The further columns get their faults from this run, so they cannot run either.
-                row.cells.resize(bases.len(), Cell::absent(t!("not run")));
-                row.cells[0] = why;
+                row.cells
+                    .resize(baselines.len(), Cell::absent(t!("not run")));
+                row.cells[0] = reason_cell;
                 return row;
             }
         };
         let scenario = Rc::new(run.world.scenario().clone());
         row.cells
-            .push(verdict::judge_cell(class, &*run.world, &bases[0]).await);
-        for (variation, base) in self.beside.iter().zip(&bases[1..]) {
+            .push(verdict::judge_cell(class, &*run.world, &baselines[0]).await);
+        for (variation, base) in self.beside.iter().zip(&baselines[1..]) {
             let cell = beside(class, &scenario, variation, base).await;
             row.cells.push(cell);
         }
@@ -151,9 +153,10 @@ async fn beside(
     if class == Class::Byzantine && class::lies(base).is_empty() {
         return class::without_lies(base);
     }
+    // The comparison is pointless if the failure itself could not be carried over.
     let is_own = |omission: &&(usize, String)| first.script[omission.0].is_failure();
-    if let Some((_, why)) = varied.omitted.iter().find(is_own) {
-        return Cell::impossible(format!("{}.", capital(why)));
+    if let Some((_, reason)) = varied.omitted.iter().find(is_own) {
+        return Cell::impossible(format!("{}.", capital(reason)));
     }
     match FinishedRun::of(&varied.scenario, None).await {
         Some(run) => verdict::judge_cell(class, &*run.world, baseline).await,

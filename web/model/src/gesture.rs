@@ -39,6 +39,7 @@ impl Pointers {
     /// Handles `pointerdown`.
     pub(crate) fn down(&mut self, id: i32, x: f32, y: f32) {
         self.cancel(id);
+        // A second finger rules out a tap.
         self.moved = !self.down.is_empty();
         self.start = (x, y);
         self.down.push(TrackedPointer { id, at: (x, y) });
@@ -46,17 +47,19 @@ impl Pointers {
 
     /// Handles `pointermove`.
     pub(crate) fn moved(&mut self, id: i32, x: f32, y: f32) -> Gesture {
-        let before = self.spread();
+        let old_spread = self.spread();
         let Some(finger) = self.down.iter_mut().find(|finger| finger.id == id) else {
             return Gesture::None;
         };
-        let from = std::mem::replace(&mut finger.at, (x, y));
-        match (before, self.spread()) {
-            (Some((middle, old_gap)), Some((now, gap))) => {
-                Gesture::Pinch(gap / old_gap, now, now - middle)
+        let old_position = std::mem::replace(&mut finger.at, (x, y));
+        match (old_spread, self.spread()) {
+            (Some((old_middle, old_gap)), Some((new_middle, new_gap))) => {
+                Gesture::Pinch(new_gap / old_gap, new_middle, new_middle - old_middle)
             }
-            _ if self.moved => Gesture::Pan(x - from.0),
+            _ if self.moved => Gesture::Pan(x - old_position.0),
             _ => {
+                // Nothing pans until the finger has moved too far for a tap. The first pan then
+                // makes up the whole distance.
                 self.moved = (x - self.start.0).hypot(y - self.start.1) > TAP_SLOP;
                 let dx = if self.moved { x - self.start.0 } else { 0.0 };
                 Gesture::Pan(dx)
@@ -66,9 +69,9 @@ impl Pointers {
 
     /// Handles `pointerup`.
     pub(crate) fn up(&mut self, id: i32, x: f32, y: f32) -> Gesture {
-        let known = self.down.iter().any(|finger| finger.id == id);
+        let was_down = self.down.iter().any(|finger| finger.id == id);
         self.cancel(id);
-        if known && !self.moved {
+        if was_down && !self.moved {
             return Gesture::Tap(x, y);
         }
         Gesture::None

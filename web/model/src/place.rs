@@ -53,10 +53,10 @@ impl Place {
     /// Returns the link parameter and the title of the open dialog, if the dialog is one of the
     /// [`TOOLS`].
     fn tool(&self) -> Option<(&'static str, &'static str)> {
-        let open = std::mem::discriminant(&self.dialog?);
+        let open_kind = std::mem::discriminant(&self.dialog?);
         let tool = TOOLS
             .iter()
-            .find(|tool| std::mem::discriminant(&tool.0) == open)?;
+            .find(|tool| std::mem::discriminant(&tool.0) == open_kind)?;
         Some((tool.1, tool.2))
     }
 

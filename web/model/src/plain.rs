@@ -136,15 +136,17 @@ pub struct Timer {
 impl Timer {
     /// Returns the state of the first timer that `node` has set, if any.
     fn of(node: NodeId, world: &dyn World, present: &Present) -> Option<Self> {
-        let mut own = past(world).filter(|event| event.node == node);
-        let (name, from, until) = own.find_map(|event| match event.kind {
+        let mut node_events = past(world).filter(|event| event.node == node);
+        let (name, from, until) = node_events.find_map(|event| match event.kind {
             EventKind::TimerSet { timer, until } => Some((timer, event.at, until)),
             _ => None,
         })?;
-        let stop = own.find(
+        let cancellation = node_events.find(
             |event| matches!(event.kind, EventKind::TimerCancelled { timer } if timer == name),
         );
-        let end = stop.map_or(present.now, |event| event.at).min(until);
+        let end = cancellation
+            .map_or(present.now, |event| event.at)
+            .min(until);
         Some(Self {
             passed_ms: end.since(from).ms(),
             length_ms: until.since(from).ms(),
@@ -213,8 +215,8 @@ impl Card {
 }
 
 fn past(world: &dyn World) -> impl Iterator<Item = &Event> {
-    let first = world.event_log().events.iter().take(MAX_EVENTS);
-    first.take_while(|event| event.id < world.events())
+    let early_events = world.event_log().events.iter().take(MAX_EVENTS);
+    early_events.take_while(|event| event.id < world.events())
 }
 
 /// Returns the sender and the label of the first proposal.
@@ -223,6 +225,7 @@ fn first_proposal(world: &dyn World) -> Option<(NodeId, Label)> {
     let values = world.scenario().spec.values?;
     past(world).find_map(|event| match event.kind {
         EventKind::Sent { kind, label, .. } => {
+            // A message is a proposal if it states a value.
             (values.stated)(log, kind, label).and(Some((event.node, label)))
         }
         _ => None,
@@ -239,14 +242,14 @@ fn votes(node: NodeId, world: &dyn World, present: &Present) -> Option<Votes> {
     votes.needed = scenario.quorums()?.quorum as usize;
     let events = past(world).filter(|event| event.node == node);
     let held = Vec::from_iter(events.filter_map(|event| voting.held(world, event)));
-    let Some(first) = held.iter().find(|vote| vote.voter == node).or(held.first()) else {
+    let Some(first_vote) = held.iter().find(|vote| vote.voter == node).or(held.first()) else {
         return Some(votes);
     };
-    let mut count = VoteCount::default();
-    for vote in held.iter().filter(|vote| vote.label == first.label) {
-        count.add(vote.voter, vote.label.digest);
+    let mut tally = VoteCount::default();
+    for vote in held.iter().filter(|vote| vote.label == first_vote.label) {
+        tally.add(vote.voter, vote.label.digest);
     }
-    let (value, voters) = count.0.pop()?;
+    let (value, voters) = tally.0.pop()?;
     let voters = voters.into_iter().take(votes.needed);
     votes.voters = voters
         .map(|voter| (voter, is_traitor(voter, scenario)))
@@ -269,12 +272,13 @@ fn is_traitor(node: NodeId, scenario: &Scenario) -> bool {
 /// or else the traitors, or else the first server. The lower row has the other servers.
 fn rows(scenario: &Scenario) -> [Vec<NodeId>; 2] {
     let clients = (scenario.servers()..scenario.total_nodes()).map(NodeId);
-    let named = clients.filter(|client| scenario.membership.explicit_name(*client).is_some());
+    let named_clients =
+        clients.filter(|client| scenario.membership.explicit_name(*client).is_some());
     let servers = (0..scenario.servers()).map(NodeId);
     let traitors = servers
         .clone()
         .filter(|server| is_traitor(*server, scenario));
-    let candidates = [named.collect(), traitors.collect(), vec![NodeId(0)]];
+    let candidates = [named_clients.collect(), traitors.collect(), vec![NodeId(0)]];
     let upper = candidates.into_iter().find(|row: &Vec<_>| !row.is_empty());
     let upper = upper.unwrap_or_default();
     let lower = servers.filter(|server| !upper.contains(server)).collect();
@@ -288,7 +292,7 @@ fn titles(actor: &Actor, is_marked: bool, world: &dyn World) -> (String, &'stati
     let summary = actor.summary;
     let is_named = scenario.membership.explicit_name(actor.id).is_some();
     let has_led = || first_proposal(world).is_some_and(|proposal| proposal.0 == actor.id);
-    let mut own = scenario
+    let mut corruptions = scenario
         .script
         .iter()
         .filter(|action| action.corrupts(actor.id).is_some());
@@ -296,7 +300,9 @@ fn titles(actor: &Actor, is_marked: bool, world: &dyn World) -> (String, &'stati
         _ if actor.client || scenario.servers() == 1 => "",
         (true, true) => t!("leader and traitor"),
         (false, true) => t!("traitor"),
-        _ if own.any(|action| action.args.name("behaviour") == Some(SILENT.name)) => t!("silent"),
+        _ if corruptions.any(|action| action.args.name("behaviour") == Some(SILENT.name)) => {
+            t!("silent")
+        }
         (true, _) => t!("leader"),
         _ if has_led() => t!("former leader"),
         _ => "",
@@ -324,6 +330,7 @@ pub fn cards(
         let actor = &present.actors[node.index()];
         let status = actor.status;
         let is_traitor = is_traitor(node, world.scenario());
+        // Only correct servers show details.
         let shows = |detail| details.contains(&detail) && !is_traitor && !actor.client;
         let (name, role) = titles(
             actor,
@@ -380,14 +387,15 @@ pub struct Flight {
 /// decisions.
 #[must_use]
 pub fn flights(world: &dyn World, present: &Present, micros: u64) -> Vec<Flight> {
-    let first = first_proposal(world).map(|proposal| proposal.1.sequence);
+    let first_sequence = first_proposal(world).map(|proposal| proposal.1.sequence);
     let log = world.event_log();
     let values = present.spec.values;
     let mut shown = Vec::new();
     for (index, flight) in present.flights.iter().enumerate() {
         let transit = &flight.transit;
-        let states = values.and_then(|values| (values.stated)(log, transit.kind, transit.label));
-        let is_later = states.is_some() && Some(transit.label.sequence) != first;
+        let stated_value =
+            values.and_then(|values| (values.stated)(log, transit.kind, transit.label));
+        let is_later = stated_value.is_some() && Some(transit.label.sequence) != first_sequence;
         if is_later
             || present
                 .board
@@ -397,11 +405,12 @@ pub fn flights(world: &dyn World, present: &Present, micros: u64) -> Vec<Flight>
         {
             continue;
         }
-        let length = flight.arrives_at.since(transit.sent).0.max(1);
+        let flight_micros = flight.arrives_at.since(transit.sent).0.max(1);
         let request = Operations::of(world).carried(transit);
         shown.push(Flight {
             ends: [transit.from, transit.to],
-            progress: (micros.saturating_sub(transit.sent.0) as f32 / length as f32).min(1.0),
+            progress: (micros.saturating_sub(transit.sent.0) as f32 / flight_micros as f32)
+                .min(1.0),
             request: request.map(|op| PlainRequest::of(op, world, present)),
         });
     }

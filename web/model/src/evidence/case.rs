@@ -100,7 +100,7 @@ impl File {
     #[must_use]
     pub fn unproved(&self, picked: &[Statement]) -> Servers {
         let is_proved = |signer| {
-            let own = Vec::from_iter(
+            let statements_of_signer = Vec::from_iter(
                 picked
                     .iter()
                     .filter(|statement| statement.signer == signer)
@@ -108,7 +108,7 @@ impl File {
             );
             self.run
                 .audit()
-                .is_some_and(|audit| audit.is_proof(&own, self.witnesses))
+                .is_some_and(|audit| audit.is_proof(&statements_of_signer, self.witnesses))
         };
         picked
             .iter()

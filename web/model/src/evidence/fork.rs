@@ -34,6 +34,7 @@ pub(super) fn find(
     receipts: &[Receipt],
     settles: fn(&Statement) -> Option<u64>,
 ) -> Option<Fork> {
+    // Collect the signers of each position, view and value.
     let mut votes = BTreeMap::<[u64; 3], (&Statement, Servers)>::new();
     for (vote, position) in receipts
         .iter()
@@ -43,20 +44,27 @@ pub(super) fn find(
         let (_, signers) = votes.entry(key).or_insert((vote, Servers::NONE));
         *signers = *signers | Servers::of(vote.signer);
     }
-    let needed = reader.world.scenario().votes().quorum;
-    let quorums = Vec::from_iter(votes.into_values().filter(|tally| tally.1.len() >= needed));
+    let quorum_size = reader.world.scenario().votes().quorum;
+    let quorums = Vec::from_iter(
+        votes
+            .into_values()
+            .filter(|tally| tally.1.len() >= quorum_size),
+    );
+    // The quorums are sorted by position, so a fork shows as two neighbours with the same position
+    // and different values.
     let mut pairs = quorums.iter().zip(quorums.iter().skip(1));
     let (one, other) = pairs.find(|((one, _), (other, _))| {
         settles(one) == settles(other) && one.value != other.value
     })?;
-    let mut both = [one, other].map(|(vote, signers)| Quorum {
+    let mut sides = [one, other].map(|(vote, signers)| Quorum {
         heading: reader.heading(vote),
         value: reader.chip(vote, false),
         signers: *signers,
     });
-    if both[0].value.place > both[1].value.place {
-        both.reverse();
+    // Keep the order of the two values, but give them the first two colours and shapes.
+    if sides[0].value.place > sides[1].value.place {
+        sides.reverse();
     }
-    (both[0].value.place, both[1].value.place) = (0, 1);
-    Some(Fork(both))
+    (sides[0].value.place, sides[1].value.place) = (0, 1);
+    Some(Fork(sides))
 }

@@ -32,6 +32,7 @@ struct Drawing {
 impl Drawing {
     fn new(w: f32, h: f32) -> Self {
         let size = (h / ROWS).min(w / COLUMNS).max(SMALL);
+        // The area is at most 44 ems wide, and leaves a margin of half an em on each side.
         let extent = ((w - size).min(44.0 * size), ROWS * size);
         Self {
             scene: Scene::default(),
@@ -60,16 +61,16 @@ impl Drawing {
             .find([',', ':'])
             .map(|end| [&text[..=end], text[end + 1..].trim_start()]);
         let fits = |line: &&str| width(line, SMALL.max(0.9 * self.size), false) <= room;
-        if let Some(both) = clauses.filter(|both| lines.len() > 1 && both.iter().all(fits)) {
-            lines = both.map(String::from).into();
+        if let Some(halves) = clauses.filter(|halves| lines.len() > 1 && halves.iter().all(fits)) {
+            lines = halves.map(String::from).into();
         } else if lines.len() > 2 {
-            let rest = lines.split_off(1).join(" ");
-            lines.push(rest);
+            let second_line = lines.split_off(1).join(" ");
+            lines.push(second_line);
         }
-        let step = 1.2 * self.size;
-        let first = middle.offset(0.0, -step * (lines.len() as f32 - 1.0) / 2.0);
+        let line_height = 1.2 * self.size;
+        let first_line_middle = middle.offset(0.0, -line_height * (lines.len() as f32 - 1.0) / 2.0);
         for (index, line) in lines.iter().enumerate() {
-            let place = first.offset(0.0, step * index as f32);
+            let place = first_line_middle.offset(0.0, line_height * index as f32);
             self.text(line, place, room, false, ink);
         }
     }
@@ -77,20 +78,23 @@ impl Drawing {
     /// Draws a node as a circle, which a long name widens. A convicted node is dark, as on the
     /// stage.
     fn node(&mut self, name: &str, middle: Point, room: f32, is_convicted: bool) {
-        let side = 2.5 * self.size;
-        let needed = width(name, self.size, true) + 0.6 * self.size;
-        let bounds = Rect::from_center(middle, (needed.min(room).max(side), side));
+        let diameter = 2.5 * self.size;
+        let name_width = width(name, self.size, true) + 0.6 * self.size;
+        let bounds = Rect::from_center(middle, (name_width.min(room).max(diameter), diameter));
         let (fill, edge, ink) = if is_convicted {
             (Ink::Traitor, Ink::Bad, Ink::OnTraitor)
         } else {
             (Ink::Node, Ink::Edge, Ink::Ink)
         };
         let outline = Some((edge, self.size / 7.0));
-        self.scene.rounded_rect(bounds, side, Some(fill), outline);
+        self.scene
+            .rounded_rect(bounds, diameter, Some(fill), outline);
         self.text(name, middle, bounds.w, true, ink);
     }
 
     fn arrow(&mut self, from: Point, to: Point) {
+        // `back` is half an em long, and points from the tip along the shaft. Each barb adds a
+        // sideways offset, perpendicular to `back`.
         let scale = 0.5 * self.size / from.distance(to);
         let back = at((from.x - to.x) * scale, (from.y - to.y) * scale);
         let barb = |side: f32| to.offset(back.x + side * back.y, back.y - side * back.x);
@@ -155,12 +159,13 @@ impl Evidence {
     fn draw_proof(&self, drawing: &mut Drawing, finding: &Finding, step: usize) {
         let area = drawing.area;
         let size = drawing.size;
-        let count = finding.messages.len();
-        let is_point = step >= count;
+        let message_count = finding.messages.len();
+        let shows_verdict = step >= message_count;
         let accused = at(area.center().x, drawing.y(1.7));
         let card_width = (area.w - 2.6 * size) / 2.0;
         for (index, message) in finding.messages.iter().enumerate().take(step + 1) {
-            let side = 2.0 * index as f32 - (count as f32 - 1.0);
+            // `side` is 0 for a single card, and -1 or 1 for the left or the right of two cards.
+            let side = 2.0 * index as f32 - (message_count as f32 - 1.0);
             let x = accused.x + side * (area.w - card_width) / 2.0;
             let card = rect(x - card_width / 2.0, drawing.y(4.4), card_width, 7.0 * size);
             let tip = at(x, card.y - 0.2 * size);
@@ -169,11 +174,11 @@ impl Evidence {
             self.draw_holders(drawing, message, card);
         }
         let name = self.cast.short(finding.culprit);
-        drawing.node(&name, accused, card_width, is_point && self.is_signed);
-        if !is_point {
+        drawing.node(&name, accused, card_width, shows_verdict && self.is_signed);
+        if !shows_verdict {
             return;
         }
-        if count == 2 {
+        if message_count == 2 {
             drawing.draw_unequal_sign(at(accused.x, drawing.y(8.4)));
         }
         let unexamined = self.lies().map(|lies| t!("Not examined: {lies}.", lies));
@@ -188,6 +193,7 @@ impl Evidence {
         let outline = Some((Ink::Edge, 1.0));
         let scene = &mut drawing.scene;
         scene.rounded_rect(card, size / 2.0, Some(Ink::Node), outline);
+        // Returns the point on the card's centre line that lies `offset` ems below its top.
         let row = |offset: f32| at(card.center().x, card.y + offset * size);
         let room = card.w - size / 2.0;
         drawing.paragraph(&message.heading, row(1.5), room, Ink::Ink);
@@ -199,8 +205,8 @@ impl Evidence {
         };
         let hue = colour(look.hue().0);
         let name_size = 1.25 * size;
-        let needed = width(&message.value.name, name_size, true) + 1.6 * size;
-        let chip = Rect::from_center(row(4.0), (needed.min(room), 2.0 * size));
+        let chip_width = width(&message.value.name, name_size, true) + 1.6 * size;
+        let chip = Rect::from_center(row(4.0), (chip_width.min(room), 2.0 * size));
         // As on the stage, the first value is square and the second is round.
         let corner = if look == Look::First { 2.0 } else { size };
         let scene = &mut drawing.scene;
@@ -232,14 +238,14 @@ impl Evidence {
         drawing.text(&label, at(x, drawing.y(12.5)), card.w, false, Ink::Muted);
         let middle = at(x, drawing.y(14.8));
         if count > MAX_HOLDERS {
-            let all = names(&self.cast, message.held_by);
-            return drawing.paragraph(&all, middle, card.w, Ink::Ink);
+            let holder_names = names(&self.cast, message.held_by);
+            return drawing.paragraph(&holder_names, middle, card.w, Ink::Ink);
         }
-        let step = (card.w / count as f32).min(5.0 * drawing.size);
+        let spacing = (card.w / count as f32).min(5.0 * drawing.size);
         for (index, node) in message.held_by.iter().enumerate() {
-            let offset = step * (index as f32 - (count as f32 - 1.0) / 2.0);
+            let offset = spacing * (index as f32 - (count as f32 - 1.0) / 2.0);
             let name = self.cast.short(node);
-            drawing.node(&name, middle.offset(offset, 0.0), step * 0.95, false);
+            drawing.node(&name, middle.offset(offset, 0.0), spacing * 0.95, false);
         }
     }
 
@@ -247,21 +253,28 @@ impl Evidence {
     /// audit does not examine.
     fn draw_without_proof(&self, drawing: &mut Drawing) {
         let area = drawing.area;
-        let x = area.center().x;
+        let centre_x = area.center().x;
         let Some(lies) = self.lies() else {
             self.draw_standings(drawing, 5.0);
             return drawing.verdict(self.no_proof(), None, Ink::Ink);
         };
+        // A dashed card names the unexamined lies, and the standings move down below it.
         let extent = (area.w.min(22.0 * drawing.size), 5.0 * drawing.size);
-        let card = Rect::from_center(at(x, drawing.y(3.4)), extent);
+        let card = Rect::from_center(at(centre_x, drawing.y(3.4)), extent);
         let outline = Some((Ink::Warn, 1.5));
         let corner = drawing.size / 2.0;
         let frame = drawing.scene.rounded_rect(card, corner, None, outline);
         frame.dashed();
         let room = card.w - drawing.size;
-        drawing.text(&capital(&lies), at(x, drawing.y(2.2)), room, true, Ink::Ink);
-        let why = t!("The audit does not check such messages.");
-        drawing.paragraph(why, at(x, drawing.y(4.2)), room, Ink::Ink);
+        drawing.text(
+            &capital(&lies),
+            at(centre_x, drawing.y(2.2)),
+            room,
+            true,
+            Ink::Ink,
+        );
+        let explanation = t!("The audit does not check such messages.");
+        drawing.paragraph(explanation, at(centre_x, drawing.y(4.2)), room, Ink::Ink);
         self.draw_standings(drawing, 8.2);
         let verdict = t!(
             "{count:This lie was|These lies were} not examined.",
@@ -273,14 +286,22 @@ impl Evidence {
     /// Draws what the checked messages show against each server, from `row` downwards.
     fn draw_standings(&self, drawing: &mut Drawing, row: f32) {
         let area = drawing.area;
-        let x = area.center().x;
+        let centre_x = area.center().x;
         let title = t!("What the checked messages show:");
-        drawing.text(title, at(x, drawing.y(row)), area.w, false, Ink::Muted);
+        drawing.text(
+            title,
+            at(centre_x, drawing.y(row)),
+            area.w,
+            false,
+            Ink::Muted,
+        );
         let suspects = || self.suspicions.iter().map(|(node, _)| *node);
         let servers = self.cast.servers();
-        let middle = at(x, drawing.y(row + 2.6));
-        let step = (area.w / f32::from(servers)).min(8.0 * drawing.size);
-        if servers > MAX_NODES || step < 5.0 * drawing.size {
+        let middle = at(centre_x, drawing.y(row + 2.6));
+        let spacing = (area.w / f32::from(servers)).min(8.0 * drawing.size);
+        // A sentence replaces the row of nodes if they are too many, or would get less than five
+        // ems each.
+        if servers > MAX_NODES || spacing < 5.0 * drawing.size {
             let nodes = names(&self.cast, suspects().collect());
             let summary = if nodes.is_empty() {
                 t!("No node is suspected.").into()
@@ -293,16 +314,16 @@ impl Evidence {
             return drawing.paragraph(&summary, middle, area.w, Ink::Ink);
         }
         for node in (0..servers).map(NodeId) {
-            let offset = step * (f32::from(node.0) - f32::from(servers - 1) / 2.0);
+            let offset = spacing * (f32::from(node.0) - f32::from(servers - 1) / 2.0);
             let place = middle.offset(offset, 0.0);
-            drawing.node(&self.cast.short(node), place, step * 0.95, false);
+            drawing.node(&self.cast.short(node), place, spacing * 0.95, false);
             let (standing, ink) = if suspects().any(|suspect| suspect == node) {
                 (t!("only suspected"), Ink::Warn)
             } else {
                 (t!("nothing proved"), Ink::Ink)
             };
             let below = place.offset(0.0, 2.7 * drawing.size);
-            drawing.paragraph(standing, below, step * 0.98, ink);
+            drawing.paragraph(standing, below, spacing * 0.98, ink);
         }
     }
 }

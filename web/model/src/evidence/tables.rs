@@ -91,16 +91,17 @@ impl<'a> Reader<'a> {
         if values.is_some_and(|value| value.fixed.is_some()) {
             return None;
         }
+        // Values compete across all topics whose keys agree in the first two parts.
         let [first, second, _] = (self.format.topic)(statement);
         let related = self
             .topics
             .range([first, second, 0]..=[first, second, u64::MAX]);
-        let mut seen = Vec::new();
+        let mut seen_values = Vec::new();
         let mut ranks = Vec::new();
         for Receipt { statement, .. } in related.flat_map(|(_, receipts)| receipts.iter().copied())
         {
-            if !seen.contains(&statement.value) {
-                seen.push(statement.value);
+            if !seen_values.contains(&statement.value) {
+                seen_values.push(statement.value);
                 let (rank, name) = (self.format.value)(self.world, &self.audit, statement);
                 if ranks.iter().all(|(other, _)| *other != rank) {
                     ranks.push((rank, name.full));
@@ -119,12 +120,12 @@ impl<'a> Reader<'a> {
     ) -> Chip {
         let (rank, mut text) = (self.format.value)(self.world, &self.audit, statement);
         // Different values may have one name, such as "unknown". A number then tells them apart.
-        let namesakes = ranks
+        let with_same_name = ranks
             .iter()
             .flatten()
             .filter(|(_, name)| *name == text.full);
-        if namesakes.clone().count() > 1 {
-            let number = namesakes.filter(|(other, _)| *other <= rank).count();
+        if with_same_name.clone().count() > 1 {
+            let number = with_same_name.filter(|(other, _)| *other <= rank).count();
             text = format!("{} {number}", text.full).into();
         }
         let lower =
@@ -154,12 +155,12 @@ impl<'a> Reader<'a> {
                 .iter()
                 .any(|statement| (self.format.topic)(statement) == *topic)
         };
-        let mut room =
+        let mut uncited_left =
             MAX_TABLES.saturating_sub(self.topics.keys().filter(|key| is_cited(key)).count());
         let mut shown = Vec::new();
         for (topic, receipts) in &self.topics {
-            if is_cited(topic) || room > 0 {
-                room -= usize::from(!is_cited(topic));
+            if is_cited(topic) || uncited_left > 0 {
+                uncited_left -= usize::from(!is_cited(topic));
                 shown.push(self.table(receipts, witnesses, cited));
             }
         }
@@ -170,8 +171,8 @@ impl<'a> Reader<'a> {
     }
 
     fn table(&self, receipts: &[&Receipt], witnesses: Servers, cited: &[&Statement]) -> TopicTable {
-        let first = &receipts[0].statement;
-        let ranks = self.ranks(first);
+        let first_statement = &receipts[0].statement;
+        let ranks = self.ranks(first_statement);
         let servers = self.world.scenario().servers();
         let row = |holder: NodeId| {
             let mut cells = vec![Vec::new(); servers.into()];
@@ -187,7 +188,7 @@ impl<'a> Reader<'a> {
             (holder, cells)
         };
         TopicTable {
-            heading: self.heading(first),
+            heading: self.heading(first_statement),
             rows: witnesses.iter().take(MAX_ROWS).map(row).collect(),
         }
     }

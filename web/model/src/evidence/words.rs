@@ -99,17 +99,17 @@ impl Evidence {
             let without_lie = || format!("{} {}", self.no_proof(), self.limit());
             return self.caveat().unwrap_or_else(without_lie);
         };
-        let upshot = if self.is_signed {
+        let conclusion = if self.is_signed {
             t!("Its own signatures prove that it is faulty.")
         } else {
             t!("Without signatures, that convinces only the recipient.")
         };
-        let both = format!("{} {upshot}", finding.explanation);
+        let full_caption = format!("{} {conclusion}", finding.explanation);
         // The picture also shows the verdict, so a long caption can omit it.
-        if both.chars().count() > MAX_SENTENCE {
+        if full_caption.chars().count() > MAX_SENTENCE {
             return finding.explanation.clone();
         }
-        both
+        full_caption
     }
 
     /// Describes the picture of a step, for a reader who cannot see it.
@@ -131,9 +131,12 @@ impl Evidence {
     /// Returns a sentence that names the culprits other than the culprit of the first finding, if
     /// there are any.
     pub(super) fn other_culprits(&self) -> Option<String> {
-        let first = self.findings.first()?.culprit;
+        let first_culprit = self.findings.first()?.culprit;
         let culprits = self.findings.iter().map(|finding| finding.culprit);
-        let nodes = names(&self.cast, culprits.filter(|node| *node != first).collect());
+        let nodes = names(
+            &self.cast,
+            culprits.filter(|node| *node != first_culprit).collect(),
+        );
         (!nodes.is_empty()).then(|| t!("The logs also show an offence of {nodes}.", nodes))
     }
 }

@@ -155,7 +155,7 @@ impl Class {
     /// its script entries.
     fn faults(self, base: &Scenario, plan: &Plan) -> Vec<(String, Vec<Value>)> {
         let node = plan.node.0;
-        let long = duration(plan.long);
+        let long_wait = duration(plan.long);
         let entry = |fault: NodeFault| fault.entry(plan.node, base);
         let only = |fault: String, entries: Vec<Value>| vec![(fault, entries)];
         match self {
@@ -166,11 +166,11 @@ impl Class {
             Self::FailRestart => {
                 let at_ms = (plan.at + plan.long).ms();
                 let restart = json!({ "at_ms": at_ms, "do": "restart", "node": node });
-                only(t!("down for {long}", long), vec![entry(NodeFault::Crash), restart])
+                only(t!("down for {long}", long = long_wait), vec![entry(NodeFault::Crash), restart])
             }
             Self::Timing => {
                 let slow = entry(NodeFault::SlowDown(plan.long));
-                only(t!("{long} late", long), vec![slow])
+                only(t!("{long} late", long = long_wait), vec![slow])
             }
             Self::RouterQueue => queues(base, node, "send"),
             Self::ReceiveBuffer => queues(base, node, "receive"),
@@ -202,12 +202,12 @@ impl Class {
             }
             Some((fault, scenario))
         });
-        let most = if self == Self::Byzantine {
+        let max_count = if self == Self::Byzantine {
             MAX_LIES
         } else {
             usize::MAX
         };
-        scenarios.take(most).collect()
+        scenarios.take(max_count).collect()
     }
 
     /// Returns the first run in which the fault acts, or else the last run. If there is no run, the
@@ -217,16 +217,16 @@ impl Class {
         base: &Scenario,
         plan: &Plan,
     ) -> Result<(String, FinishedRun), Cell> {
-        let mut last = None;
+        let mut last_run = None;
         for (fault, scenario) in self.scenarios(base, plan) {
             let run = FinishedRun::of(&scenario, Some(plan)).await;
             let run = run.ok_or_else(Cell::too_long)?;
             if self.acts(&*run.world) {
                 return Ok((fault, run));
             }
-            last = Some((fault, run));
+            last_run = Some((fault, run));
         }
-        last.ok_or_else(|| match self {
+        last_run.ok_or_else(|| match self {
             Self::Byzantine if lies(base).is_empty() => without_lies(base),
             _ => Cell::impossible(t!(
                 "{Node} cannot fail this way.",
@@ -244,12 +244,12 @@ impl Class {
             Self::ReceiveBuffer => lost(DropReason::ReceiveBufferOverflow),
             Self::Corruption => lost(DropReason::Corruption),
             _ => {
-                let first = world
+                let first_failure = world
                     .scenario()
                     .script
                     .iter()
                     .position(FaultInjection::is_failure);
-                first.is_none_or(|index| no_effect::warning(world, index as u32).is_none())
+                first_failure.is_none_or(|index| no_effect::warning(world, index as u32).is_none())
             }
         }
     }
@@ -258,12 +258,14 @@ impl Class {
 /// Returns faults with ever smaller queues, and finally a slower queue. A still slower queue would
 /// be a timing failure.
 fn queues(base: &Scenario, node: u16, direction: &str) -> Vec<(String, Vec<Value>)> {
-    let quick = Span(delay(base).0 / 2);
-    let slow = delay(base).times(2);
-    let halves = std::iter::successors(Some(base.servers()), |capacity| {
+    let quick_service = Span(delay(base).0 / 2);
+    let slow_service = delay(base).times(2);
+    let halved_capacities = std::iter::successors(Some(base.servers()), |capacity| {
         (*capacity > 1).then_some(capacity / 2)
     });
-    let sizes = halves.map(|halve| (halve, quick)).chain([(1, slow)]);
+    let sizes = halved_capacities
+        .map(|halve| (halve, quick_service))
+        .chain([(1, slow_service)]);
     let queue = |(capacity, service): (u16, Span)| {
         let service = round_up(service);
         let entry = json!({ "do": "omit", "node": node, "direction": direction,
@@ -280,17 +282,17 @@ fn queues(base: &Scenario, node: u16, direction: &str) -> Vec<(String, Vec<Value
 /// Returns a system's Byzantine behaviours that no other row covers, the usual ones first.
 pub(super) fn lies(scenario: &Scenario) -> Vec<&'static Behaviour> {
     let spec = scenario.spec;
-    let usual = leading(spec).iter().filter_map(|name| spec.behaviour(name));
-    let benign = [&SILENT, &WITHHOLD, &DELAY, &REPLAY, &PUPPET].map(|behaviour| behaviour.name);
-    let mut all: Vec<&'static Behaviour> = Vec::new();
-    for behaviour in usual.chain(spec.behaviours.iter().copied()) {
-        if !benign.contains(&behaviour.name)
-            && all.iter().all(|listed| listed.name != behaviour.name)
+    let leading_behaviours = leading(spec).iter().filter_map(|name| spec.behaviour(name));
+    let excluded = [&SILENT, &WITHHOLD, &DELAY, &REPLAY, &PUPPET].map(|behaviour| behaviour.name);
+    let mut lies: Vec<&'static Behaviour> = Vec::new();
+    for behaviour in leading_behaviours.chain(spec.behaviours.iter().copied()) {
+        if !excluded.contains(&behaviour.name)
+            && lies.iter().all(|listed| listed.name != behaviour.name)
         {
-            all.push(behaviour);
+            lies.push(behaviour);
         }
     }
-    all
+    lies
 }
 
 /// Returns the Byzantine cell of a system whose nodes cannot lie.

@@ -30,12 +30,12 @@ impl TableSheet {
     fn row(&mut self, cells: impl Iterator<Item = (String, Ink)>, bold: bool) -> Rect {
         let top = self.y;
         let mut x = GAP;
-        let mut lines = 1;
-        for ((text, ink), w) in cells.zip(self.columns.clone()) {
-            lines = lines.max(self.paragraph(x, w - GAP, &text, ink, bold));
-            x += w;
+        let mut line_count = 1;
+        for ((text, ink), column_width) in cells.zip(self.columns.clone()) {
+            line_count = line_count.max(self.paragraph(x, column_width - GAP, &text, ink, bold));
+            x += column_width;
         }
-        self.y += LINE * lines as f32 + GAP;
+        self.y += LINE * line_count as f32 + GAP;
         self.scene
             .line(at(GAP, self.y), at(x, self.y), Ink::Line, 1.0);
         rect(
@@ -75,12 +75,12 @@ impl FailureTable {
     /// Returns the table as CSV, with one line for each cell.
     #[must_use]
     pub fn csv(&self) -> String {
-        let mut out = String::from(
+        let mut csv = String::from(
             "failure,title,fault,node,at_ms,witness,messages_heard,like_crash_until_ms,system,outcome,result,story\n",
         );
         for row in &self.rows {
-            let same = self.same.as_ref().filter(|_| row.is_like_crash);
-            let heard = row
+            let crash_like_period = self.same.as_ref().filter(|_| row.is_like_crash);
+            let heard_count = row
                 .heard
                 .iter()
                 .filter(|message| message.at >= self.at)
@@ -97,17 +97,18 @@ impl FailureTable {
                         .map_or(String::new(), |witness| witness.0.to_string()),
                     &row.scenario
                         .as_ref()
-                        .map_or(String::new(), |_| heard.to_string()),
-                    &same.map_or(String::new(), |stretch| stretch.end.ms().to_string()),
+                        .map_or(String::new(), |_| heard_count.to_string()),
+                    &crash_like_period
+                        .map_or(String::new(), |stretch| stretch.end.ms().to_string()),
                     column,
                     cell.kind.map_or("", |kind| kind.name()),
                     &cell.words,
                     &cell.story,
                 ];
-                out += &(fields.map(text_cell).join(",") + "\n");
+                csv += &(fields.map(text_cell).join(",") + "\n");
             }
         }
-        out
+        csv
     }
 
     /// Returns an SVG figure as wide as a slide, whose text stays legible on a page of notes.
@@ -123,6 +124,7 @@ impl FailureTable {
             if size == Size::Slide {
                 SLIDE
             } else {
+                // Each column is 130 units wide, including the two for the name and the timeline.
                 260.0 + 130.0 * self.columns.len() as f32
             },
             size,
@@ -132,12 +134,13 @@ impl FailureTable {
     /// Draws the table with its notes at the given `width`, and returns it as an SVG image for
     /// `size`.
     fn figure(&self, width: f32, size: Size) -> String {
-        let count = self.columns.len() + 2;
+        let column_count = self.columns.len() + 2;
         let mut sheet = TableSheet {
             scene: Scene::default(),
-            columns: vec![(width - 2.0 * GAP) / count as f32; count],
+            columns: vec![(width - 2.0 * GAP) / column_count as f32; column_count],
             y: 0.0,
         };
+        // No-break spaces keep each time and its unit on one line.
         let [from, to] = self.axis().map(|time| time.replace(' ', "\u{a0}"));
         let titles = [self.subject(), format!("{}, {from} – {to}", self.hearing())]
             .into_iter()
@@ -148,17 +151,17 @@ impl FailureTable {
                 TableLine::Heading(group) => sheet.note(&format!("{}:", group.title()), true),
                 TableLine::Row(row) => {
                     let results = row.cells.iter().map(|cell| (cell.text(), cell.look().ink));
-                    let picture = sheet.row(
+                    let timeline_area = sheet.row(
                         [label(row), String::new()]
                             .map(|text| (text, Ink::Ink))
                             .into_iter()
                             .chain(results),
                         false,
                     );
-                    if let Some(band) = self.band(row, picture) {
+                    if let Some(band) = self.band(row, timeline_area) {
                         sheet.scene.rounded_rect(band, 0.0, Some(Ink::Wash), None);
                     }
-                    self.draw_heard(&mut sheet.scene, row, picture, self.window.end);
+                    self.draw_heard(&mut sheet.scene, row, timeline_area, self.window.end);
                 }
             }
         }

@@ -43,6 +43,7 @@ impl FinishedRun {
     pub(super) async fn of(scenario: &Scenario, plan: Option<&Plan>) -> Option<Self> {
         let mut world = until(scenario, Time::NEVER).await?;
         let limit = time_limit::needed(&*world).await;
+        // Run again with a later limit if the work needs more time.
         if limit > scenario.until {
             world = until(
                 &Scenario {
@@ -99,14 +100,17 @@ pub(super) async fn read(world: &dyn World, reader: &mut dyn FnMut(&dyn World, &
 
 /// Returns the first instant at which two runs differ for the witness, or `Time::NEVER`.
 pub(super) fn first_difference(ours: &[Heard], theirs: &[Heard]) -> Time {
-    let seen = |all: &[Heard], index: usize| {
-        all.get(index)
+    let seen = |messages: &[Heard], index: usize| {
+        messages
+            .get(index)
             .map(|message| (message.at, message.kind, message.label))
     };
     let mut pairs =
         (0..ours.len().max(theirs.len())).map(|index| [seen(ours, index), seen(theirs, index)]);
-    let first = pairs.find(|[ours, theirs]| ours != theirs);
-    let times = first
+    let first_mismatch = pairs.find(|[ours, theirs]| ours != theirs);
+    // The runs differ from the earlier of the two mismatching messages, one of which may be
+    // missing.
+    let times = first_mismatch
         .into_iter()
         .flatten()
         .flatten()
@@ -125,16 +129,18 @@ pub(super) fn mark_same(rows: &mut [Row], plan: &Plan) -> Option<Range<Time>> {
     };
     let crash = heard(Class::FailStop)?;
     // Until a message is missed, a crash looks like no failure at all.
-    let missed = first_difference(&heard(Class::None)?, &crash);
-    let least = missed.max(plan.at + Span(plan.long.0 / 2));
+    let first_missed_at = first_difference(&heard(Class::None)?, &crash);
+    // A row must match the crash beyond that message, and for over half of a long wait.
+    let threshold = first_missed_at.max(plan.at + Span(plan.long.0 / 2));
     let mut end = plan.window().end;
     for row in rows.iter_mut().filter(|row| row.scenario.is_some()) {
-        let until = first_difference(&row.heard, &crash);
-        row.is_like_crash = until > least;
+        let differs_at = first_difference(&row.heard, &crash);
+        row.is_like_crash = differs_at > threshold;
         if row.is_like_crash {
-            end = end.min(until);
+            end = end.min(differs_at);
         }
     }
+    // The crash always matches itself, so at least two rows must be marked.
     if rows.iter().filter(|row| row.is_like_crash).count() > 1 {
         return Some(plan.at..end);
     }

@@ -35,35 +35,40 @@ impl TableGrid {
     /// Fits the rows and columns of `table` into a picture of the given width and height.
     fn new(table: &FailureTable, picture_size: (f32, f32)) -> Self {
         let (picture_width, picture_height) = picture_size;
-        let lines = table.lines().len() - table.rows.len();
-        let row = picture_height / (HEAD + HEADING * lines as f32 + table.rows.len() as f32 + AXIS);
-        let size = (row * 0.62).min(picture_width / 48.0).max(SMALL);
+        let heading_count = table.lines().len() - table.rows.len();
+        let row_height = picture_height
+            / (HEAD + HEADING * heading_count as f32 + table.rows.len() as f32 + AXIS);
+        let size = (row_height * 0.62).min(picture_width / 48.0).max(SMALL);
         let widest = |text: fn(&Row) -> &str| {
-            let widths = table.rows.iter().map(|own| width(text(own), size, false));
+            let widths = table
+                .rows
+                .iter()
+                .map(|table_row| width(text(table_row), size, false));
             widths.fold(0.0, f32::max)
         };
         let gap = size * 0.75;
-        let sign = size * 1.2;
-        let names = widest(|own| own.class.title());
-        let results = widest(|own| &own.cells[0].words);
-        let (names, results) = if picture_width >= WIDE {
+        let sign_width = size * 1.2;
+        let names_width = widest(|table_row| table_row.class.title());
+        let results_width = widest(|table_row| &table_row.cells[0].words);
+        // Cap the outer columns at a share of the width. The timelines get what is left.
+        let (names_width, results_width) = if picture_width >= WIDE {
             (
-                names.min(picture_width * 0.33),
-                (sign + results).min(picture_width * 0.38),
+                names_width.min(picture_width * 0.33),
+                (sign_width + results_width).min(picture_width * 0.38),
             )
         } else {
-            (names.min(picture_width * 0.58), sign)
+            (names_width.min(picture_width * 0.58), sign_width)
         };
-        let heard = picture_width - names - results - 4.0 * gap;
+        let timeline_width = picture_width - names_width - results_width - 4.0 * gap;
         Self {
             scene: Scene::default(),
             width: picture_width,
-            row,
+            row: row_height,
             size,
             columns: [
-                (gap, names),
-                (names + 2.0 * gap, heard),
-                (picture_width - gap - results, results),
+                (gap, names_width),
+                (names_width + 2.0 * gap, timeline_width),
+                (picture_width - gap - results_width, results_width),
             ],
             y: 0.0,
         }
@@ -95,13 +100,18 @@ impl TableGrid {
         let size = self.small();
         let mut lines = wrap(text, size, true, cell.w);
         if lines.len() > 2 {
-            let rest = lines.split_off(1).join(" ");
-            lines.push(rest);
+            let second_line = lines.split_off(1).join(" ");
+            lines.push(second_line);
         }
-        let step = size * 1.15;
-        let top = cell.center().y - step * lines.len() as f32 / 2.0;
+        let line_height = size * 1.15;
+        let top = cell.center().y - line_height * lines.len() as f32 / 2.0;
         for (index, line) in lines.iter().enumerate() {
-            let place = rect(cell.x, top + step * index as f32, cell.w, step);
+            let place = rect(
+                cell.x,
+                top + line_height * index as f32,
+                cell.w,
+                line_height,
+            );
             self.write(line, place, size, true, Ink::Muted);
         }
     }
@@ -112,10 +122,10 @@ impl FailureTable {
     /// drawn, from 0 to 1. The step after the last row marks the rows that look alike.
     pub(crate) fn picture(&self, step: usize, done: f32, size: (f32, f32)) -> Scene {
         let mut grid = TableGrid::new(self, size);
-        let head = grid.next(HEAD);
-        grid.title(&self.subject(), grid.cell(head, 0));
-        grid.title(&self.hearing(), grid.cell(head, 1));
-        let mut index = 0;
+        let header = grid.next(HEAD);
+        grid.title(&self.subject(), grid.cell(header, 0));
+        grid.title(&self.hearing(), grid.cell(header, 1));
+        let mut row_index = 0;
         for line in self.lines() {
             let area = grid.next(match line {
                 TableLine::Heading(_) => HEADING,
@@ -134,19 +144,27 @@ impl FailureTable {
                     );
                 }
                 TableLine::Row(row) => {
-                    self.draw_row(&mut grid, row, index, area, step, done);
-                    index += 1;
+                    self.draw_row(&mut grid, row, row_index, area, step, done);
+                    row_index += 1;
                 }
             }
         }
-        let foot = grid.next(AXIS);
-        self.draw_axis(&mut grid, foot);
-        let system = if grid.width >= WIDE {
-            grid.cell(head, 2)
+        let axis_line = grid.next(AXIS);
+        self.draw_axis(&mut grid, axis_line);
+        // A narrow picture has no room for the system's title above the results, so the title goes
+        // beside the axis.
+        let system_title_area = if grid.width >= WIDE {
+            grid.cell(header, 2)
         } else {
-            grid.cell(foot, 0)
+            grid.cell(axis_line, 0)
         };
-        grid.write(&self.columns[0], system, grid.small(), true, Ink::Muted);
+        grid.write(
+            &self.columns[0],
+            system_title_area,
+            grid.small(),
+            true,
+            Ink::Muted,
+        );
         grid.scene
     }
 
@@ -171,25 +189,27 @@ impl FailureTable {
         if index > step {
             return;
         }
-        let strip = grid.cell(line, 1);
-        let is_point = step >= self.rows.len();
-        if let Some(band) = self.band(row, strip).filter(|_| is_point) {
+        // Draw the timeline, which grows during the row's own step.
+        let timeline = grid.cell(line, 1);
+        let is_conclusion = step >= self.rows.len();
+        if let Some(band) = self.band(row, timeline).filter(|_| is_conclusion) {
             let band = grid.scene.rounded_rect(band, 0.0, Some(Ink::Kind(1)), None);
             band.faded(0.3);
         }
-        let share = if index == step { done } else { 1.0 };
-        let whole = self.window.end.since(self.window.start).0 as f64;
-        let until = self.window.start + Span((whole * f64::from(share)) as u64);
-        self.draw_heard(&mut grid.scene, row, strip, until);
+        let drawn_share = if index == step { done } else { 1.0 };
+        let window_micros = self.window.end.since(self.window.start).0 as f64;
+        let until = self.window.start + Span((window_micros * f64::from(drawn_share)) as u64);
+        self.draw_heard(&mut grid.scene, row, timeline, until);
 
+        // Draw the result.
         let cell = &row.cells[0];
         let place = grid.cell(line, 2);
         let look = cell.look();
-        let sign = grid.size * 1.2;
+        let sign_width = grid.size * 1.2;
         grid.write(look.icon, place, grid.size, true, look.ink);
         if grid.width >= WIDE {
-            let words = rect(place.x + sign, place.y, place.w - sign, place.h);
-            grid.write(&cell.words, words, grid.size, false, look.ink);
+            let words_area = rect(place.x + sign_width, place.y, place.w - sign_width, place.h);
+            grid.write(&cell.words, words_area, grid.size, false, look.ink);
         }
     }
 
@@ -199,10 +219,15 @@ impl FailureTable {
         let rule = [line.x, line.right()].map(|x| at(x, line.y));
         grid.scene.line(rule[0], rule[1], Ink::Line, 1.0);
         let [from, to] = self.axis();
-        let last = width(&to, size, false);
+        let end_label_width = width(&to, size, false);
         grid.write(&from, cell, size, false, Ink::Muted);
-        let end = rect(cell.right() - last, cell.y, last, cell.h);
-        grid.write(&to, end, size, false, Ink::Muted);
+        let end_label_area = rect(
+            cell.right() - end_label_width,
+            cell.y,
+            end_label_width,
+            cell.h,
+        );
+        grid.write(&to, end_label_area, size, false, Ink::Muted);
     }
 
     /// Returns the part of a row's timeline in which the row looks like a crash, if there is one.
@@ -220,16 +245,17 @@ impl FailureTable {
         }
         let (x, y) = (|time| area.x + area.w * self.place(time), area.center().y);
         scene.line(at(area.x, y), at(x(until), y), Ink::Line, 1.0);
+        // A dashed line marks the instant of the fault.
         let onset = [area.y, area.bottom()].map(|end| at(x(self.at), end));
         scene.line(onset[0], onset[1], Ink::Edge, 1.0).dashed();
         for heard in row.heard.iter().filter(|heard| heard.at <= until) {
             // A traitor's mark is also taller, so that it shows in print without colour.
-            let (ink, reach) = if heard.is_from_traitor {
+            let (ink, half_height) = if heard.is_from_traitor {
                 (Ink::Bad, (area.h * 0.44).min(11.0))
             } else {
                 (Ink::Accent, (area.h * 0.24).min(6.0))
             };
-            let ends = [y - reach, y + reach].map(|end| at(x(heard.at), end));
+            let ends = [y - half_height, y + half_height].map(|end| at(x(heard.at), end));
             scene.line(ends[0], ends[1], ink, 1.5);
         }
     }

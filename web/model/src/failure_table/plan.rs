@@ -35,20 +35,22 @@ const LATEST_BURST: usize = 4;
 /// fault needs.
 pub(super) fn base(scenario: &Scenario) -> Scenario {
     // The author's notes describe another run, but the names of the nodes still apply.
-    let named = Scenario {
+    let with_names = Scenario {
         membership: scenario.membership,
         ..scenario.unannotated()
     };
-    let mut base = with_traitors(&named, 0, "");
+    let mut base = with_traitors(&with_names, 0, "");
     base.script = base.baseline().script;
     let spec = base.spec;
     let requests = base.workload.number(REQUESTS.name);
-    let is_short = requests.is_some_and(|request| (1..MIN_REQUESTS).contains(&request));
-    if is_short && !spec.words.jobs && !spec.is_programmable() {
+    let has_few_requests = requests.is_some_and(|count| (1..MIN_REQUESTS).contains(&count));
+    if has_few_requests && !spec.words.jobs && !spec.is_programmable() {
         (base.workload.0).insert(REQUESTS.name, Value::Number(MIN_REQUESTS));
     }
-    let delays = delay(&base).times(RUN_DELAYS).min(Span::MAX);
-    let least = Scenario::of(spec).until.max(Time::ZERO + round_up(delays));
+    let min_duration = delay(&base).times(RUN_DELAYS).min(Span::MAX);
+    let min_limit = Scenario::of(spec)
+        .until
+        .max(Time::ZERO + round_up(min_duration));
     // Ignore the scenario's own limit. Each run gets the time that its work needs, and a row's
     // scenario must still lead to the same base.
     let last_input = base
@@ -57,8 +59,8 @@ pub(super) fn base(scenario: &Scenario) -> Scenario {
         .map(|action| action.at)
         .max()
         .unwrap_or_default();
-    base.until = least
-        .max(last_input + round_up(delays))
+    base.until = min_limit
+        .max(last_input + round_up(min_duration))
         .min(Time::ZERO + Span::MAX);
     base
 }
@@ -66,6 +68,8 @@ pub(super) fn base(scenario: &Scenario) -> Scenario {
 /// Returns the mean latency of a message, rounded to one significant digit.
 pub(super) fn delay(scenario: &Scenario) -> Span {
     let mean = scenario.latency.sampled_mean().max(Span::from_ms(1)).0;
+    // The unit is the place value of the leading digit. Adding half a unit makes the division round
+    // to the nearest.
     let unit = 10_u64.pow(mean.ilog10());
     Span((mean + unit / 2) / unit * unit)
 }
@@ -89,25 +93,27 @@ impl Plan {
     /// Makes the plan from trial runs. `bases` holds each column's scenario without faults. Returns
     /// `None` if one of those runs is too long.
     pub(super) async fn new(question: &Question, bases: &[Scenario]) -> Option<Self> {
-        let calm = FinishedRun::of(&question.base, None).await?;
-        let base = calm.world.scenario();
+        let fault_free = FinishedRun::of(&question.base, None).await?;
+        let base = fault_free.world.scenario();
         // Wait until every column has answered a request, so that each has a leader and is at work.
-        let mut ready = first_response(&*calm.world);
+        let mut ready = first_response(&*fault_free.world);
         for other in &bases[1..] {
             ready = ready.max(first_response(&*FinishedRun::of(other, None).await?.world));
         }
-        let by_work = instant_of_work(&*calm.world, ready);
-        let leader = match by_work {
+        let work_instant = instant_of_work(&*fault_free.world, ready);
+        let leader = match work_instant {
             Some(at) => leading(&*hearing::until(base, at).await?),
-            None => leading(&*calm.world),
+            None => leading(&*fault_free.world),
         };
         let node = question
             .node
             .or_else(|| subject(base))
             .or(leader)
             .unwrap_or(NodeId(0));
-        let traffic = Traffic::of(&*calm.world, node).await;
-        let at = by_work.filter(|at| traffic.bursts.last() >= Some(at));
+        let traffic = Traffic::of(&*fault_free.world, node).await;
+        // The fault comes with a request, unless the node sends nothing from then on. In that case,
+        // the node's own messages determine the instant.
+        let at = work_instant.filter(|at| traffic.bursts.last() >= Some(at));
         let at = at.unwrap_or_else(|| traffic.instant(base));
         let mut plan = Self {
             node,
@@ -118,13 +124,14 @@ impl Plan {
         };
         // Make the long wait a quarter longer than the slowest column's reaction to a crash.
         let crash = Class::FailStop.scenarios(base, &plan).pop()?.1;
-        let others = question.beside.iter();
-        let others =
-            others.filter_map(|variation| Some(apply_variation(&crash, variation).ok()?.scenario));
-        for scenario in Vec::from_iter(others).iter().chain([&crash]) {
-            let wait = reaction_time(scenario).await.since(at);
-            plan.long = plan.long.max(Span(wait.0 / 4 * 5));
+        let varied_crashes = question.beside.iter();
+        let varied_crashes = varied_crashes
+            .filter_map(|variation| Some(apply_variation(&crash, variation).ok()?.scenario));
+        for scenario in Vec::from_iter(varied_crashes).iter().chain([&crash]) {
+            let reaction = reaction_time(scenario).await.since(at);
+            plan.long = plan.long.max(Span(reaction.0 / 4 * 5));
         }
+        // The long wait may take up about a quarter of the time that is left after the fault.
         plan.long = round_up(plan.long).min(Span(base.until.since(at).0 / 4).rounded());
         Some(plan)
     }
@@ -140,12 +147,12 @@ impl Plan {
 /// Returns the node that a scenario is about: the first node of the role that the scenario's first
 /// slider resizes.
 fn subject(base: &Scenario) -> Option<NodeId> {
-    let cure = Presentation::of(base).sliders.first()?.name;
+    let slider_name = Presentation::of(base).sliders.first()?.name;
     let role = base
         .spec
         .roles
         .iter()
-        .position(|role| role.plural == cure)?;
+        .position(|role| role.plural == slider_name)?;
     base.membership.nodes_of(role).next().map(NodeId)
 }
 
@@ -166,12 +173,12 @@ async fn reaction_time(scenario: &Scenario) -> Time {
     let detection = starts(BeatRole::Detection)
         .next_back()
         .unwrap_or(Time::ZERO);
-    let repair = starts(BeatRole::Recovery).find(|start| *start >= detection);
-    let done = match story.ending {
+    let recovery = starts(BeatRole::Recovery).find(|start| *start >= detection);
+    let late_response = match story.ending {
         Some(StoryEnding::Late(late)) => story.start() + late,
         _ => Time::ZERO,
     };
-    repair.unwrap_or(detection).max(done)
+    recovery.unwrap_or(detection).max(late_response)
 }
 
 fn first_response(world: &dyn World) -> Option<Time> {
@@ -207,39 +214,47 @@ struct Traffic {
 }
 
 impl Traffic {
-    async fn of(calm: &dyn World, node: NodeId) -> Self {
-        let mut all = Self::default();
-        hearing::read(calm, &mut |past, event| match &event.kind {
+    async fn of(fault_free: &dyn World, node: NodeId) -> Self {
+        let mut traffic = Self::default();
+        hearing::read(fault_free, &mut |past, event| match &event.kind {
             EventKind::Sent { .. } if event.node == node => {
-                all.bursts.push(event.at);
-                if all.leads_from.is_none() && past.summary(node).leads {
-                    all.leads_from = Some(event.at);
+                traffic.bursts.push(event.at);
+                if traffic.leads_from.is_none() && past.summary(node).leads {
+                    traffic.leads_from = Some(event.at);
                 }
             }
             EventKind::Delivered(transit) if transit.from == node && transit.to != node => {
-                all.copies.push((transit.sent, transit.to));
+                traffic.copies.push((transit.sent, transit.to));
             }
             _ => {}
         })
         .await;
-        all.bursts.dedup();
-        all
+        traffic.bursts.dedup();
+        traffic
     }
 
     /// Returns an instant for the fault, just before an early burst of messages. The burst is not
     /// the first if there are more, and a leader has taken office by then.
     fn instant(&self, base: &Scenario) -> Time {
-        let last = self.bursts.len().saturating_sub(1);
+        let last_index = self.bursts.len().saturating_sub(1);
         let before = |end: Time| self.bursts.partition_point(|burst| *burst <= end);
-        let early = before(Time(base.until.0 / 4)).saturating_sub(1);
-        let index = last.div_ceil(3).min(LATEST_BURST).min(early);
-        let index = index.max(self.leads_from.map_or(0, before)).min(last);
+        let last_early_index = before(Time(base.until.0 / 4)).saturating_sub(1);
+        // Aim a third of the way through the bursts, but no later than `LATEST_BURST` or the first
+        // quarter of the run.
+        let index = last_index
+            .div_ceil(3)
+            .min(LATEST_BURST)
+            .min(last_early_index);
+        // A node that becomes the leader fails only after its first burst in office.
+        let index = index.max(self.leads_from.map_or(0, before)).min(last_index);
         let Some(burst) = self.bursts.get(index) else {
             return Time::ZERO;
         };
         let before = index
             .checked_sub(1)
             .map_or(Time::ZERO, |previous| self.bursts[previous]);
+        // The fault precedes the burst by half the gap to the previous burst, or by half a message
+        // delay if that is less.
         let lead = (burst.since(before).0 / 2).min(delay(base).0 / 2);
         whole_ms(Time(burst.0 - lead))
     }
@@ -253,8 +268,15 @@ impl Traffic {
                 *count += 1;
             }
         }
+        // `max_by_key` returns the last of equal elements, so the reversed order makes the lowest
+        // node win a tie.
         let nodes = (0..base.total_nodes()).rev().map(NodeId);
-        let hearers = nodes.filter(|node| counts[node.index()] > 0);
-        hearers.max_by_key(|hearer| (!base.membership.is_client(*hearer), counts[hearer.index()]))
+        let recipients = nodes.filter(|node| counts[node.index()] > 0);
+        recipients.max_by_key(|recipient| {
+            (
+                !base.membership.is_client(*recipient),
+                counts[recipient.index()],
+            )
+        })
     }
 }

@@ -30,11 +30,11 @@ impl FailureTable {
         }
         let fault = self.fault(row.class);
         let result = t!("Result: {words}.", words = &cell.words);
-        let whole = self
+        let full_caption = self
             .look(row)
             .map(|look| format!("{fault} {look} {result}"));
-        whole
-            .filter(|whole| whole.chars().count() <= MAX_LENGTH)
+        full_caption
+            .filter(|full_caption| full_caption.chars().count() <= MAX_LENGTH)
             .unwrap_or_else(|| format!("{fault} {result}"))
     }
 
@@ -67,15 +67,18 @@ impl FailureTable {
     /// Describes what the witness can tell from the messages that it has received in a row.
     fn look(&self, row: &Row) -> Option<String> {
         let node = self.base.membership.name(self.witness?);
-        let crash = self.rows.iter().find(|own| own.class == Class::FailStop)?;
-        let parts = first_difference(&row.heard, &crash.heard);
+        let crash = self
+            .rows
+            .iter()
+            .find(|candidate| candidate.class == Class::FailStop)?;
+        let differs_at = first_difference(&row.heard, &crash.heard);
         Some(match row.class {
             Class::None => t!("Each mark is a message from it to {node}.", node),
             Class::FailStop => t!("To {node}, its messages just stop.", node),
-            _ if row.is_like_crash && self.window.contains(&parts) => t!(
+            _ if row.is_like_crash && self.window.contains(&differs_at) => t!(
                 "To {node}, that looks like a crash until {time}.",
                 node,
-                time = time(parts)
+                time = time(differs_at)
             ),
             _ if row.is_like_crash => t!("To {node}, that looks like a crash.", node),
             _ if row.heard.len() <= crash.heard.len() => return None,
@@ -88,7 +91,7 @@ impl FailureTable {
 
     /// Returns the figure's conclusion: which failures look alike, and which the system survives.
     pub(crate) fn point(&self) -> String {
-        let alike = self.same.as_ref().zip(self.witness).map(|(same, witness)| {
+        let lookalike_sentence = self.same.as_ref().zip(self.witness).map(|(same, witness)| {
             t!(
                 "Until {time}, {count} failures look the same to {node}, so a timeout is a guess.",
                 time = time(same.end),
@@ -96,7 +99,12 @@ impl FailureTable {
                 node = self.base.membership.name(witness)
             )
         });
-        Vec::from_iter(alike.into_iter().chain([self.tolerance_summary()])).join(" ")
+        Vec::from_iter(
+            lookalike_sentence
+                .into_iter()
+                .chain([self.tolerance_summary()]),
+        )
+        .join(" ")
     }
 
     fn tolerance_summary(&self) -> String {
@@ -106,17 +114,17 @@ impl FailureTable {
         let is_tested =
             |row: &&Row| row.class != Class::None && row.cells[0].grade != Grade::Untested;
         let tested = self.rows.iter().filter(is_tested);
-        let count = tested.clone().count();
+        let tested_count = tested.clone().count();
         let failed = Vec::from_iter(tested.filter(|row| row.cells[0].grade <= Grade::Failed));
         match failed[..] {
-            [only] if count > 2 => t!(
+            [only] if tested_count > 2 => t!(
                 "In these runs, the system survives every failure but one: {title}.",
                 title = only.class.title()
             ),
             _ => t!(
                 "In these runs, the system survives {some} of {count:# failure|# failures}.",
-                some = count - failed.len(),
-                count
+                some = tested_count - failed.len(),
+                count = tested_count
             ),
         }
     }

@@ -95,10 +95,10 @@ pub(super) async fn judge_cell(class: Class, world: &dyn World, baseline: &Basel
         story::stories_of(scenario).await
     };
     let has_failed = judgement.grade <= Grade::Failed;
-    let is_idle = !has_acted || judgement.kind == OutcomeKind::NotAttacked;
+    let had_no_effect = !has_acted || judgement.kind == OutcomeKind::NotAttacked;
     let words = match judgement.added_failures {
         Some(_) if class == Class::None => failure(world, &judgement),
-        _ if is_idle && !has_failed => idle(class).into(),
+        _ if had_no_effect && !has_failed => idle(class).into(),
         Some(0) => t!("no further request fails").into(),
         Some(count) => t!("{count:# more request fails|# more requests fail}", count),
         None if has_failed => failure(world, &judgement),
@@ -127,14 +127,14 @@ fn full_story(world: &dyn World, judgement: &Judgement, stories: &[Story]) -> St
     if let Some(index) = judgement.property.filter(|_| violation.is_none()) {
         let witness = &world.properties()[index].witnesses[0];
         sentences.push(format!("{}.", capital(&witness.says)));
-    } else if let Some((old, at)) = judgement.deposed.first()
+    } else if let Some((deposed_leader, at)) = judgement.deposed.first()
         && !stories.is_empty()
         && stories.iter().all(|story| story.means.is_none())
     {
         sentences.push(t!(
             "At {time}, {node} is replaced while it is running.",
             time = duration(at.since(Time::ZERO)),
-            node = world.scenario().membership.name(*old)
+            node = world.scenario().membership.name(*deposed_leader)
         ));
     }
     sentences.join(" ")
@@ -160,7 +160,7 @@ fn failure(world: &dyn World, judgement: &Judgement) -> String {
     let requests = Requests::of(world);
     let failed = requests.failed;
     let asked = requests.sent();
-    let lost = t!(
+    let failed_requests_text = t!(
         "{failed} of {asked:# request|# requests} failed",
         failed,
         asked
@@ -174,14 +174,14 @@ fn failure(world: &dyn World, judgement: &Judgement) -> String {
         }
         (_, Some(name)) => {
             let property = world.scenario().spec.property_title(name);
-            let violates = t!("violates “{property}”", property);
+            let violation_text = t!("violates “{property}”", property);
             match failed {
-                0 => violates,
-                _ => format!("{lost}; {violates}"),
+                0 => violation_text,
+                _ => format!("{failed_requests_text}; {violation_text}"),
             }
         }
         (OutcomeKind::NoQuorum, _) => t!("blocked: no quorum").into(),
-        (OutcomeKind::RequestsFailed, _) => lost,
+        (OutcomeKind::RequestsFailed, _) => failed_requests_text,
         (kind, _) => t(kind.title()).into(),
     }
 }
@@ -234,17 +234,20 @@ async fn describe_recovery(
     mut judgement: Judgement,
     stories: &[Story],
 ) -> String {
+    // If no property was checked, the system's own conclusion is used.
     let is_unchecked = world.properties().iter().all(|status| !status.checked);
     if let Some(result) = world.visuals().conclusion().filter(|_| is_unchecked) {
         return result;
     }
+    // Matches the replacement of the faulty node, if that node has never crashed.
     let is_failing = |&(node, at): &(NodeId, Time)| {
         stories
             .first()
             .is_some_and(|story| story.beats[0].nodes == [node] && at >= story.start())
             && world.node_status(node).crashes == 0
     };
-    let means = if judgement.deposed.iter().any(is_failing) {
+    let method = if judgement.deposed.iter().any(is_failing) {
+        // Clearing the list keeps `reservation` from mentioning the replacement again.
         judgement.deposed.clear();
         Some(t!("replaced, though alive"))
     } else {
@@ -254,8 +257,8 @@ async fn describe_recovery(
         [_, restart] => after_restart(world, restart).await,
         _ => None,
     };
-    let told = joined(&[
-        means,
+    let description = joined(&[
+        method,
         cost(world, fault_free, stories).as_deref(),
         after_restart,
     ]);
@@ -264,20 +267,20 @@ async fn describe_recovery(
     let is_on_time = stories
         .first()
         .is_some_and(|story| story.ending == Some(StoryEnding::OnTime));
-    let decided = world
+    let decision = world
         .visuals()
         .conclusion()
         .filter(|_| is_on_time && world.scenario().clients() == 0);
-    let told = match &*told {
+    let description = match &*description {
         "" if stories.first().is_some_and(|story| story.is_masked)
             && !stories.iter().any(is_late) =>
         {
             t!("tolerated")
         }
-        "" => &decided.unwrap_or_else(|| plain(world)),
-        told => told,
+        "" => &decision.unwrap_or_else(|| plain(world)),
+        description => description,
     };
-    joined(&[Some(told), reservation(&judgement)])
+    joined(&[Some(description), reservation(&judgement)])
 }
 
 /// Says how the system dealt with the fault.
@@ -286,17 +289,17 @@ fn recovery_method(
     kind: OutcomeKind,
     stories: &[Story],
 ) -> Option<&'static str> {
-    let first = stories.first()?;
+    let first_story = stories.first()?;
     // With clients, the delay says more than the stall, since a client may retry long after the
     // restart.
     let is_stalled = matches!(
-        first.ending,
+        first_story.ending,
         Some(StoryEnding::Blocked | StoryEnding::NoQuorum)
     ) && world.scenario().clients() == 0;
     if stories.len() > 1 && (is_stalled || kind == OutcomeKind::Recovered) {
         return Some(t!("waits for its restart"));
     }
-    first.means.map(t)
+    first_story.means.map(t)
 }
 
 const fn is_late(story: &Story) -> bool {
@@ -309,8 +312,10 @@ fn cost(world: &dyn World, fault_free: &dyn World, stories: &[Story]) -> Option<
     let Requests { asked, failed, .. } = Requests::of(world);
     let delays = story::delays(world, fault_free);
     match delays.iter().max().copied().map(duration) {
-        Some(long) if delays.len() > 1 => Some(t!("up to {long} late", long)),
-        Some(long) => Some(t!("{long} late", long)),
+        Some(longest_delay) if delays.len() > 1 => {
+            Some(t!("up to {long} late", long = longest_delay))
+        }
+        Some(longest_delay) => Some(t!("{long} late", long = longest_delay)),
         _ if failed > 0 => Some(t!("{failed:# request|# requests} timed out", failed)),
         // For decisions that come on time, the result says more than the cost.
         _ if asked == 0
@@ -321,8 +326,8 @@ fn cost(world: &dyn World, fault_free: &dyn World, stories: &[Story]) -> Option<
             None
         }
         _ => {
-            let first = stories.first().filter(|story| !story.is_masked)?;
-            let time = duration(first.noticed?.since(first.start()));
+            let first_story = stories.first().filter(|story| !story.is_masked)?;
+            let time = duration(first_story.noticed?.since(first_story.start()));
             Some(t!("noticed after {time}", time))
         }
     }
@@ -336,6 +341,6 @@ async fn after_restart(world: &dyn World, restart: &Story) -> Option<&'static st
     if staleness::lags(world, node, at)? {
         return Some(t!("still stale at the end"));
     }
-    let then = until(world.scenario(), at).await?;
-    staleness::lags(&*then, node, at)?.then(|| t!("stale, catches up"))
+    let at_restart = until(world.scenario(), at).await?;
+    staleness::lags(&*at_restart, node, at)?.then(|| t!("stale, catches up"))
 }

@@ -34,14 +34,17 @@ pub(super) fn columns(bases: &[Scenario], beside: &[Variation]) -> Vec<String> {
             .counted(peers.len() as u16);
         format!("{}, {size}", short_title(scenario.spec))
     };
-    let others = beside
+    let other_titles = beside
         .iter()
         .zip(&bases[1..])
         .map(|(variation, base)| match variation {
             Variation::Setting(..) => variation::title(&bases[0], variation),
             _ => system(base),
         });
-    [system(&bases[0])].into_iter().chain(others).collect()
+    [system(&bases[0])]
+        .into_iter()
+        .chain(other_titles)
+        .collect()
 }
 
 pub(super) fn time(at: Time) -> String {
@@ -156,42 +159,47 @@ impl FailureTable {
     /// Returns the notes that say whether the first row fails, and why a failure model has no run.
     #[must_use]
     pub fn reasons(&self) -> Vec<String> {
-        let mut all = Vec::from_iter(self.fails_anyway().map(String::from));
+        let mut notes = Vec::from_iter(self.fails_anyway().map(String::from));
         for row in &self.rows {
             let cells = row.cells.iter().zip(&self.columns);
             for (cell, column) in
                 cells.filter(|cell| cell.0.kind.is_none() && !cell.0.story.is_empty())
             {
                 let title = row.class.title();
-                all.push(match self.columns.len() {
+                notes.push(match self.columns.len() {
                     1 => format!("{title}: {}", cell.story),
                     _ => format!("{title} ({column}): {}", cell.story),
                 });
             }
         }
-        all
+        notes
     }
 
     /// Returns a note on the scenario's own faults, which the table leaves out. Returns `None` if
     /// the scenario has no faults, or is one of the rows.
     #[must_use]
     pub fn left_out(&self, scenario: &Scenario) -> Option<String> {
-        let all = Vec::from_iter(
+        let own_faults = Vec::from_iter(
             scenario
                 .script
                 .iter()
                 .filter(|action| !action.is_in_baseline()),
         );
-        if all.is_empty() || self.row_of(scenario).is_some() {
+        if own_faults.is_empty() || self.row_of(scenario).is_some() {
             return None;
         }
-        let named = all.iter().take(MAX_NAMED);
-        let named = named.map(|action| brief(&action.unbound(), scenario, false, None));
-        let more = if all.len() > MAX_NAMED { " …" } else { "" };
+        let descriptions = own_faults.iter().take(MAX_NAMED);
+        let descriptions =
+            descriptions.map(|action| brief(&action.unbound(), scenario, false, None));
+        let ellipsis = if own_faults.len() > MAX_NAMED {
+            " …"
+        } else {
+            ""
+        };
         Some(t!(
             "Each row has one failure, so the table leaves out the scenario's own {count:fault|# faults}: {faults}",
-            count = all.len(),
-            faults = Vec::from_iter(named).join(" ") + more
+            count = own_faults.len(),
+            faults = Vec::from_iter(descriptions).join(" ") + ellipsis
         ))
     }
 }

@@ -68,11 +68,11 @@ pub(crate) fn measured(
     has_second_run: bool,
     present: &Present,
 ) -> Option<Line> {
-    let own = exhibits
+    let relevant = exhibits
         .iter()
         .filter(|exhibit| !has_second_run || exhibit.run == Some(0));
     let sentences =
-        Vec::from_iter(own.map(|exhibit| format!("{}: {}.", exhibit.label, exhibit.text())));
+        Vec::from_iter(relevant.map(|exhibit| format!("{}: {}.", exhibit.label, exhibit.text())));
     let place = (present.events.saturating_sub(1), present.now);
     (!sentences.is_empty()).then(|| Line::summary(place, Tone::Step, sentences.join(" ")))
 }

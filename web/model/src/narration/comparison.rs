@@ -43,10 +43,12 @@ pub(crate) fn summarize(title: &str, runs: [ComparedRun<'_>; 2], until: Time) ->
     let [older, newer] = runs.map(|compared| outcome(compared.event_log, until));
     let all = |outcome: &Outcome| outcome.requests == outcome.answered;
     match (older.latency, newer.latency) {
-        // A smaller difference would print as 0.0 ms.
-        (Some(ours), Some(theirs)) if all(&older) && all(&newer) && ours.abs_diff(theirs) >= 50 => {
-            let time = ms(ours.abs_diff(theirs));
-            if theirs < ours {
+        // The latencies are in microseconds, and a smaller difference would print as 0.0 ms.
+        (Some(older_value), Some(newer_value))
+            if all(&older) && all(&newer) && older_value.abs_diff(newer_value) >= 50 =>
+        {
+            let time = ms(older_value.abs_diff(newer_value));
+            if newer_value < older_value {
                 t!(
                     "Both answer every request; mean latency is {time} lower for {title}.",
                     title,
@@ -219,8 +221,9 @@ pub fn difference(older: ComparedRun<'_>, newer: ComparedRun<'_>, until: Time) -
         (t!("Mean latency").into(), both(&latency)),
         (t!("Messages").into(), both(&|o| o.messages.to_string())),
     ];
-    let words = runs.map(|compared| compared.scenario.spec.words.round);
-    let round = words[0].filter(|_| words[0] == words[1]);
+    // Rounds are compared only if both systems use the same word for them.
+    let round_words = runs.map(|compared| compared.scenario.spec.words.round);
+    let round = round_words[0].filter(|_| round_words[0] == round_words[1]);
     if let Some(round) = round {
         rows.push((capital(t(round)), both(&|o| o.round.to_string())));
     }
@@ -301,23 +304,24 @@ fn response_time(op: &RequestRecord, until: Time) -> Option<Time> {
 
 /// Describes the first response that differs in time or is missing from one run.
 fn compare_responses(older: ComparedRun<'_>, newer: ComparedRun<'_>, until: Time) -> String {
-    // Client ids follow server ids, and the server counts may differ.
+    // Finds the same request in the older run. Client ids follow server ids, and the server counts
+    // may differ.
     let same = |op: Op| {
         let index = op.client.0.checked_sub(newer.scenario.servers());
         let client = index.map_or(op.client.0, |index| older.scenario.servers() + index);
-        let theirs = older.event_log.requests.get(usize::from(client))?;
-        theirs.get((op.number as usize).checked_sub(1)?)
+        let older_requests = older.event_log.requests.get(usize::from(client))?;
+        older_requests.get((op.number as usize).checked_sub(1)?)
     };
-    let ours = newer.event_log.requests.iter().flatten();
-    let mut pairs = ours.filter_map(|op| {
+    let newer_requests = newer.event_log.requests.iter().flatten();
+    let mut pairs = newer_requests.filter_map(|op| {
         Some((
             op.op,
             [response_time(same(op.op)?, until), response_time(op, until)],
         ))
     });
     let names = Operations::new(newer.scenario, Some(newer.event_log));
-    let first = pairs.find(|(_, [before, after])| before != after);
-    match first.map(|(op, times)| (names.name(op), times)) {
+    let first_difference = pairs.find(|(_, [before, after])| before != after);
+    match first_difference.map(|(op, times)| (names.name(op), times)) {
         Some((op, [Some(before), Some(after)])) if after > before => {
             t!(
                 "{op} is answered {time} later",
@@ -362,6 +366,8 @@ fn first_divergence(
     until: Time,
 ) -> Option<(EventId, Time)> {
     let same = |one: &Event, other: &Event| {
+        // An action may have different indices in the two scripts, so compare the actions
+        // themselves.
         let action = |compared: ComparedRun<'_>, kind: &EventKind| match kind {
             EventKind::ActionStarted(index) | EventKind::ActionEnded(index) => {
                 compared.scenario.script.get(*index as usize).cloned()

@@ -61,8 +61,8 @@ impl PathWords<'_> {
 
     fn nodes(self, nodes: &[NodeId]) -> String {
         let mut names = Vec::from_iter(nodes.iter().take(MAX_NAMED).map(|node| self.node(*node)));
-        let count = nodes.len() - names.len();
-        names.extend((count > 0).then(|| t!("{count} more", count)));
+        let unnamed_count = nodes.len() - names.len();
+        names.extend((unnamed_count > 0).then(|| t!("{count} more", count = unnamed_count)));
         list(&names)
     }
 
@@ -193,23 +193,24 @@ impl PathWords<'_> {
     /// quorum.
     fn quorums(self, path: &CriticalPath) -> Option<String> {
         // The servers' last quorum says more than the client's.
-        let all = path
+        let with_quorum = path
             .segments
             .iter()
             .filter(|segment| segment.quorum.is_some());
-        let last = all.max_by_key(|segment| segment.nodes[1] != path.op.client)?;
-        let heard = last.quorum.as_ref()?.heard.len();
-        let spared = path.never_awaited();
+        let last_quorum = with_quorum.max_by_key(|segment| segment.nodes[1] != path.op.client)?;
+        let heard_count = last_quorum.quorum.as_ref()?.heard.len();
+        let not_awaited = path.never_awaited();
         // A change of membership or a fast read has quorums of another size.
         let sizes = self.scenario.quorums();
-        match sizes.filter(|size| (heard..=heard + 1).contains(&(size.quorum as usize))) {
-            Some(sizes) if !spared.is_empty() => Some(t!(
+        match sizes.filter(|size| (heard_count..=heard_count + 1).contains(&(size.quorum as usize)))
+        {
+            Some(sizes) if !not_awaited.is_empty() => Some(t!(
                 "A quorum is the fastest {quorum} of {n}, so this path does not wait for {some}.",
                 quorum = sizes.quorum,
                 n = sizes.n,
-                some = self.nodes(&spared)
+                some = self.nodes(&not_awaited)
             )),
-            _ => self.quorum(last),
+            _ => self.quorum(last_quorum),
         }
     }
 }

@@ -25,6 +25,7 @@ pub(crate) fn in_flight(present: &Present) -> Option<String> {
 
 /// Returns a caption about the timeout that causes the next message, if a timeout does.
 pub(crate) fn next_timeout(log: &EventLog, present: &Present) -> Option<String> {
+    /// The number of future events that are searched for the next message.
     const DEPTH: usize = 200;
     let spec = present.spec;
     let future = &log.events[event_index(&log.events, present.events)..];

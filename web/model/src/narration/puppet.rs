@@ -21,7 +21,7 @@ pub fn describe_search(outcome: SearchOutcome) -> String {
         explored_fraction,
         finished,
     } = outcome;
-    let share = format!("{:.0}", explored_fraction * 100.0);
+    let percent = format!("{:.0}", explored_fraction * 100.0);
     match (won, finished) {
         (0, true) if explored_fraction < 1.0 => t!(
             "You win if a property is violated. None of the {tried} strategies tested achieves that, and \
@@ -46,12 +46,12 @@ pub fn describe_search(outcome: SearchOutcome) -> String {
         (0, false) => t!(
             "You win if a property is violated. {share} % of all strategies have been tested, and none \
                 achieves that.",
-            share
+            share = percent
         ),
         (_, false) => t!(
             "You win if a property is violated, and that is possible. {share} % of all strategies have \
                 been tested.",
-            share
+            share = percent
         ),
     }
 }

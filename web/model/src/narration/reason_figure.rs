@@ -54,10 +54,16 @@ fn fit(
         let w = room.0 / zoom;
         let h = room.1 / zoom;
         let (scene, height) = draw(outcome, membership, names, w - 2.0 * MARGIN);
-        let needed = height + 2.0 * MARGIN;
-        if needed <= h {
-            let h = if size == Size::Slide { h } else { needed };
-            let corner = (MARGIN, MARGIN + (h - needed) / 2.0);
+        let needed_height = height + 2.0 * MARGIN;
+        if needed_height <= h {
+            // A slide keeps its full height and centres the figure. Any other image is only as tall
+            // as the figure.
+            let h = if size == Size::Slide {
+                h
+            } else {
+                needed_height
+            };
+            let corner = (MARGIN, MARGIN + (h - needed_height) / 2.0);
             return Ok(figure::image(&[(scene, corner)], (w, h), size, title));
         }
     }

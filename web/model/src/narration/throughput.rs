@@ -54,18 +54,18 @@ impl Conditions {
     /// then assumed, together with a network that is fast enough for that time to matter.
     #[must_use]
     pub fn of(scenario: &Scenario) -> Self {
-        let given = scenario.canonical();
+        let document = scenario.canonical();
         let delay = latency::mean(&scenario.latency);
-        let own = scenario.processing();
-        let is_assumed = own == Span::ZERO;
-        let bytes = given["workload"]["request_bytes"].as_u64().unwrap_or(0);
+        let processing = scenario.processing();
+        let is_assumed = processing == Span::ZERO;
+        let bytes = document["workload"]["request_bytes"].as_u64().unwrap_or(0);
         Self {
-            processing: if is_assumed { PROCESSING } else { own },
+            processing: if is_assumed { PROCESSING } else { processing },
             delay: if is_assumed { delay.min(DELAY) } else { delay },
             is_assumed,
-            uplink: given["bandwidth_mbit"]
+            uplink: document["bandwidth_mbit"]
                 .as_f64()
-                .map(|number| (number, bytes)),
+                .map(|mbit| (mbit, bytes)),
         }
     }
 
@@ -172,9 +172,9 @@ impl Series {
 }
 
 /// Returns the fastest system at each size at which all systems were measured.
-fn leaders(all: &[Series]) -> Vec<(u16, &Series)> {
+fn leaders(all_series: &[Series]) -> Vec<(u16, &Series)> {
     let leader = |n| {
-        let rates: Option<Vec<_>> = all
+        let rates: Option<Vec<_>> = all_series
             .iter()
             .map(|series| Some((series.at(n)?, series)))
             .collect();
@@ -185,8 +185,8 @@ fn leaders(all: &[Series]) -> Vec<(u16, &Series)> {
 
 /// Returns the last change of the lead, as the size and the fastest system before and after the
 /// change.
-fn crossover(all: &[Series]) -> Option<[(u16, &Series); 2]> {
-    let leaders = leaders(all);
+fn crossover(all_series: &[Series]) -> Option<[(u16, &Series); 2]> {
+    let leaders = leaders(all_series);
     let change = leaders
         .windows(2)
         .rfind(|pair| pair[0].1.title != pair[1].1.title)?;
@@ -195,24 +195,25 @@ fn crossover(all: &[Series]) -> Option<[(u16, &Series); 2]> {
 
 /// Says which system is ahead, and from which size on, under which conditions.
 #[must_use]
-pub fn conclusion(all: &[Series], conditions: &Conditions) -> String {
-    let Some(&(most, best)) = leaders(all).last() else {
+pub fn conclusion(all_series: &[Series], conditions: &Conditions) -> String {
+    let Some(&(largest_n, best)) = leaders(all_series).last() else {
         return t!("These runs exceed the limits of a sweep.").into();
     };
     let system = best.title;
     let [delay, processing] =
         [conditions.delay, conditions.processing].map(|span| numeral(&span.ms().to_string()));
-    let Some([(before, other), (n, _)]) = crossover(all) else {
+    let Some([(before, other), (n, _)]) = crossover(all_series) else {
         return t!(
             "With {delay} ms of latency, {processing} ms of processing and no batching, {system} is ahead \
             at every size up to n = {most}. Try another latency or processing time.",
             delay,
             processing,
             system,
-            most
+            most = largest_n
         );
     };
-    let [ours, theirs] = [best, other].map(|series| decimal(series.at(most).unwrap_or(0.0), 1));
+    let [ours, theirs] =
+        [best, other].map(|series| decimal(series.at(largest_n).unwrap_or(0.0), 1));
     t!(
         "With {delay} ms of latency, {processing} ms of processing and no batching, {system} is ahead \
         from n = {n} on; at n = {before}, {other} still is. At n = {most}, they give {ours} and {theirs} \
@@ -223,7 +224,7 @@ pub fn conclusion(all: &[Series], conditions: &Conditions) -> String {
         n,
         before,
         other = other.title,
-        most,
+        most = largest_n,
         ours,
         theirs
     )
@@ -231,7 +232,7 @@ pub fn conclusion(all: &[Series], conditions: &Conditions) -> String {
 
 /// Builds the chart, with a mark at the crossover once all runs are done.
 #[must_use]
-pub fn plot(all: &[Series]) -> Plot {
+pub fn plot(all_series: &[Series]) -> Plot {
     let curve = |(series, style): (&Series, Look)| Curve {
         key: Key {
             name: series.title,
@@ -243,7 +244,7 @@ pub fn plot(all: &[Series]) -> Plot {
             .filter_map(|n| Some((n.into(), series.at(n)?)))
             .collect(),
     };
-    let mark = crossover(all).filter(|_| all.iter().all(Series::is_complete));
+    let crossing = crossover(all_series).filter(|_| all_series.iter().all(Series::is_complete));
     Plot {
         caption: String::new(),
         shape: ChartShape::Curves(Curves {
@@ -256,12 +257,12 @@ pub fn plot(all: &[Series]) -> Plot {
                 title: text!("responses per second"),
                 unit: Unit::Count,
             },
-            curves: all
+            curves: all_series
                 .iter()
                 .zip([Look::Main, Look::Second, Look::Good])
                 .map(curve)
                 .collect(),
-            marks: Vec::from_iter(mark.map(|[_, (n, _)]| (n.into(), format!("n = {n}")))),
+            marks: Vec::from_iter(crossing.map(|[_, (n, _)]| (n.into(), format!("n = {n}")))),
         }),
     }
 }

@@ -10,9 +10,9 @@ use quorumscope_engine::scenario::Scenario;
 pub fn is_byzantine_tolerant(scenario: &Scenario) -> bool {
     // Test with seven nodes, which tolerate two Byzantine faults or three crashes. In small
     // clusters, f is the same for both.
-    let seven = scenario.membership.with(0, 7);
+    let seven_nodes = scenario.membership.with(0, 7);
     let count = scenario.spec.quorums;
-    count.is_some_and(|count| count(&scenario.settings, &seven).f == Quorums::byzantine(7).f)
+    count.is_some_and(|count| count(&scenario.settings, &seven_nodes).f == Quorums::byzantine(7).f)
 }
 
 #[cfg(test)]

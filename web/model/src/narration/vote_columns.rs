@@ -57,10 +57,10 @@ impl Column {
 /// voters. Marked columns come first, so that one frame can hold them all.
 #[must_use]
 pub fn columns(table: &VoteCounts, max: usize) -> Vec<Column> {
-    let mut all: Vec<Column> = Vec::new();
+    let mut columns: Vec<Column> = Vec::new();
     for &voter in &table.voters {
         let cells = table.rows.iter().map(|row| row.votes_of(voter).collect());
-        let own = Column {
+        let new_column = Column {
             voters: vec![voter],
             is_traitor: table.traitors.contains(&voter),
             is_faulty: table.faulty.contains(&voter),
@@ -69,16 +69,20 @@ pub fn columns(table: &VoteCounts, max: usize) -> Vec<Column> {
         };
         let is_alike = |column: &&mut Column| {
             (column.is_traitor, column.is_marked, &column.cells)
-                == (own.is_traitor, own.is_marked, &own.cells)
-                && column.is_faulty == own.is_faulty
+                == (
+                    new_column.is_traitor,
+                    new_column.is_marked,
+                    &new_column.cells,
+                )
+                && column.is_faulty == new_column.is_faulty
         };
-        match all.iter_mut().find(is_alike) {
+        match columns.iter_mut().find(is_alike) {
             Some(column) if table.voters.len() > max => column.voters.push(voter),
-            _ => all.push(own),
+            _ => columns.push(new_column),
         }
     }
-    insertion_sort_by_key(&mut all, |column| !column.is_marked);
-    all
+    insertion_sort_by_key(&mut columns, |column| !column.is_marked);
+    columns
 }
 
 #[cfg(test)]

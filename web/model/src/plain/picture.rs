@@ -20,9 +20,10 @@ impl Curve {
     /// their shared row.
     fn between(from: Rect, to: Rect, height: f32) -> Self {
         let foot = |card: Rect| at(card.center().x, card.bottom());
+        // An upward path is the downward path reversed.
         if from.y >= to.bottom() {
-            let Self([a, b, c]) = Self::between(to, from, height);
-            return Self([c, b, a]);
+            let Self([first, control, last]) = Self::between(to, from, height);
+            return Self([last, control, first]);
         }
         let start = foot(from);
         if to.y >= from.bottom() {
@@ -30,14 +31,18 @@ impl Curve {
             return Self([start, at(end.x, start.y + (end.y - start.y) * 0.25), end]);
         }
         let end = foot(to);
-        let room = 2.0 * (height - start.y - 8.0);
-        let depth = (20.0 + (end.x - start.x).abs() * 0.25).min(room);
+        // A quadratic curve dips half as far as its control point, so this limit keeps the arc 8
+        // pixels above the bottom edge.
+        let max_depth = 2.0 * (height - start.y - 8.0);
+        let depth = (20.0 + (end.x - start.x).abs() * 0.25).min(max_depth);
         Self([start, start.lerp(end, 0.5).offset(0.0, depth), end])
     }
 
-    fn at(&self, part: f32) -> Point {
-        let [a, b, c] = self.0;
-        a.lerp(b, part).lerp(b.lerp(c, part), part)
+    fn at(&self, fraction: f32) -> Point {
+        let [start, control, end] = self.0;
+        start
+            .lerp(control, fraction)
+            .lerp(control.lerp(end, fraction), fraction)
     }
 
     fn draw(&self, scene: &mut Scene) {
@@ -54,6 +59,8 @@ pub fn draw(cards: &[(NodeId, Rect)], flights: &[Flight], height: f32, confer: b
     let mut scene = Scene::default();
     let mut messages = Scene::default();
     let is_lower = |card: &Rect| cards.iter().any(|other| card.y >= other.1.bottom());
+    // Join each upper card to each lower card. `node < peer` draws each link within the lower row
+    // only once.
     for (node, one) in cards {
         for (peer, other) in cards.iter().filter(|card| is_lower(&card.1)) {
             if !is_lower(one) || confer && node < peer {
@@ -61,6 +68,7 @@ pub fn draw(cards: &[(NodeId, Rect)], flights: &[Flight], height: f32, confer: b
             }
         }
     }
+    // Draw the messages into a scene of their own, which goes on top of the links.
     let card = |node| Some(cards.iter().find(|card| card.0 == node)?.1);
     let visible = flights
         .iter()
@@ -71,9 +79,10 @@ pub fn draw(cards: &[(NodeId, Rect)], flights: &[Flight], height: f32, confer: b
         let middle = curve.at(flight.progress);
         let request = flight.request.as_ref();
         let hue = request.map_or(Hue::SLATE, |request| request.hue).0;
-        let name = request.filter(|_| visible.len() <= MAX_NAMED && to.y >= from.bottom());
-        let size = name.map_or((13.0, 13.0), |name| {
-            (width(&name.name, TEXT_SIZE, true) + 18.0, 26.0)
+        let labelled_request =
+            request.filter(|_| visible.len() <= MAX_NAMED && to.y >= from.bottom());
+        let size = labelled_request.map_or((13.0, 13.0), |labelled_request| {
+            (width(&labelled_request.name, TEXT_SIZE, true) + 18.0, 26.0)
         });
         let corner = if request.is_none_or(PlainRequest::is_round) {
             size.1
@@ -87,7 +96,7 @@ pub fn draw(cards: &[(NodeId, Rect)], flights: &[Flight], height: f32, confer: b
             Some(Ink::Kind(hue)),
             Some((Ink::Paper, 1.0)),
         );
-        if let Some(request) = name {
+        if let Some(request) = labelled_request {
             messages.bold(middle, &request.name, TEXT_SIZE, Ink::OnKind(hue));
         }
     }

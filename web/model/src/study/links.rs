@@ -40,12 +40,12 @@ impl Study {
         let mut pairs = Vec::from_iter(path.map(|path| parameter("lesson", path)));
         let route = self.route().map(|_| ROUTE.into());
         let Some(index) = self.page.lesson() else {
-            let list = if self.is_labs() {
+            let list_parameter = if self.is_labs() {
                 "chapter=labs"
             } else {
                 "course"
             };
-            pairs.extend(self.own.is_none().then(|| list.into()));
+            pairs.extend(self.own.is_none().then(|| list_parameter.into()));
             pairs.extend(route);
             return pairs;
         };

@@ -45,11 +45,12 @@ impl Study {
         let times = &self.ownership.journal.times;
         let names = steps.iter().map(|step| self.name_of(*step)).enumerate();
         // Answers from a result code have no time, so the last in the list counts.
-        let latest = names
+        let latest_answer = names
             .filter(|(_, name)| progress.is_done(name))
             .max_by_key(|(_, name)| times.get(*name));
-        let passed = latest.map_or(0, |(position, _)| position + 1);
-        steps.rotate_left(passed);
+        let resume_index = latest_answer.map_or(0, |(position, _)| position + 1);
+        // Rotating puts the steps after the latest answer first, and the earlier ones last.
+        steps.rotate_left(resume_index);
         Some(match *self.open_steps(&steps).first()? {
             (lesson, 0) => CoursePage::numbered(&self.curriculum, lesson, 0),
             (lesson, step) => CoursePage::Step(lesson, step),
@@ -67,6 +68,8 @@ impl Study {
         let next = self
             .route()
             .and_then(|route| Some(route.steps.get(route.passed(lesson, step)?)));
+        // The outer `None` means that the step is not on a route, and the inner `None` that the
+        // route has ended.
         match next {
             Some(Some(&(lesson, step))) => CoursePage::Step(lesson, step),
             Some(None) => CoursePage::Recap(lesson),

@@ -28,10 +28,10 @@ pub fn owner(progress: &Progress) -> (&str, &str) {
 /// Returns whether `later` derives from `base`: the same learner continued it, added a name to it,
 /// or reset it.
 fn continues(base: &Progress, later: &Progress) -> bool {
-    let has_all = (base.steps.iter()).all(|(name, _)| later.steps.contains_key(name));
+    let keeps_all_steps = (base.steps.iter()).all(|(name, _)| later.steps.contains_key(name));
     owner(base) == owner(later)
         || *later == Progress::default()
-        || may_merge(base, later) && has_all
+        || may_merge(base, later) && keeps_all_steps
 }
 
 /// Applies this tab's changes since `base` to the `stored` work.
@@ -41,38 +41,39 @@ fn continues(base: &Progress, later: &Progress) -> bool {
 /// too long.
 pub fn merge(
     base: &Progress,
-    own: &Work,
+    this_tab: &Work,
     mut stored: Work,
     is_text: impl Fn(&str) -> bool,
 ) -> Option<Work> {
-    if owner(&own.progress) != owner(base) || !continues(base, &stored.progress) {
+    if owner(&this_tab.progress) != owner(base) || !continues(base, &stored.progress) {
         return None;
     }
     let merged = &mut stored.progress;
-    for (name, record) in &own.progress.steps {
+    for (name, record) in &this_tab.progress.steps {
         let is_changed = |progress: &Progress| {
             (progress.steps.get(name), progress.typed(name))
                 != (base.steps.get(name), base.typed(name))
         };
-        if !is_changed(&own.progress) {
+        if !is_changed(&this_tab.progress) {
             continue;
         }
-        let typed = own.progress.typed(name);
+        let typed = this_tab.progress.typed(name);
+        // This tab's answer wins, unless the other tab has also changed and finished the step.
         if !is_changed(merged) || !merged.is_done(name) {
             merged.steps.insert(name.clone(), record.clone());
             if let Some(typed) = typed {
                 merged.words.insert(name.clone(), typed.into());
             }
         } else if is_text(name) {
-            let both = joined(merged.typed(name).unwrap_or(""), typed.unwrap_or(""));
-            if both.chars().count() > MAX_ANSWER_CHARS {
+            let joined_text = joined(merged.typed(name).unwrap_or(""), typed.unwrap_or(""));
+            if joined_text.chars().count() > MAX_ANSWER_CHARS {
                 return None;
             }
-            merged.record_words(name, &both);
+            merged.record_words(name, &joined_text);
         } else {
             continue;
         }
-        if let Some(time) = own.journal.times.get(name) {
+        if let Some(time) = this_tab.journal.times.get(name) {
             stored.journal.times.insert(name.clone(), time.clone());
         }
     }

@@ -57,7 +57,7 @@ impl Study {
     #[must_use]
     pub fn stored_progress(&self) -> &Progress {
         match &self.ownership.suspended {
-            Some(own) => &own.progress,
+            Some(suspended) => &suspended.progress,
             None => &self.progress,
         }
     }

@@ -140,10 +140,11 @@ pub fn may_open(open: &Progress, other: &Progress) -> bool {
 #[must_use]
 pub fn may_claim(progress: &Progress, who: &str, is_confirmed: bool) -> bool {
     let [before, now] = [&*progress.who, who].map(Learner::of);
-    let has_name = !now.name.is_empty() && before.name.to_lowercase() == now.name.to_lowercase();
+    let has_same_name =
+        !now.name.is_empty() && before.name.to_lowercase() == now.name.to_lowercase();
     student(progress).is_empty()
         || belongs_to(progress, who, "")
-        || has_name && (is_confirmed || before.id.is_empty())
+        || has_same_name && (is_confirmed || before.id.is_empty())
 }
 
 /// Returns whether two assignment keywords are compatible: equal ignoring case, or one of them
@@ -158,22 +159,22 @@ pub fn keywords_agree(one: &str, other: &str) -> bool {
 /// Students are compared by ID if the progress has one, and otherwise by name.
 #[must_use]
 pub fn belongs_to(progress: &Progress, who: &str, keyword: &str) -> bool {
-    let one = Learner::of(&progress.who);
-    let other = Learner::of(who);
-    let same = if one.id.is_empty() {
+    let owner = Learner::of(&progress.who);
+    let claimant = Learner::of(who);
+    let is_same_student = if owner.id.is_empty() {
         !who.is_empty() && progress.who == who
     } else {
-        !other.id.is_empty() && folded_id(&one.id) == folded_id(&other.id)
+        !claimant.id.is_empty() && folded_id(&owner.id) == folded_id(&claimant.id)
     };
-    same && keywords_agree(&progress.course, keyword)
+    is_same_student && keywords_agree(&progress.course, keyword)
 }
 
 /// Returns whether two progress records conflict in neither learner nor keyword.
 #[must_use]
 pub fn may_merge(local: &Progress, imported: &Progress) -> bool {
-    let unnamed = local.who.is_empty() || imported.who.is_empty();
+    let is_either_unnamed = local.who.is_empty() || imported.who.is_empty();
     belongs_to(local, &imported.who, &imported.course)
-        || unnamed && keywords_agree(&local.course, &imported.course)
+        || is_either_unnamed && keywords_agree(&local.course, &imported.course)
 }
 
 /// Returns whether a step's goal was reached without the learner's current personal seed, which
@@ -213,6 +214,7 @@ pub fn rename(progress: &mut Progress, who: &str, keyword: &str, lessons: &Curri
 #[must_use]
 pub fn foreign_lessons(progress: &Progress, curriculum: &Curriculum) -> Option<String> {
     let names = progress.steps.iter().map(|(name, _)| name);
+    // A step's name begins with its lesson's identifier and a dot.
     let mut lessons: Vec<&str> = names.filter_map(|name| name.split('.').next()).collect();
     lessons.dedup();
     let mut known = curriculum.lessons.iter();
@@ -227,14 +229,15 @@ pub fn foreign_lessons(progress: &Progress, curriculum: &Curriculum) -> Option<S
 /// Both records are first given the same learner name and assignment keyword. Returns the number of
 /// answers that [`rename`] removed.
 pub fn merge(progress: &mut Progress, mut imported: Progress, lessons: &Curriculum) -> usize {
-    let either = |own: &str, other: &str| if own.is_empty() { other } else { own }.to_owned();
+    let either = |local: &str, other: &str| if local.is_empty() { other } else { local }.to_owned();
     let who = either(&progress.who, &imported.who);
     let keyword = either(&progress.course, &imported.course);
     let removed =
         rename(progress, &who, &keyword, lessons) + rename(&mut imported, &who, &keyword, lessons);
+    // An imported answer to another version of a question is kept apart.
     for (name, record) in &progress.steps {
-        let asked = imported.steps.get(name).and_then(fingerprint::recorded);
-        if fingerprint::recorded(record).is_some_and(|own| Some(own) != asked) {
+        let imported_fingerprint = imported.steps.get(name).and_then(fingerprint::recorded);
+        if fingerprint::recorded(record).is_some_and(|local| Some(local) != imported_fingerprint) {
             fingerprint::set_apart(&mut imported, name);
         }
     }
@@ -247,6 +250,8 @@ pub fn merge(progress: &mut Progress, mut imported: Progress, lessons: &Curricul
         if !progress.is_done(&name) {
             progress.steps.insert(name, record);
         } else if record.run.is_some() && lacks_seed(progress, &name) {
+            // Try the imported solution, and put the earlier one back if the imported one also
+            // lacks the personal seed.
             let earlier = progress.steps.insert(name.clone(), record);
             if let Some(earlier) = earlier.filter(|_| lacks_seed(progress, &name)) {
                 progress.steps.insert(name, earlier);

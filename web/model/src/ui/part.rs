@@ -36,7 +36,7 @@ impl Part {
     /// Returns every part.
     #[must_use]
     pub fn all() -> Vec<Self> {
-        let mut all = vec![
+        let mut parts = vec![
             Self::Header,
             Self::Phases,
             Self::Stage,
@@ -46,10 +46,10 @@ impl Part {
             Self::Home,
         ];
         for region in [Self::Side, Self::Bottom] {
-            all.push(region);
-            all.append(&mut region.tabs());
+            parts.push(region);
+            parts.append(&mut region.tabs());
         }
-        all
+        parts
     }
 
     /// Returns the tabs of this part. Only the side panel and the panel below the stage have any.

@@ -86,8 +86,8 @@ fn check_presets(first: usize, step: usize) {
 fn lines_match_events(narrator: Narrator<'_>, preset: &str) {
     for level in LEVELS {
         let events = narrator.events();
-        let some = events.iter().step_by(events.len() / SAMPLE_SIZE + 1);
-        let lines = some.filter_map(|event| narrator.narrate(event, level));
+        let sample = events.iter().step_by(events.len() / SAMPLE_SIZE + 1);
+        let lines = sample.filter_map(|event| narrator.narrate(event, level));
         lines.for_each(|line| check_line(&narrator, &line, preset));
     }
 }
@@ -104,8 +104,8 @@ fn grouped_lines_cover_each_event_exactly_once(
     covered.sort_unstable();
     let events = narrator.events().iter();
     let narrated = events.filter(|event| narrator.is_narrated(event, Level::Summary));
-    let all: Vec<EventId> = narrated.map(|event| event.id).collect();
-    assert_eq!(covered, all, "{preset}");
+    let expected: Vec<EventId> = narrated.map(|event| event.id).collect();
+    assert_eq!(covered, expected, "{preset}");
 }
 
 fn captions_cover_only_past_events(narrator: Narrator<'_>, preset: &str) {
@@ -125,17 +125,17 @@ fn seeking_to_a_line_preserves_its_time_and_text(
     preset: &str,
 ) {
     let story = NarratedLog::new(narrator, Level::Summary, &|_| true).scale_scan_limit(1_000);
-    let every = lines.len() / 40 + 1;
-    for line in lines.iter().step_by(every) {
+    let stride = lines.len() / 40 + 1;
+    for line in lines.iter().step_by(stride) {
         let at = format!("{preset}: {}", line.text);
         assert_eq!(
             (line.target, narrator.events()[line.target as usize].at),
             line.last,
             "{at}"
         );
-        let then = story.newest(line.target as usize + 1, 30);
-        let there = then.iter().find(|other| other.id == line.id);
-        assert_eq!(there.map(|other| &other.text), Some(&line.text), "{at}");
+        let lines_after_seek = story.newest(line.target as usize + 1, 30);
+        let same_line = lines_after_seek.iter().find(|other| other.id == line.id);
+        assert_eq!(same_line.map(|other| &other.text), Some(&line.text), "{at}");
         for node in &line.nodes {
             let membership = narrator.scenario.membership;
             let found = Search::new(&membership.short(*node), membership).retarget(line.clone());
@@ -160,8 +160,8 @@ fn check_line(narrator: &Narrator<'_>, line: &Line, preset: &str) {
     );
     let first = events[0];
     let last = events[events.len() - 1];
-    let repeats = narrator.repeat_count(last.id) > 0;
-    let anchor = if repeats { last } else { first };
+    let is_repeated = narrator.repeat_count(last.id) > 0;
+    let anchor = if is_repeated { last } else { first };
     assert_eq!((line.id, line.at), (anchor.id, anchor.at), "{at}");
     assert_eq!(line.last, (last.id, last.at), "{at}");
     assert!(events.is_sorted_by(|one, other| one.id < other.id), "{at}");
@@ -214,20 +214,23 @@ fn check_line(narrator: &Narrator<'_>, line: &Line, preset: &str) {
 fn check_violation(narrator: &Narrator<'_>, line: &Line, property: u8, witness: u32, at: &str) {
     let witness = &narrator.properties[usize::from(property)].witnesses[witness as usize];
     let text = line.why.as_deref().unwrap_or_default().to_lowercase();
-    let all = names(&witness.nodes, &narrator.scenario.membership).to_lowercase();
+    let all_names = names(&witness.nodes, &narrator.scenario.membership).to_lowercase();
     let one =
         |node: &NodeId| text.contains(&narrator.scenario.membership.name(*node).to_lowercase());
-    assert!(text.contains(&all) || witness.nodes.iter().all(one), "{at}");
+    assert!(
+        text.contains(&all_names) || witness.nodes.iter().all(one),
+        "{at}"
+    );
     let slot = narrator.scenario.spec.words.slot.unwrap_or_default();
     let mut slots = ["sequence", "position", slot].into_iter();
-    let named = slots.any(|slot| {
+    let names_slot = slots.any(|slot| {
         text.contains(
             &narrator
                 .operations()
                 .with_keys(format!("{slot} {}", witness.sequence)),
         )
     });
-    assert!(witness.sequence == 0 || named, "{at}");
+    assert!(witness.sequence == 0 || names_slot, "{at}");
 }
 
 #[test]

@@ -39,7 +39,8 @@ fn beats(story: &Story) -> &[Beat] {
         .position(|beat| beat.part == BeatRole::Detection)
     {
         _ if !story.is_attack => &story.beats,
-        Some(first) => &story.beats[(first - 1).max(1)..],
+        // Start at the beat before the detection, but never at the story's first beat.
+        Some(detection) => &story.beats[(detection - 1).max(1)..],
         None => &[],
     }
 }
@@ -59,14 +60,17 @@ impl<'a> StoryPosition<'a> {
     pub(crate) fn of(stories: &'a [Story], now: Time) -> Self {
         let (begun, later) =
             stories.split_at(stories.partition_point(|story| story.start() <= now));
-        let own = begun.last().map_or(&[][..], beats);
-        let (told, untold) = own.split_at(own.partition_point(|beat| beat.during.start <= now));
-        let mut next = untold.iter().chain(later.iter().flat_map(beats));
+        let current_beats = begun.last().map_or(&[][..], beats);
+        let (past_beats, future_beats) =
+            current_beats.split_at(current_beats.partition_point(|beat| beat.during.start <= now));
+        let mut upcoming = future_beats.iter().chain(later.iter().flat_map(beats));
         Self {
-            latest: begun.last().zip(told.last()),
+            latest: begun.last().zip(past_beats.last()),
             next: (
-                next.next().map_or(Time::NEVER, |beat| beat.during.start),
-                !untold.is_empty(),
+                upcoming
+                    .next()
+                    .map_or(Time::NEVER, |beat| beat.during.start),
+                !future_beats.is_empty(),
             ),
             has_begun: !begun.is_empty(),
             now,
@@ -89,10 +93,10 @@ impl<'a> StoryPosition<'a> {
     /// Returns whether the current story has time left only for its beats, after `played_ms` of
     /// playback.
     pub(crate) fn is_overlong(&self, played_ms: f64) -> bool {
-        let (next, goes_on) = self.next;
+        let (next_beat_at, story_continues) = self.next;
         let beats = self.latest.iter().flat_map(|(story, _)| &story.beats);
-        let later = beats.filter(|beat| beat.during.start > next);
-        goes_on && played_ms + BEAT_MS * later.count() as f64 > STORY_MS
+        let later_beats = beats.filter(|beat| beat.during.start > next_beat_at);
+        story_continues && played_ms + BEAT_MS * later_beats.count() as f64 > STORY_MS
     }
 
     /// Returns whether the run has played long enough to be seen working, and its first fault is
@@ -110,25 +114,27 @@ impl<'a> StoryPosition<'a> {
         previous: &Caption,
         is_late: bool,
     ) -> Option<Caption> {
-        let (next, _) = self.next;
+        let (next_beat_at, _) = self.next;
+        // While the previous caption lasts, only a shortcut that has already begun continues.
         let is_due = if previous.during.contains(&self.now) {
             previous.topic == SHORTCUT
         } else {
-            is_late && step.line.beat.is_none() && step.during.end < next
+            is_late && step.line.beat.is_none() && step.during.end < next_beat_at
         };
-        is_due.then(|| skipping(step.line.last.0, self.now, next))
+        is_due.then(|| skipping(step.line.last.0, self.now, next_beat_at))
     }
 
     /// Returns the caption during playback: a beat's caption, or else the caption of the present
     /// step, which `ordinary` supplies.
     pub(crate) fn caption(&self, present: &Present, ordinary: impl FnOnce() -> Caption) -> Caption {
-        let (next, goes_on) = self.next;
+        let (next_beat_at, story_continues) = self.next;
         if let Some(beat) = self.main_beat() {
             return caption(beat, present);
         }
+        // An ordinary step ends no later than the start of the next beat.
         let mut step = ordinary();
-        step.during.end = step.during.end.min(next);
-        step.clearest = step.clearest.min(Time(next.0 - 1));
+        step.during.end = step.during.end.min(next_beat_at);
+        step.clearest = step.clearest.min(Time(next_beat_at.0 - 1));
         let Some((story, beat)) = self.latest else {
             return step;
         };
@@ -142,17 +148,21 @@ impl<'a> StoryPosition<'a> {
         // Without phases, the steps would be those of clients that the fault does not concern.
         let is_crowded = present.membership.clients() > 1
             && !registry::system(present.spec.name).has_message_phases();
-        let goes_to_beat = story.end() > next;
+        let goes_to_beat = story.end() > next_beat_at;
         // The timeout's own caption and the next beat already say what the timeout sets off.
-        let is_set_off = beat.part == BeatRole::Detection && goes_to_beat;
+        let follows_timeout = beat.part == BeatRole::Detection && goes_to_beat;
         // Other requests would distract from the nodes that a traitor has deceived.
-        let is_aside = story.has_dissent && beat.part != BeatRole::Wait;
-        let is_straight = is_crowded || is_set_off || is_aside;
-        let is_old = step.line.at <= beat.during.start
+        let distracts_from_dissent = story.has_dissent && beat.part != BeatRole::Wait;
+        let skips_steps = is_crowded || follows_timeout || distracts_from_dissent;
+        let is_step_outdated = step.line.at <= beat.during.start
             || step.topic == LULL && step.during.start <= beat.during.end;
         // Keep the previous beat on the screen instead of a step that distracts or is out of date.
-        if goes_on && (is_straight || is_old) {
-            let end = if is_straight { next } else { step.during.end };
+        if story_continues && (skips_steps || is_step_outdated) {
+            let end = if skips_steps {
+                next_beat_at
+            } else {
+                step.during.end
+            };
             return Caption {
                 during: beat.during.end..end,
                 tempo: Tempo::Wait,

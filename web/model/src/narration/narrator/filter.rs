@@ -120,8 +120,9 @@ impl Search {
     pub fn matches(&self, line: &Line) -> bool {
         let why = line.why.as_deref().unwrap_or_default();
         let (mut words, mut names) = tokenize(&format!("{} {why}", line.text), &self.membership);
-        let counts = line.args.iter().filter(|(name, _)| COUNTS.contains(name));
-        for (_, count) in counts.filter(|(_, count)| *count != Arg::Number(1)) {
+        // Remove the numbers that are mere counts, so that a numeric search does not find them.
+        let count_fields = line.args.iter().filter(|(name, _)| COUNTS.contains(name));
+        for (_, count) in count_fields.filter(|(_, count)| *count != Arg::Number(1)) {
             let count = count.text(&self.membership);
             let index = words.iter().rposition(|word| *word == count);
             index.map(|index| words.remove(index));
@@ -164,14 +165,14 @@ impl Search {
 
     /// Returns whether the search names a node, by its number or by its given name.
     fn mentions(&self, node: NodeId) -> bool {
-        let given = self
+        let name_words = self
             .membership
             .given_name(node)
             .map(|name| tokenize(name, &self.membership).0);
         let typed = |words: Vec<String>| {
             !words.is_empty() && words.iter().all(|word| self.terms.contains(word))
         };
-        self.terms.contains(&numbered(node, &self.membership)) || given.is_some_and(typed)
+        self.terms.contains(&numbered(node, &self.membership)) || name_words.is_some_and(typed)
     }
 
     /// Returns whether a word must match exactly, as numbers and node names must.
@@ -207,7 +208,7 @@ fn by_letter(word: &str, membership: &Membership) -> Option<NodeId> {
 fn tokenize(text: &str, membership: &Membership) -> (Vec<String>, Vec<String>) {
     let mut words = Vec::new();
     let mut names = Vec::new();
-    let mut letter = None;
+    let mut current_prefix = None;
     let mut text = text.to_lowercase();
     let ends = |c: char| !(c.is_alphanumeric() || c == '#' || c == '-');
     // A role's name of several words, such as `load balancer`, becomes one word.
@@ -234,24 +235,25 @@ fn tokenize(text: &str, membership: &Membership) -> (Vec<String>, Vec<String>) {
         found.map(|(prefix, _)| prefix.as_str())
     };
     // The connectives within a list of node numbers.
-    let lists = ["{some} and {last}", "{first} to {last}"].map(t);
+    let list_templates = ["{some} and {last}", "{first} to {last}"].map(t);
     let continues_list = |word: &str| {
-        lists
+        list_templates
             .iter()
             .any(|list| list.split(' ').any(|part| part == word))
     };
+    // After a role's name, each number is the name of a node, until the list of numbers ends.
     for word in text.split(ends).filter(|word| !word.is_empty()) {
-        let number = word.bytes().all(|byte| byte.is_ascii_digit());
-        letter = match (role(word), letter) {
-            (Some(letter), _) => Some(letter),
-            (None, letter) if number || continues_list(word) => letter,
+        let is_number = word.bytes().all(|byte| byte.is_ascii_digit());
+        current_prefix = match (role(word), current_prefix) {
+            (Some(current_prefix), _) => Some(current_prefix),
+            (None, current_prefix) if is_number || continues_list(word) => current_prefix,
             _ => None,
         };
-        match letter {
-            Some(letter) if number => {
+        match current_prefix {
+            Some(current_prefix) if is_number => {
                 // `replica 2` is one name, and not a word and a number.
                 words.pop_if(|last: &mut String| roles.iter().any(|(_, names)| names[0] == *last));
-                names.push(format!("{letter}{word}").to_lowercase());
+                names.push(format!("{current_prefix}{word}").to_lowercase());
             }
             _ => words.push(word.into()),
         }

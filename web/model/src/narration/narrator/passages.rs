@@ -35,6 +35,7 @@ pub(crate) fn caption(
     present: &Present,
     end: Time,
 ) -> Option<(Caption, f64)> {
+    // Returns the end of a part, which is the start of the next part or the end of the work.
     let to = |index: usize| {
         passages
             .parts
@@ -43,20 +44,23 @@ pub(crate) fn caption(
     };
     let wall_ms = |index: usize| {
         let Part { from, told } = &passages.parts[index];
-        let length = to(index).since(*from).0 as f64;
+        let length_micros = to(index).since(*from).0 as f64;
         match told {
             Told::Passage(passage) => {
                 let speed = passage.step.speed().unwrap_or(passages.speed);
-                (length / f64::from(speed)).clamp(MIN_MS, MAX_MS)
+                (length_micros / f64::from(speed)).clamp(MIN_MS, MAX_MS)
             }
-            Told::Beat(_) => (length / f64::from(passages.speed)).clamp(BEAT_MS.0, BEAT_MS.1),
+            Told::Beat(_) => {
+                (length_micros / f64::from(passages.speed)).clamp(BEAT_MS.0, BEAT_MS.1)
+            }
         }
     };
     let index = passages
         .parts
         .iter()
         .rposition(|part| part.from <= present.now)?;
-    let share = (TOTAL_MS / (0..passages.parts.len()).map(wall_ms).sum::<f64>()).min(1.0);
+    // If the parts together take too long, all are shortened by the same factor.
+    let scale = (TOTAL_MS / (0..passages.parts.len()).map(wall_ms).sum::<f64>()).min(1.0);
     let Part { from, told } = &passages.parts[index];
     let place = (present.events.saturating_sub(1), *from);
     let line = match told {
@@ -66,13 +70,14 @@ pub(crate) fn caption(
         Told::Beat(beat) => beats::line(beat, present),
     };
     // A caption's title is taken in at a glance, so it needs no reading time.
-    let reading = (WORD_MS * (line.words() - 1) as f64).max(BEAT_MS.0);
-    let (span, ms) = if present.now < passages.done {
-        (*from..to(index), reading.max(share * wall_ms(index)))
+    let reading_ms = (WORD_MS * (line.words() - 1) as f64).max(BEAT_MS.0);
+    let (span, total_ms) = if present.now < passages.done {
+        (*from..to(index), reading_ms.max(scale * wall_ms(index)))
     } else {
         (passages.done..end, IDLE_MS)
     };
-    let left = span.end.since(present.now).0 as f64 / span.end.since(span.start).0 as f64;
+    let remaining_share =
+        span.end.since(present.now).0 as f64 / span.end.since(span.start).0 as f64;
     let caption = Caption {
         line,
         topic: (PASSAGE, "", from.0),
@@ -81,5 +86,5 @@ pub(crate) fn caption(
         tempo: Tempo::Wait,
         is_sequel: false,
     };
-    (present.now < caption.during.end).then_some((caption, ms * left))
+    (present.now < caption.during.end).then_some((caption, total_ms * remaining_share))
 }

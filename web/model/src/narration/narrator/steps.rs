@@ -121,19 +121,19 @@ impl Step {
     /// Counts the step's messages in flight, and ends the step when the last copy arrives or is
     /// lost. A step without messages does not end, because its effect stays in the picture.
     fn follow(&mut self, event: &Event) {
-        let Some((own, count)) = &mut self.flying else {
+        let Some((step_kind, in_flight)) = &mut self.flying else {
             return;
         };
         match &event.kind {
-            EventKind::Sent { kind, to, .. } if (event.at, *kind) == (self.at, *own) => {
-                *count += to.copies();
+            EventKind::Sent { kind, to, .. } if (event.at, *kind) == (self.at, *step_kind) => {
+                *in_flight += to.copies();
                 self.during.end = Time::NEVER;
             }
             EventKind::Delivered(transit) | EventKind::Dropped(transit, _)
-                if (transit.sent, transit.kind) == (self.at, *own) =>
+                if (transit.sent, transit.kind) == (self.at, *step_kind) =>
             {
-                *count = count.saturating_sub(1);
-                if *count == 0 {
+                *in_flight = in_flight.saturating_sub(1);
+                if *in_flight == 0 {
                     self.during.end = event.at;
                 }
             }
@@ -158,8 +158,8 @@ impl Steps {
     /// Leaves faults, losses and timers to these stories while they last. The index is rebuilt if
     /// the stories have changed.
     pub(crate) fn yield_to(&mut self, stories: &[Story]) {
-        let told = stories.iter().filter(|story| !story.is_attack);
-        let spans = told.map(|story| story.start()..story.end() + Span(1));
+        let failure_stories = stories.iter().filter(|story| !story.is_attack);
+        let spans = failure_stories.map(|story| story.start()..story.end() + Span(1));
         if !spans.clone().eq(self.stories.iter().cloned()) {
             (self.stories, self.viewer) = (spans.collect(), None);
         }
@@ -175,20 +175,21 @@ impl Steps {
         phases: &Phases,
         viewer: Viewer,
     ) -> Caption {
-        let none = Phases::default();
+        // A viewer who may not see the global state gets no captions about phases.
+        let no_phases = Phases::default();
         let phases = if viewer.visibility.allows(Fact::GlobalState) {
             phases
         } else {
-            &none
+            &no_phases
         };
         let now = present.now;
         self.update(narrator, &phases.stretches, viewer, present.events);
-        let begun = self
+        let begun_steps = self
             .all
             .partition_point(|step| step.during.start <= now && step.event < present.events);
         let next_step = self
             .all
-            .get(begun)
+            .get(begun_steps)
             .map_or(Time::NEVER, |step| step.during.start);
         let caption = |topic, line, during: Range<Time>| Caption {
             line,
@@ -199,9 +200,16 @@ impl Steps {
             is_sequel: false,
         };
         // Extend a caption across a short gap before the next caption.
-        let bridged = |end: Time, next: Time, gap| if next.since(end) < gap { next } else { end };
-        let mut from = Time::ZERO;
-        if let Some(step) = self.all[..begun].last() {
+        let bridged = |end: Time, next_caption_at: Time, gap| {
+            if next_caption_at.since(end) < gap {
+                next_caption_at
+            } else {
+                end
+            }
+        };
+        let mut free_from = Time::ZERO;
+        // The latest step has precedence for as long as it lasts.
+        if let Some(step) = self.all[..begun_steps].last() {
             let end = if step.interrupts {
                 step.during.end.min(next_step)
             } else {
@@ -216,47 +224,52 @@ impl Steps {
             {
                 return caption(topic, line, step.during.start..end);
             }
-            from = end.min(now);
+            free_from = end.min(now);
         }
+        // Otherwise describe the current phase, or the lull if there is none.
         let (earlier, later) = phases.stretches.split_at(phases.begun(present.position()));
-        let next = later
+        let next_caption_at = later
             .first()
             .map_or(next_step, |upcoming| upcoming.from.min(next_step));
         let stretch = phases.current(present.position());
         let end = |stretch: &Stretch| {
             if stretch.is_final {
-                stretch.to.min(next)
+                stretch.to.min(next_caption_at)
             } else {
-                bridged(stretch.to, next, viewer.min_caption_span())
+                bridged(stretch.to, next_caption_at, viewer.min_caption_span())
             }
         };
-        let (during, (topic, text)) =
-            match stretch.filter(|stretch| now < stretch.to.max(end(stretch))) {
-                Some(stretch) => (
-                    stretch.from.max(from)..end(stretch),
-                    narrator.phase_caption(world, stretch, &viewer),
-                ),
-                None => {
-                    let during = earlier
-                        .last()
-                        .map_or(from, |previous| previous.to.max(from))
-                        ..next;
-                    let step = self.all.get(begun).filter(|_| next == next_step);
-                    let event = step
-                        .map(|step| step.event)
-                        .or(later.first().map(|upcoming| upcoming.event));
-                    let awaited = narrator.awaited(event, &during, &viewer);
-                    // A round lasts until its timer fires, and so does the caption of its messages.
-                    let round = self.all[..begun].last().filter(|last| {
-                        awaited.is_some_and(|timer| narrator.ends_round(timer, last.at))
-                    });
-                    let text = match round.and_then(|last| narrator.brief(last.event, &viewer)) {
-                        Some((_, line)) => line.text,
-                        None => narrator.lull(awaited),
-                    };
-                    (during, (LULL, text))
-                }
-            };
+        let (during, (topic, text)) = match stretch
+            .filter(|stretch| now < stretch.to.max(end(stretch)))
+        {
+            Some(stretch) => (
+                stretch.from.max(free_from)..end(stretch),
+                narrator.phase_caption(world, stretch, &viewer),
+            ),
+            None => {
+                let during = earlier
+                    .last()
+                    .map_or(free_from, |previous| previous.to.max(free_from))
+                    ..next_caption_at;
+                let step = self
+                    .all
+                    .get(begun_steps)
+                    .filter(|_| next_caption_at == next_step);
+                let event = step
+                    .map(|step| step.event)
+                    .or(later.first().map(|upcoming| upcoming.event));
+                let awaited = narrator.awaited(event, &during, &viewer);
+                // A round lasts until its timer fires, and so does the caption of its messages.
+                let round_step = self.all[..begun_steps].last().filter(|last| {
+                    awaited.is_some_and(|timer| narrator.ends_round(timer, last.at))
+                });
+                let text = match round_step.and_then(|last| narrator.brief(last.event, &viewer)) {
+                    Some((_, line)) => line.text,
+                    None => narrator.lull(awaited),
+                };
+                (during, (LULL, text))
+            }
+        };
         let place = (present.events.saturating_sub(1), during.start);
         caption(topic, Line::summary(place, Tone::Step, text), during)
     }
@@ -289,12 +302,12 @@ impl Steps {
         present: EventId,
     ) {
         let events = narrator.events();
-        let first = events.first().map_or(0, |event| event.id);
-        if self.viewer != Some(viewer) || self.indexed.start != first {
+        let first_id = events.first().map_or(0, |event| event.id);
+        if self.viewer != Some(viewer) || self.indexed.start != first_id {
             *self = Self {
                 viewer: Some(viewer),
                 delay: narrator.scenario.latency.sampled_mean(),
-                indexed: first..first,
+                indexed: first_id..first_id,
                 stories: std::mem::take(&mut self.stories),
                 ..Self::default()
             };
@@ -305,9 +318,11 @@ impl Steps {
             }
             self.indexed.end = event.id + 1;
             let topic = narrator.topic(event, &viewer).filter(|(class, ..)| {
-                let is_beat = matches!(*class, "action:" | "lifted:" | "lost:" | "timer:");
+                let is_told_by_stories =
+                    matches!(*class, "action:" | "lifted:" | "lost:" | "timer:");
                 viewer.visibility.shows_once_past(event)
-                    && !(is_beat && self.stories.iter().any(|story| story.contains(&event.at)))
+                    && !(is_told_by_stories
+                        && self.stories.iter().any(|story| story.contains(&event.at)))
             });
             if let Some(topic) = topic {
                 self.add(narrator, stretches, viewer, event, topic);
@@ -335,14 +350,17 @@ impl Steps {
         let is_new = is_action || !self.topics.contains(&topic);
         let is_urgent = is_action || is_new && is_gravest(narrator, event);
         // A phase has its own caption, and leaves no room for another caption just before it.
-        let near =
+        let upcoming_end =
             stretches.partition_point(|stretch| stretch.from <= at + viewer.min_caption_span());
-        let phase = stretches[..near].last().filter(|stretch| at < stretch.to);
-        let mut moment = self.all.iter().rev().take_while(|step| step.at == at);
-        if phase.is_some() && !is_urgent || moment.any(|step| step.topic == topic) {
+        let phase = stretches[..upcoming_end]
+            .last()
+            .filter(|stretch| at < stretch.to);
+        let mut same_instant = self.all.iter().rev().take_while(|step| step.at == at);
+        if phase.is_some() && !is_urgent || same_instant.any(|step| step.topic == topic) {
             return;
         }
         let is_important = match narrator.template(topic) {
+            // An empty template suppresses the caption.
             Some("") if topic.2 == 0 => return,
             Some(_) => true,
             None if !narrator.is_narrated(event, Level::Summary) => return,
@@ -353,24 +371,29 @@ impl Steps {
         };
         // Up to three events of one instant are told in turn, while that instant's messages are in
         // flight.
-        let turn = Span((self.delay.0 / 4).max(1));
-        let is_late = |last: &Step| last.during.start > at + turn;
-        let gives_way = |last: &mut Step| {
-            is_important && !last.is_important && last.at == at || is_urgent && is_late(last)
+        let turn_length = Span((self.delay.0 / 4).max(1));
+        let is_late = |previous: &Step| previous.during.start > at + turn_length;
+        // An important step displaces an unimportant one of the same instant, and an urgent step
+        // displaces one that would delay it.
+        let gives_way = |previous: &mut Step| {
+            is_important && !previous.is_important && previous.at == at
+                || is_urgent && is_late(previous)
         };
         let displaced = self.all.pop_if(gives_way).is_some();
-        let mut from = at;
-        if let Some(last) = self.all.last() {
-            let is_free = if last.at == at {
-                is_important || is_new && last.topic.0 == "action:"
+        let mut caption_start = at;
+        if let Some(previous) = self.all.last() {
+            let has_room = if previous.at == at {
+                is_important || is_new && previous.topic.0 == "action:"
             } else {
-                is_new || displaced || at >= last.during.end.min(last.at + viewer.dwell)
+                is_new || displaced || at >= previous.during.end.min(previous.at + viewer.dwell)
             };
-            if !is_urgent && (!is_free || is_late(last)) {
+            if !is_urgent && (!has_room || is_late(previous)) {
                 return;
             }
-            from = at.max(last.during.start + turn);
+            caption_start = at.max(previous.during.start + turn_length);
         }
+        // Remember the topic, so that later events with it count as repetitions. Script actions
+        // always count as new.
         self.topics.extend((is_new && !is_action).then_some(topic));
         self.all.push(Step {
             event: event.id,
@@ -383,7 +406,9 @@ impl Steps {
                 EventKind::Sent { kind, .. } => Some((kind, 0)),
                 _ => None,
             },
-            during: from..phase.map_or(Time::NEVER, |phase| phase.from.max(from + turn)),
+            during: caption_start..phase.map_or(Time::NEVER, |phase| {
+                phase.from.max(caption_start + turn_length)
+            }),
         });
     }
 }
@@ -393,9 +418,10 @@ fn is_gravest(narrator: Narrator<'_>, event: &Event) -> bool {
     let EventKind::Violated { property, .. } = event.kind else {
         return false;
     };
-    let all = narrator.scenario.spec.properties;
-    all.iter()
-        .all(|other| other.severity <= all[usize::from(property)].severity)
+    let properties = narrator.scenario.spec.properties;
+    properties
+        .iter()
+        .all(|other| other.severity <= properties[usize::from(property)].severity)
 }
 
 /// Returns when the first stretch of a phase after `at` begins.

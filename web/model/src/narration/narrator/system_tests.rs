@@ -42,30 +42,33 @@ fn each_run(mut read: impl FnMut(&str, Narrator<'_>, &Session)) {
 fn texts(narrator: Narrator<'_>, session: &Session) -> BTreeSet<String> {
     let events = narrator.events();
     let names = narrator.operations();
-    let mut all = BTreeSet::new();
+    let mut texts = BTreeSet::new();
     for event in events.iter().step_by(events.len() / SAMPLE + 1) {
         for line in LEVELS
             .iter()
             .filter_map(|level| narrator.narrate(event, *level))
         {
-            all.extend(line.why.into_iter().chain([line.text]));
+            texts.extend(line.why.into_iter().chain([line.text]));
         }
     }
-    let witnesses = narrator.properties.iter().flat_map(|one| &one.witnesses);
-    all.extend(witnesses.map(|witness| names.witness(witness)));
+    let witnesses = narrator
+        .properties
+        .iter()
+        .flat_map(|property| &property.witnesses);
+    texts.extend(witnesses.map(|witness| names.witness(witness)));
     let spec = narrator.scenario.spec;
     let terms = CellTerms::of(spec);
-    all.insert(terms.difference().into());
+    texts.insert(terms.difference().into());
     for node in (0..narrator.scenario.servers().min(8)).map(NodeId) {
         for cell in session.reader().node_details(node).log {
             let value = cells::value(names, cell.value.as_deref().unwrap_or_default());
             let stage = terms.stage(spec.stage(&cell), &value);
             assert_ne!(stage, Some(value.as_str()));
-            all.extend(stage.map(String::from));
-            all.extend(cells::name(spec, &cell).into_iter().chain([value]));
+            texts.extend(stage.map(String::from));
+            texts.extend(cells::name(spec, &cell).into_iter().chain([value]));
         }
     }
-    all
+    texts
 }
 
 fn has_identifier(text: &str) -> bool {
@@ -87,7 +90,7 @@ fn foreign_terms(system: &str) -> Vec<&'static str> {
     ];
     // Not a system: these are ordinary words.
     words.extend(["vote", "votes", "primary", "replica", "replicas"]);
-    let own = expected(system).consensus_terms;
+    let allowed_terms = expected(system).consensus_terms;
     // A system may use the words of its own messages and stages.
     let spec = systems::find(system).expect("a system");
     let names = spec
@@ -97,7 +100,9 @@ fn foreign_terms(system: &str) -> Vec<&'static str> {
         .chain(spec.stages.iter().map(|stage| stage.name));
     let names: Vec<&str> = names.collect();
     words.retain(|word| {
-        !own.iter().any(|term| term == word.trim_end_matches('s'))
+        !allowed_terms
+            .iter()
+            .any(|term| term == word.trim_end_matches('s'))
             && !names.iter().any(|name| name.starts_with(&word[..4]))
     });
     words

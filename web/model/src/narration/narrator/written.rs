@@ -44,7 +44,7 @@ fn step_at(account: &Account, now: Time) -> Option<(&AccountStep, Range<Time>)> 
 /// failure that begins `during` the step, or else from the wait in which the step lies.
 fn line_of(step: &AccountStep, during: &Range<Time>, stories: &[Story], present: &Present) -> Line {
     let failures = stories.iter().filter(|story| !story.is_attack);
-    let mut all = failures.flat_map(|story| &story.beats);
+    let mut failure_beats = failures.flat_map(|story| &story.beats);
     let is_new = |beat: &&Beat| match beat.part {
         BeatRole::Wait => false,
         // A step must not announce a script action that has not happened yet.
@@ -53,14 +53,18 @@ fn line_of(step: &AccountStep, during: &Range<Time>, stories: &[Story], present:
     };
     let is_wait = |beat: &&Beat| beat.part == BeatRole::Wait && beat.during.contains(&step.at);
     let place = (present.events.saturating_sub(1), step.at);
-    let plain = match all.clone().find(is_new).or_else(|| all.find(is_wait)) {
+    let titled_line = match failure_beats
+        .clone()
+        .find(is_new)
+        .or_else(|| failure_beats.find(is_wait))
+    {
         Some(beat) => beats::line(beat, present),
         None => Line::summary(place, Tone::Step, String::new()),
     };
     Line {
         text: step.sentence.clone(),
         nodes: step.nodes.clone(),
-        ..plain
+        ..titled_line
     }
 }
 
@@ -89,32 +93,33 @@ pub(crate) fn caption(
     present: &Present,
     delay: Span,
 ) -> Option<(Caption, f64)> {
-    let (step, whole) = step_at(account, present.now)?;
-    let line = line_of(step, &whole, stories, present);
-    let landed = if step.messages.is_empty() || delay == Span::ZERO {
-        whole.end
+    let (step, step_span) = step_at(account, present.now)?;
+    let line = line_of(step, &step_span, stories, present);
+    let arrival = if step.messages.is_empty() || delay == Span::ZERO {
+        step_span.end
     } else {
-        (whole.start + delay).min(whole.end)
+        (step_span.start + delay).min(step_span.end)
     };
-    let delays = whole.end.since(landed).0 as f64 / delay.0.max(1) as f64;
-    let sequel_ms = (DELAY_MS * delays).min(MAX_SEQUEL_MS);
+    let delays_after_arrival = step_span.end.since(arrival).0 as f64 / delay.0.max(1) as f64;
+    let sequel_ms = (DELAY_MS * delays_after_arrival).min(MAX_SEQUEL_MS);
     let reading_ms = WORD_MS * step.sentence.split_whitespace().count() as f64;
-    let (during, ms) = if present.now < landed {
+    let (during, ms) = if present.now < arrival {
         (
-            whole.start..landed,
+            step_span.start..arrival,
             (reading_ms - sequel_ms).max(MIN_FLIGHT_MS),
         )
     } else {
-        (landed..whole.end, sequel_ms)
+        (arrival..step_span.end, sequel_ms)
     };
-    let left = during.end.since(present.now).0 as f64 / during.end.since(during.start).0 as f64;
+    let remaining_share =
+        during.end.since(present.now).0 as f64 / during.end.since(during.start).0 as f64;
     let caption = Caption {
         line,
-        topic: (PASSAGE, WRITTEN, whole.start.0),
+        topic: (PASSAGE, WRITTEN, step_span.start.0),
         clearest: during.start,
         during,
         tempo: Tempo::Wait,
         is_sequel: false,
     };
-    Some((caption, ms * left))
+    Some((caption, ms * remaining_share))
 }

@@ -57,54 +57,70 @@ impl ReasonSheet {
 pub(super) fn votes(sheet: &mut ReasonSheet, table: &VoteCounts, membership: &Membership) {
     sheet.paragraph(&table.heading, Ink::Muted);
     let columns = columns(table, MAX_COLUMNS);
-    let side = 0.17 * sheet.width;
-    let step = (sheet.width - 2.0 * side) / columns.len().max(1) as f32;
-    let cell = |index: usize, y, h| rect(side + step * index as f32 + GAP, y, step - 2.0 * GAP, h);
+    // The row headings on the left and the results on the right each take 17 % of the width.
+    let side_width = 0.17 * sheet.width;
+    let column_width = (sheet.width - 2.0 * side_width) / columns.len().max(1) as f32;
+    let cell = |index: usize, y, h| {
+        rect(
+            side_width + column_width * index as f32 + GAP,
+            y,
+            column_width - 2.0 * GAP,
+            h,
+        )
+    };
     let top = sheet.y + GAP;
     for (index, column) in columns.iter().enumerate() {
         let area = cell(index, top + GAP, 2.0 * LINE + 4.0);
         sheet.voter(area, column, membership);
     }
     sheet.y = top + 2.0 * LINE + 3.0 * GAP;
-    for (number, row) in table.rows.iter().enumerate() {
-        let [heading, result] = [&row.heading, &row.result].map(|text| wrap(text, side - GAP));
-        let most = columns
+    // Each row is as tall as its highest stack of votes or its longest text.
+    for (row_index, row) in table.rows.iter().enumerate() {
+        let [heading, result] =
+            [&row.heading, &row.result].map(|text| wrap(text, side_width - GAP));
+        let max_votes = columns
             .iter()
-            .map(|column| column.cells[number].len())
+            .map(|column| column.cells[row_index].len())
             .max();
-        let height = (BOX + GAP) * most.unwrap_or(0).max(1) as f32;
+        let height = (BOX + GAP) * max_votes.unwrap_or(0).max(1) as f32;
         let height = height.max(LINE * heading.len().max(result.len()) as f32 + GAP);
         let middle = sheet.y + height / 2.0;
         sheet.lines(&heading, 0.0, middle, Ink::Muted, Align::Start);
-        let right = sheet.width - side + GAP;
-        sheet.lines(&result, right, middle, Ink::Ink, Align::Start);
+        let result_x = sheet.width - side_width + GAP;
+        sheet.lines(&result, result_x, middle, Ink::Ink, Align::Start);
         for (index, column) in columns.iter().enumerate() {
-            let values = &column.cells[number];
-            let first = middle - ((BOX + GAP) * values.len().max(1) as f32 - GAP) / 2.0;
+            let values = &column.cells[row_index];
+            let first_box_top = middle - ((BOX + GAP) * values.len().max(1) as f32 - GAP) / 2.0;
             if values.is_empty() {
-                let area = cell(index, first, BOX);
+                let area = cell(index, first_box_top, BOX);
                 let edge = Some((Ink::Faint, 1.0));
                 sheet.scene.rounded_rect(area, 4.0, None, edge).dashed();
             }
-            for (place, value) in values.iter().enumerate() {
+            for (position, value) in values.iter().enumerate() {
                 let text = match column.voters.len() {
                     1 => table.values[*value].clone(),
                     count => format!("{count} × {}", table.values[*value]),
                 };
-                let area = cell(index, first + (BOX + GAP) * place as f32, BOX);
+                let area = cell(index, first_box_top + (BOX + GAP) * position as f32, BOX);
                 sheet.vote(area, *value, &text);
             }
         }
         sheet.y += height;
     }
-    let marked = columns.iter().filter(|column| column.is_marked).count();
-    if marked > 0 {
-        let frame = rect(side, top, step * marked as f32, sheet.y + 2.0 - top);
+    // The marked columns come first, so one frame from the left holds them all.
+    let marked_count = columns.iter().filter(|column| column.is_marked).count();
+    if marked_count > 0 {
+        let frame = rect(
+            side_width,
+            top,
+            column_width * marked_count as f32,
+            sheet.y + 2.0 - top,
+        );
         let edge = Some((Ink::Observer, 1.5));
         sheet.scene.rounded_rect(frame, 6.0, None, edge).dashed();
         let mark = std::slice::from_ref(&table.mark);
         let y = sheet.y + 12.0;
-        sheet.lines(mark, side, y, Ink::Observer, Align::Start);
+        sheet.lines(mark, side_width, y, Ink::Observer, Align::Start);
         sheet.y += LINE + 6.0;
     }
 }
@@ -118,9 +134,10 @@ pub(super) fn roll(sheet: &mut ReasonSheet, roll: &VoterRoll, membership: &Membe
         (Presence::Unreachable, t!("unreachable")),
         (Presence::Down, t!("crashed")),
     ];
-    let all = roll.members.len();
+    let member_count = roll.members.len();
     let top = sheet.y + GAP;
-    let step = (sheet.width / all.max(1) as f32).min(90.0);
+    // Each member gets at most 90 pixels of the row, and its box is 32 pixels high.
+    let slot_width = (sheet.width / member_count.max(1) as f32).min(90.0);
     let mut x = 0.0;
     sheet.y = top + 32.0 + LINE + 2.0 * GAP;
     for (presence, title) in presences
@@ -133,13 +150,15 @@ pub(super) fn roll(sheet: &mut ReasonSheet, roll: &VoterRoll, membership: &Membe
             Presence::Unreachable => (Ink::Line, Ink::Edge, Ink::Muted),
             Presence::Down => (Ink::Paper, Ink::Edge, Ink::Muted),
         };
+        // The first area is the legend's sample, which is drawn like the members' boxes.
         let mut areas = vec![rect(0.0, sheet.y + 2.0, 11.0, 11.0)];
         let mut names = Vec::new();
         for (node, _) in roll.members.iter().filter(|member| member.1 == presence) {
-            let area = rect(x + 0.05 * step, top, 0.9 * step, 32.0);
-            names.extend((step >= 28.0).then(|| (area, membership.short(*node))));
+            let area = rect(x + 0.05 * slot_width, top, 0.9 * slot_width, 32.0);
+            // A box that is too narrow gets no name.
+            names.extend((slot_width >= 28.0).then(|| (area, membership.short(*node))));
             areas.push(area);
-            x += step;
+            x += slot_width;
         }
         for area in areas {
             let radius = (area.w / 4.0).min(4.0);
@@ -152,19 +171,30 @@ pub(super) fn roll(sheet: &mut ReasonSheet, roll: &VoterRoll, membership: &Membe
         for (area, name) in names {
             sheet.centred(area, &name, ink);
         }
-        let key = format!("{title}: {}", roll.count(presence));
+        let legend_text = format!("{title}: {}", roll.count(presence));
         let y = sheet.y;
-        sheet.lines(&[key], 17.0, y + LINE / 2.0, Ink::Muted, Align::Start);
+        sheet.lines(
+            &[legend_text],
+            17.0,
+            y + LINE / 2.0,
+            Ink::Muted,
+            Align::Start,
+        );
         sheet.y += LINE;
     }
-    let title = t!("quorum: {needed} of {all}", needed = roll.needed, all);
-    let x = step * roll.needed.min(all) as f32;
+    let title = t!(
+        "quorum: {needed} of {all}",
+        needed = roll.needed,
+        all = member_count
+    );
+    let x = slot_width * roll.needed.min(member_count) as f32;
     threshold(sheet, x, top - GAP, top + 32.0 + LINE + GAP, title);
 }
 
 /// Draws a vertical line, with its title beside its lower end.
 fn threshold(sheet: &mut ReasonSheet, x: f32, top: f32, bottom: f32, title: String) {
     sheet.scene.line(at(x, top), at(x, bottom), Ink::Ink, 2.0);
+    // The title goes to the left of the line if it fits there.
     let (x, align) = if width(&title, TEXT, true) + 6.0 < x {
         (x - 6.0, Align::End)
     } else {
@@ -182,22 +212,25 @@ pub(super) fn timeline(sheet: &mut ReasonSheet, timeline: &DeadlineBars) {
     let top = sheet.y;
     let start = bars.iter().map(|bar| bar.from).fold(deadline, Time::min);
     let end = bars.iter().map(|bar| bar.to).fold(deadline, Time::max);
-    let titles = bars.iter().map(|bar| width(&bar.title, TEXT, false));
-    let left = titles.fold(0.0, f32::max).min(0.45 * sheet.width) + 2.0 * GAP;
-    let room = sheet.width - left - 70.0;
-    let x = |at: Time| left + room * at.since(start).0 as f32 / end.since(start).0.max(1) as f32;
+    let title_widths = bars.iter().map(|bar| width(&bar.title, TEXT, false));
+    // The titles take at most 45 % of the width, and the durations take 70 pixels on the right.
+    let bars_left = title_widths.fold(0.0, f32::max).min(0.45 * sheet.width) + 2.0 * GAP;
+    let bars_width = sheet.width - bars_left - 70.0;
+    let x = |at: Time| {
+        bars_left + bars_width * at.since(start).0 as f32 / end.since(start).0.max(1) as f32
+    };
     for bar in bars {
-        let title = wrap(&bar.title, left - GAP);
+        let title = wrap(&bar.title, bars_left - GAP);
         let height = LINE * title.len() as f32 + 6.0;
         let middle = sheet.y + height / 2.0;
         sheet.lines(&title, 0.0, middle, Ink::Muted, Align::Start);
-        let length = (x(bar.to) - x(bar.from)).max(3.0);
+        let bar_width = (x(bar.to) - x(bar.from)).max(3.0);
         let (fill, edge) = if bar.to > deadline {
             (Ink::BadWash, Ink::Warn)
         } else {
             (Ink::Wash, Ink::Accent)
         };
-        let area = rect(x(bar.from), middle - 7.0, length, 14.0);
+        let area = rect(x(bar.from), middle - 7.0, bar_width, 14.0);
         (sheet.scene).rounded_rect(area, 1.5, Some(fill), Some((edge, 1.0)));
         let time = duration(bar.to.since(bar.from));
         let right = sheet.width;

@@ -95,8 +95,8 @@ impl BottomPanel {
     /// Returns the scenario's default view, or otherwise the first view that is not `hidden`.
     /// Exercises have no charts.
     #[must_use]
-    pub(crate) fn default_visible(scenario: &Scenario, hidden: &[Part], exercise: bool) -> Self {
-        let has_charts = !hidden.contains(&Part::CHARTS) && !exercise;
+    pub(crate) fn default_visible(scenario: &Scenario, hidden: &[Part], is_exercise: bool) -> Self {
+        let has_charts = !hidden.contains(&Part::CHARTS) && !is_exercise;
         match Self::default_for(scenario) {
             chart @ Self::Chart(_) if has_charts => chart,
             _ if !Self::SpaceTime.is_hidden_by(hidden) => Self::SpaceTime,

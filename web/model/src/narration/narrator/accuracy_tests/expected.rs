@@ -11,6 +11,7 @@ use quorumscope_engine::text::template::Arg;
 pub(super) fn expected_values(narrator: &Narrator<'_>, events: &[&Event], name: &str) -> Vec<Arg> {
     let set = |nodes: BTreeSet<NodeId>| Arg::Nodes(nodes.into_iter().collect());
     let who = set(events.iter().map(|event| event.node).collect());
+    // Accepts a value only if all events of the line agree on it.
     let one = |value: fn(&Narrator<'_>, &Event, &str) -> Option<Arg>| {
         let mut all: Vec<Option<Arg>> = events.iter().map(|e| value(narrator, e, name)).collect();
         all.dedup();
@@ -90,9 +91,9 @@ fn recipients(event: &Event) -> Vec<NodeId> {
             ..
         } => vec![*to],
         EventKind::Sent {
-            to: Recipients::These(some),
+            to: Recipients::These(nodes),
             ..
-        } => some.to_vec(),
+        } => nodes.to_vec(),
         EventKind::Delivered(transit) | EventKind::Dropped(transit, _) => vec![transit.to],
         _ => Vec::new(),
     }
@@ -271,15 +272,15 @@ fn about(narrator: &Narrator<'_>, event: &Event) -> Vec<Arg> {
 
 /// Returns the name of the value with this digest, taken from a message or an executed entry.
 fn value(narrator: &Narrator<'_>, run: &EventLog, digest: u64) -> Option<String> {
-    if let Some(own) = (narrator.scenario.spec.value_name)(digest) {
-        return Some(own);
+    if let Some(system_name) = (narrator.scenario.spec.value_name)(digest) {
+        return Some(system_name);
     }
     let null = || Some(narrator.scenario.spec.sentences.null.into());
     if digest == 0 {
         return null().filter(|_| !narrator.scenario.spec.labels_positions);
     }
-    let mut all = run.executed.iter().flatten();
-    let executed = || Some(&all.find(|entry| entry.digest == digest)?.ops);
+    let mut entries = run.executed.iter().flatten();
+    let executed = || Some(&entries.find(|entry| entry.digest == digest)?.ops);
     let ops = run.value(digest).or_else(executed)?;
     if ops.is_empty() {
         null()
@@ -308,8 +309,8 @@ fn count_votes(narrator: &Narrator<'_>, event: &Event) -> u32 {
     // For any other stage, the stage's name or else its sentence names the kind of message whose
     // votes lead to it.
     let Some(kind) = kinds.clone().find(|kind| name.starts_with(kind)) else {
-        let says = narrator.scenario.spec.stages[usize::from(stage)].description;
-        let kind = kinds.find(|kind| says.contains(kind)).expect(name);
+        let description = narrator.scenario.spec.stages[usize::from(stage)].description;
+        let kind = kinds.find(|kind| description.contains(kind)).expect(name);
         return count_relayed_votes(narrator, event, kind, label);
     };
     let mut voters = BTreeSet::from([event.node]);
@@ -341,11 +342,11 @@ fn count_relayed_votes(narrator: &Narrator<'_>, event: &Event, kind: &str, vote:
         } => kind_of(index).name == kind && label == vote,
         _ => false,
     });
-    let known = sent
+    let direct_or_relayed = sent
         .filter(|send| has_state || send.node == event.node)
         .map(|send| send.node);
     let delivered = senders_delivered(narrator, event, kind, |label| label == vote);
-    BTreeSet::from_iter(known.chain(delivered)).len() as u32
+    BTreeSet::from_iter(direct_or_relayed.chain(delivered)).len() as u32
 }
 
 /// Checks the number of votes that a stage reports against the trace, and returns the expected
@@ -355,9 +356,12 @@ fn expected_votes(narrator: &Narrator<'_>, event: &Event, votes: u32) -> Option<
         return count_dropped_blocks(narrator, event);
     }
     // Early votes were buffered, and are counted one by one.
-    let max = count_votes(narrator, event);
-    let enough = narrator.scenario.votes().quorum.min(max);
-    assert!((enough..=max).contains(&votes), "{event:?}, of {max}");
+    let counted = count_votes(narrator, event);
+    let min_votes = narrator.scenario.votes().quorum.min(counted);
+    assert!(
+        (min_votes..=counted).contains(&votes),
+        "{event:?}, of {counted}"
+    );
     Some(votes.into())
 }
 
@@ -405,8 +409,8 @@ fn senders_delivered<'a>(
     let past = &narrator.events()[..event.id as usize];
     past.iter().filter_map(move |other| match other.kind {
         EventKind::Delivered(transit) if other.node == event.node => {
-            let named = kinds[usize::from(transit.kind)].name == kind;
-            (named && wanted(transit.label)).then_some(transit.from)
+            let has_kind = kinds[usize::from(transit.kind)].name == kind;
+            (has_kind && wanted(transit.label)).then_some(transit.from)
         }
         _ => None,
     })
@@ -421,7 +425,7 @@ fn action_field(narrator: &Narrator<'_>, index: u32, name: &str) -> Vec<Arg> {
     let mut events = narrator.events().iter();
     let sent =
         events.find(|e| matches!(e.kind, EventKind::Sent { message, .. } if is_target(message)));
-    let known = sent.and_then(|sent| match (name, &sent.kind) {
+    let from_message = sent.and_then(|sent| match (name, &sent.kind) {
         ("from", _) => Some(Arg::Nodes(vec![sent.node])),
         ("kind", EventKind::Sent { kind, .. }) => Some(Arg::Text(narrator.kind(*kind)?.one.into())),
         ("about", EventKind::Sent { label, .. }) => Some(Arg::Text(format!(
@@ -430,6 +434,8 @@ fn action_field(narrator: &Narrator<'_>, index: u32, name: &str) -> Vec<Arg> {
         ))),
         _ => None,
     });
+    // The field `settings` lists the arguments that belong to the behaviour rather than to the
+    // fault.
     if name == "settings" {
         let own = |name: &&str| {
             action
@@ -470,7 +476,7 @@ fn action_field(narrator: &Narrator<'_>, index: u32, name: &str) -> Vec<Arg> {
         .0
         .get(name)
         .map(|value| expected_arg(narrator, name, value));
-    known.or(own).into_iter().collect()
+    from_message.or(own).into_iter().collect()
 }
 
 /// Returns the expected rendering of an action's argument.
