@@ -358,7 +358,11 @@ impl View {
     #[must_use]
     pub fn is_over(&self) -> bool {
         let now = self.present.now;
-        self.present.ended || self.clock.repeats_from.is_some_and(|rest| now >= rest)
+        self.present.ended
+            || self
+                .clock
+                .repeats_from
+                .is_some_and(|repeats_from| now >= repeats_from)
     }
 
     /// Returns the messages of user-controlled Byzantine nodes that await the user's choice. There
@@ -368,8 +372,8 @@ impl View {
         let present = &self.present;
         // A message intercepted at the run's last event still awaits a choice.
         let just_sent = |held: &Awaited| held.transit.sent == present.now;
-        let missed = present.ended && !present.awaited.iter().any(just_sent);
-        if self.ui.mode.locked || missed {
+        let is_too_late = present.ended && !present.awaited.iter().any(just_sent);
+        if self.ui.mode.locked || is_too_late {
             &[]
         } else {
             &present.awaited
@@ -457,7 +461,9 @@ impl View {
             return Some(target);
         };
         let focus = self.selection();
-        let message = focus.transit.map(|p| Target::Message(p.message, p.to));
+        let message = focus
+            .transit
+            .map(|transit| Target::Message(transit.message, transit.to));
         message.or(focus.node.map(Target::Node))
     }
 
@@ -490,7 +496,7 @@ impl View {
                 let flights = &self.present.flights;
                 let focus = self
                     .reader
-                    .event_log(|c| Focus::of(Some(Target::Message(message, to)), c, flights));
+                    .event_log(|log| Focus::of(Some(Target::Message(message, to)), log, flights));
                 focus.transit.map_or_else(
                     || t!("Message {number}", number = message.0),
                     |transit| self.message_label(&transit),
@@ -555,11 +561,11 @@ impl View {
         let scenario = &self.scenario;
         let mode = &self.ui.mode;
         let states_something = || {
-            let plain = Scenario::of(scenario.spec);
+            let defaults = Scenario::of(scenario.spec);
             !scenario.script.is_empty()
-                || scenario.settings != plain.settings
+                || scenario.settings != defaults.settings
                 || scenario.fifo.is_some()
-                || scenario.workload != plain.workload
+                || scenario.workload != defaults.workload
         };
         self.ui.allows(Fact::Faults)
             && !(!mode.abilities().fills_window

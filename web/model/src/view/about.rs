@@ -62,6 +62,7 @@ impl View {
         let ui = &self.ui;
         let actors = &self.present.actors;
         let has_shown_work = || match self.scenario.clients() {
+            // Without clients, four message delays stand in for the first response.
             0 => self.present.now.0 > 4 * self.scenario.latency.sampled_mean().0,
             _ => actors
                 .iter()
@@ -166,26 +167,27 @@ impl View {
         &self,
         scenario: &quorumscope_engine::scenario::Scenario,
     ) -> String {
-        let parts = scenario.membership.role_ranges();
-        let serving = parts.filter(|(role, nodes)| role.serves && !nodes.is_empty());
-        let mut all: Vec<String> = serving
+        let roles = scenario.membership.role_ranges();
+        let serving = roles.filter(|(role, nodes)| role.serves && !nodes.is_empty());
+        let mut phrases: Vec<String> = serving
             .map(|(role, nodes)| role.counted(nodes.len() as u16))
             .collect();
         let byzantine_count = crate::edit::setup::byzantine_nodes(scenario).len();
         if byzantine_count > 0 && self.ui.allows(Fact::Faults) {
-            all.push(t!(
+            phrases.push(t!(
                 "{traitors:# Byzantine node|# Byzantine nodes}",
                 traitors = byzantine_count
             ));
         }
-        all.join(", ")
+        phrases.join(", ")
     }
 
     /// Returns the run's name, which is made from its trace hash, once its end is known.
     #[must_use]
     pub fn run_id(&self) -> Option<String> {
-        let end = self.final_hash?;
-        Some(t!("run {name}", name = format!("{:08x}", end >> 32)))
+        let final_hash = self.final_hash?;
+        // The name is the upper 32 bits of the hash, in hexadecimal.
+        Some(t!("run {name}", name = format!("{:08x}", final_hash >> 32)))
     }
 
     /// Returns a short description of the run, with its title, nodes, faults and seed.
@@ -193,9 +195,10 @@ impl View {
     pub fn description(&self) -> String {
         let scenario = &self.scenario;
         let mut phrases = vec![self.title()];
-        let titled = self.preset.is_some() || self.given_title().is_some();
+        let has_title = self.preset.is_some() || self.given_title().is_some();
         for (role, nodes) in scenario.membership.role_ranges() {
-            if titled || !role.serves {
+            // A title that is neither a preset's nor an author's already lists the servers.
+            if has_title || !role.serves {
                 phrases.push(role.counted(nodes.len() as u16));
             }
         }

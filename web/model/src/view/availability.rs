@@ -69,7 +69,7 @@ impl View {
     /// Returns the views below the stage that the visitor can choose from, with their titles in
     /// English. The open view is always listed, even if the page would not offer it.
     pub fn bottom_panels(&self) -> Vec<(BottomPanel, &'static str)> {
-        let open = self.ui.bottom.panel;
+        let open_panel = self.ui.bottom.panel;
         let mut listed = Vec::new();
         for &panel in BottomPanel::ALL {
             match panel {
@@ -79,15 +79,15 @@ impl View {
                     }
                 }
                 BottomPanel::Chart(_) => {}
-                _ if panel == open || self.offers(panel) => {
+                _ if panel == open_panel || self.offers(panel) => {
                     listed.push((panel, self.title_of(panel)));
                 }
                 _ => {}
             }
         }
         // An open chart is missing from the list while the system's charts are still loading.
-        if listed.iter().all(|(panel, _)| *panel != open) {
-            listed.insert(0, (open, open.title()));
+        if listed.iter().all(|(panel, _)| *panel != open_panel) {
+            listed.insert(0, (open_panel, open_panel.title()));
         }
         listed
     }

@@ -66,8 +66,8 @@ pub fn choose(view: &View) -> ShownCaption {
 /// The text is kept short. If the caption grew, the nodes and the settings would move under the
 /// visitor's finger.
 fn reason(view: &View) -> Option<ShownCaption> {
-    let is_told = (view.caption.as_ref()).is_some_and(|line| line.beat.is_some());
-    let outcome = view.outcome_in_caption().filter(|_| !is_told)?;
+    let is_story_told = (view.caption.as_ref()).is_some_and(|line| line.beat.is_some());
+    let outcome = view.outcome_in_caption().filter(|_| !is_story_told)?;
     let has_sliders = view.ui.mode.has_sliders;
     let text = if view.ui.viewport.narrow || has_sliders {
         outcome.main_sentence().into()
@@ -167,8 +167,8 @@ fn phase_title(view: &View, line: &Line) -> Option<&'static str> {
     let current = phases.find(|shown| {
         shown.progress == PhaseProgress::Current && shown.phase.occurs != Occurs::Always
     })?;
-    let is_own = current.phase.kinds.contains(&kind.name);
-    is_own.then(|| t(current.phase.title))
+    let is_phase_message = current.phase.kinds.contains(&kind.name);
+    is_phase_message.then(|| t(current.phase.title))
 }
 
 /// Describes the current activity of a paused run, if the last narrated line is out of date.
@@ -198,10 +198,10 @@ fn opening(view: &View) -> String {
     }
     let scenario = &view.scenario;
     // A frame has no side panel to say what the run is about.
-    let is_alone = !view.ui.mode.abilities().fills_window && view.ui.place.study.is_none();
+    let has_no_side_panel = !view.ui.mode.abilities().fills_window && view.ui.place.study.is_none();
     if let Some(system) = LISTED
         .iter()
-        .find(|system| is_alone && system.name == scenario.spec.name)
+        .find(|system| has_no_side_panel && system.name == scenario.spec.name)
     {
         // Prefer the preset's title, because the system's question may not fit a run on another
         // subject.
@@ -211,10 +211,11 @@ fn opening(view: &View) -> String {
         return t(preset.map_or(system.question, |preset| preset.title)).into();
     }
     let mut actions = scenario.script.iter().map(|action| action.fault.name);
-    let requests = scenario.workload.number(REQUESTS.name).unwrap_or(0) > 0
+    let has_requests = scenario.workload.number(REQUESTS.name).unwrap_or(0) > 0
         || actions.any(|name| matches!(name, names::REQUEST | names::READ | names::WRITE));
     let mut roles = view.present.membership.role_ranges();
-    let client = roles.find(|(role, nodes)| requests && role.issues_requests && !nodes.is_empty());
+    let client =
+        roles.find(|(role, nodes)| has_requests && role.issues_requests && !nodes.is_empty());
     client.map_or_else(
         || t!("Press play.").into(),
         |(role, _)| {

@@ -23,12 +23,12 @@ impl View {
         }
         let scenario = self.previous_scenario()?;
         let reader = self.previous_run.as_ref()?;
-        Some(self.beside(&scenario, reader, |here, there| {
+        Some(self.beside(&scenario, reader, |main_run, other_run| {
             // If redo is possible, the other run is the newer one.
             let [older, newer] = if self.can_redo {
-                [here, there]
+                [main_run, other_run]
             } else {
-                [there, here]
+                [other_run, main_run]
             };
             let names = names(older.scenario, newer.scenario);
             (names, difference(older, newer, self.common_horizon))
@@ -40,9 +40,9 @@ impl View {
     #[must_use]
     pub fn compare_with(&self, other: &ComparisonRun) -> (String, Difference) {
         let now = self.present.now.max(other.present.now);
-        self.beside(&other.scenario, &other.reader, |here, there| {
-            let summary = summarize(&other.title, [here, there], now);
-            (summary, difference(here, there, now))
+        self.beside(&other.scenario, &other.reader, |main_run, other_run| {
+            let summary = summarize(&other.title, [main_run, other_run], now);
+            (summary, difference(main_run, other_run, now))
         })
     }
 
@@ -54,13 +54,13 @@ impl View {
         read: impl for<'a> FnOnce(ComparedRun<'a>, ComparedRun<'a>) -> R,
     ) -> R {
         self.reader.event_log(|event_log| {
-            let here = ComparedRun {
+            let main_run = ComparedRun {
                 scenario: &self.scenario,
                 event_log,
             };
             reader.event_log(|event_log| {
                 read(
-                    here,
+                    main_run,
                     ComparedRun {
                         scenario,
                         event_log,

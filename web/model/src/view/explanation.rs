@@ -63,19 +63,24 @@ pub(crate) fn shown_bound(reader: &RunReader, ui: &Ui) -> Option<Bound> {
 fn live_bound(world: &dyn World) -> Option<Bound> {
     let scenario = world.scenario();
     let bound_of = systems::bound;
-    let whole = bound_of(scenario).filter(|_| Presentation::of(scenario).plays_whole())?;
+    let full_bound = bound_of(scenario).filter(|_| Presentation::of(scenario).plays_whole())?;
     let roles = scenario.spec.roles;
-    let role = roles.iter().position(|role| role.plural == whole.setting)?;
+    let role = roles
+        .iter()
+        .position(|role| role.plural == full_bound.setting)?;
     let healthy = FailedNodes::of(world).healthy(role);
-    let out = Some(scenario.membership.count(role) - healthy).filter(|out| *out > 0)?;
-    let live = bound_of(&Scenario {
+    let failed_count =
+        Some(scenario.membership.count(role) - healthy).filter(|failed_count| *failed_count > 0)?;
+    let healthy_bound = bound_of(&Scenario {
         membership: scenario.membership.with(role, healthy),
         ..scenario.clone()
     })?;
     Some(Bound {
         // The slider counts the failed nodes too, so add them to the threshold.
-        threshold: live.threshold.map(|count| count + u32::from(out)),
-        ..live
+        threshold: healthy_bound
+            .threshold
+            .map(|count| count + u32::from(failed_count)),
+        ..healthy_bound
     })
 }
 
@@ -201,11 +206,11 @@ impl View {
     /// visible panel does. A run that plays whole has its conclusion there instead.
     #[must_use]
     pub fn outcome_in_caption(&self) -> Option<&Outcome> {
-        let is_covered = self.shown_explanation().is_none()
+        let is_panel_missing = self.shown_explanation().is_none()
             || self.ui.mode.hides_bottom
             || self.ui.viewport.narrow;
         let is_due =
-            self.ui.mode.has_sliders && !self.clock.playing || self.is_resting && is_covered;
+            self.ui.mode.has_sliders && !self.clock.playing || self.is_resting && is_panel_missing;
         let is_told = is_due && !Presentation::of(&self.scenario).plays_whole();
         Some(&self.explanation.as_ref().filter(|_| is_told)?.outcome)
     }

@@ -76,13 +76,19 @@ pub struct TwinSide {
 impl KeyInstant {
     /// Returns the instant that shows a step best.
     pub(crate) fn time_of(&self, step: usize) -> Time {
-        self.lead.get(step).map_or(self.at, |own| own.at)
+        self.lead
+            .get(step)
+            .map_or(self.at, |lead_step| lead_step.at)
     }
 
     /// Returns the step to which the instant `now` belongs. Several steps may share an instant, so
     /// the step `shown` is kept as long as it fits.
     pub(crate) fn step_at(&self, now: Time, shown: usize) -> usize {
-        let begins = |step: usize| self.lead.get(step).map_or(self.at, |own| own.from);
+        let begins = |step: usize| {
+            self.lead
+                .get(step)
+                .map_or(self.at, |lead_step| lead_step.from)
+        };
         if shown < self.lead.len() && (begins(shown)..=begins(shown + 1)).contains(&now) {
             return shown;
         }
@@ -203,7 +209,10 @@ impl FigureView {
     /// Returns the ends of a setting's slider, if the author has chosen them.
     #[must_use]
     pub fn range(&self, field: Field) -> Option<[u32; 2]> {
-        let found = self.ranges.iter().find(|(own, _)| *own == field);
+        let found = self
+            .ranges
+            .iter()
+            .find(|(ranged_field, _)| *ranged_field == field);
         found.map(|(_, range)| *range)
     }
 
@@ -232,7 +241,11 @@ impl FigureView {
                 count: steps + further.all.len(),
             };
         }
-        let steps = self.instant.as_ref().map_or(0, |own| own.lead.len()) + 1;
+        let steps = self
+            .instant
+            .as_ref()
+            .map_or(0, |instant| instant.lead.len())
+            + 1;
         Dots {
             now: self.step,
             steps,
@@ -263,7 +276,10 @@ impl FigureView {
     /// Returns the sentence of the step that is shown.
     #[must_use]
     pub fn sentence(&self) -> &str {
-        let of_point = self.instant.as_ref().map_or("", |own| &*own.sentence);
+        let of_point = self
+            .instant
+            .as_ref()
+            .map_or("", |instant| &*instant.sentence);
         self.lead_step().map_or(of_point, |step| &step.sentence)
     }
 
@@ -280,9 +296,9 @@ impl FigureView {
     pub fn is_moved_by(&self, offer: &Offer, run: &Scenario) -> bool {
         let moves = |field: &Field| match (&offer.intervention, field) {
             (Intervention::Traitor(..), Field::Byzantine) => true,
-            (Intervention::End(ended), Field::Script(own)) => {
-                own.action(run).is_some_and(|index| ended.contains(&index))
-            }
+            (Intervention::End(ended), Field::Script(script_field)) => script_field
+                .action(run)
+                .is_some_and(|index| ended.contains(&index)),
             _ => false,
         };
         self.fields.iter().any(moves)

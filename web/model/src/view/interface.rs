@@ -112,8 +112,8 @@ impl Ui {
     /// Returns the side panel to show: the chosen panel, or otherwise the first that is offered.
     pub fn shown_panel(&self) -> Option<Panel> {
         let preferred = [self.side.panel, Panel::Lesson, Panel::Overview].into_iter();
-        let mut all = preferred.chain(Panel::tabs());
-        all.find(|panel| self.offers(*panel))
+        let mut candidates = preferred.chain(Panel::tabs());
+        candidates.find(|panel| self.offers(*panel))
     }
 
     /// Returns the narration's level of detail, which is the user's choice unless the open step
@@ -145,12 +145,12 @@ impl Ui {
     /// Returns what may be shown of the run on the stage.
     #[must_use]
     pub fn visibility(&self) -> Visibility {
-        let own = Visibility::new(self.selection.viewpoint, self.mode.concealment);
+        let outside_lesson = Visibility::new(self.selection.viewpoint, self.mode.concealment);
         match &self.place.study {
             Some(study) => {
-                own.in_lesson(study.hides_future(), study.hides_chart(self.bottom.panel))
+                outside_lesson.in_lesson(study.hides_future(), study.hides_chart(self.bottom.panel))
             }
-            None => own,
+            None => outside_lesson,
         }
     }
 
@@ -183,10 +183,11 @@ impl Ui {
     #[must_use]
     pub fn exhibits(&self) -> [Vec<Exhibit<'_>>; 2] {
         let study = self.place.study.as_ref();
-        let all = study.map_or(&[][..], Study::exhibits);
+        let step_exhibits = study.map_or(&[][..], Study::exhibits);
         let beside = study.and_then(|study| study.step()?.beside());
         [Some(0), beside].map(|run| {
-            all.iter()
+            step_exhibits
+                .iter()
                 .filter(|exhibit| run.is_some() && exhibit.run == run)
                 .map(|exhibit| Exhibit {
                     events: &exhibit.events,
@@ -314,8 +315,9 @@ impl Viewport {
 
     /// Magnifies the scene if the stage is large for these nodes.
     pub fn fit(&mut self, membership: &Membership) {
-        let grown = self.scale / self.text_scale;
-        let size = (self.stage.0 * grown, self.stage.1 * grown);
+        // Undo the previous magnification first, so that repeated calls do not accumulate.
+        let old_zoom = self.scale / self.text_scale;
+        let size = (self.stage.0 * old_zoom, self.stage.1 * old_zoom);
         let zoom = zoom(size, membership);
         self.scale = self.text_scale * zoom;
         self.stage = (size.0 / zoom, size.1 / zoom);
@@ -362,9 +364,9 @@ impl Selection {
     /// Pools the logs of these servers for the audit. If there is only one server, it becomes the
     /// viewpoint.
     pub fn pool(&mut self, witnesses: u64) {
-        let first = NodeId(witnesses.trailing_zeros() as u16);
+        let lowest_witness = NodeId(witnesses.trailing_zeros() as u16);
         self.witnesses = witnesses;
-        self.viewpoint = witnesses.is_power_of_two().then_some(first);
+        self.viewpoint = witnesses.is_power_of_two().then_some(lowest_witness);
     }
 
     /// Selects something, and adds the previous selection to the history.
@@ -485,6 +487,7 @@ impl Timeline {
             LoopMark::Out => range.1 = Some(now),
             LoopMark::Clear => *range = (None, None),
         }
+        // A loop of zero length loses its end.
         if let (Some(from), Some(to)) = *range {
             *range = (Some(from.min(to)), (from != to).then(|| from.max(to)));
         }

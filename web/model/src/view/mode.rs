@@ -43,14 +43,14 @@ pub struct Abilities {
 impl Appearance {
     const fn abilities(self) -> Abilities {
         let is_page = matches!(self, Self::Page);
-        let is_free = !matches!(self, Self::Figure);
+        let is_not_figure = !matches!(self, Self::Figure);
         Abilities {
             fills_window: is_page,
             navigates: is_page,
             autoplays: is_page,
             has_editors: is_page,
-            has_timeline: is_free,
-            has_history: is_free,
+            has_timeline: is_not_figure,
+            has_history: is_not_figure,
         }
     }
 }

@@ -39,6 +39,7 @@ impl View {
 /// Shortens a description to its first sentences, because a screen reader cannot skip within the
 /// text of an image.
 fn first_sentences(text: &str) -> &str {
+    /// The text is cut at the first end of a sentence after this many bytes.
     const ENOUGH: usize = 250;
     let mut ends = text.match_indices(". ").map(|(stop, _)| stop + 1);
     ends.find(|end| *end >= ENOUGH)

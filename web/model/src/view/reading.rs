@@ -48,8 +48,8 @@ impl<'a> Events<'a> {
 
     /// Returns the visible events among the last `scanned` that have happened, newest first.
     pub fn recent(self, scanned: usize) -> impl Iterator<Item = &'a Event> {
-        let all = &self.log.events;
-        let past = all[..event_index(all, self.view.present.events)].iter();
+        let events = &self.log.events;
+        let past = events[..event_index(events, self.view.present.events)].iter();
         past.rev()
             .take(scanned)
             .filter(move |event| self.shows(event))
@@ -58,8 +58,8 @@ impl<'a> Events<'a> {
     /// Returns the visible events at or before the instant `at`, newest first. The instant may lie
     /// ahead.
     pub fn back_from(self, at: Time) -> impl Iterator<Item = &'a Event> {
-        let all = &self.log.events;
-        let earlier = all[..all.partition_point(|event| event.at <= at)].iter();
+        let events = &self.log.events;
+        let earlier = events[..events.partition_point(|event| event.at <= at)].iter();
         earlier.rev().filter(move |event| self.shows(event))
     }
 
@@ -67,6 +67,7 @@ impl<'a> Events<'a> {
     /// begins with the event itself.
     #[must_use]
     pub fn causes(self, id: EventId, scanned: usize) -> Vec<EventId> {
+        // Hidden events count towards `scanned`, and do not end the chain.
         let chain = self.log.causal_chain(id).take(scanned);
         chain
             .filter(|chain| self.shows(chain))
@@ -77,9 +78,9 @@ impl<'a> Events<'a> {
     /// Returns the visible deliveries, all of one kind of message, that an event required together.
     #[must_use]
     pub fn votes(self, id: EventId) -> Vec<EventId> {
-        let mut all = votes(self.log, id);
-        all.retain(|vote| self.get(*vote).is_some());
-        all
+        let mut deliveries = votes(self.log, id);
+        deliveries.retain(|vote| self.get(*vote).is_some());
+        deliveries
     }
 
     /// Describes an event, if this level includes it.
@@ -138,10 +139,10 @@ impl View {
         list: impl FnOnce(&dyn World) -> Vec<T>,
         owner: impl Fn(&T) -> NodeId,
     ) -> Vec<T> {
-        let mut all = self.reader.with_world(list);
+        let mut items = self.reader.with_world(list);
         let visibility = self.ui.visibility();
-        all.retain(|entry| visibility.shows_node(owner(entry)));
-        all
+        items.retain(|entry| visibility.shows_node(owner(entry)));
+        items
     }
 
     /// Returns a node's detailed state, unless it is hidden.
@@ -154,11 +155,11 @@ impl View {
     /// Reads what a node has executed so far. The list is empty if the node's state is hidden.
     pub fn executed<R>(&self, node: NodeId, read: impl FnOnce(&[Executed]) -> R) -> R {
         self.reader.event_log(|log| {
-            let all = match log.executed.get(node.index()) {
-                Some(all) if self.ui.visibility().shows_node(node) => all.as_slice(),
+            let entries = match log.executed.get(node.index()) {
+                Some(entries) if self.ui.visibility().shows_node(node) => entries.as_slice(),
                 _ => &[],
             };
-            read(&all[..all.partition_point(|executed| executed.at <= self.present.now)])
+            read(&entries[..entries.partition_point(|executed| executed.at <= self.present.now)])
         })
     }
 

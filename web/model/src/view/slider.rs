@@ -74,6 +74,7 @@ impl Baseline {
                 || run.canonical() == self.origin.canonical());
         let change = is_related.then(|| RunChange::between(&self.current, run));
         let change = change.flatten();
+        // While one slider is being dragged, keep comparing with the run from before the drag.
         let is_dragged = !self.has_rested
             && (self.change.as_ref().zip(change.as_ref()))
                 .is_some_and(|(earlier, later)| earlier.is_continued_by(later));
@@ -97,20 +98,24 @@ impl Baseline {
             // Make no comparison, because the view's scenario may lack the hidden faults.
             self.change = None;
         }
-        let rests = (view.is_resting || view.is_over()) && !view.clock.playing && !view.clock.busy;
-        self.has_rested |= rests;
+        let is_at_rest =
+            (view.is_resting || view.is_over()) && !view.clock.playing && !view.clock.busy;
+        self.has_rested |= is_at_rest;
         let RunChange { cause, other } = self.change.clone()?;
         let presentation = Presentation::of(run);
         let (is_due, is_of_whole_runs) = match cause {
             // A setting with a curve is compared at once, just as its curve is drawn at once.
             Cause::Setting(field) => (
-                rests || !presentation.sliders.is_empty(),
+                is_at_rest || !presentation.sliders.is_empty(),
                 presentation.figures(field.name(run.spec)).is_some(),
             ),
-            Cause::Fault => (rests, false),
+            Cause::Fault => (is_at_rest, false),
             // If a traitor has violated a property, the verdict says so, and its reason needs the
             // room.
-            Cause::Traitors => (rests && view.reader.with_world(violation).is_none(), false),
+            Cause::Traitors => (
+                is_at_rest && view.reader.with_world(violation).is_none(),
+                false,
+            ),
         };
         let rest = |world: &dyn World| (Point::of(world), world.now());
         (is_due && view.can_explain() && other != *run).then(|| Moved {
@@ -195,8 +200,8 @@ impl Moved {
     pub fn describe(&self) -> Sliced<'_, Option<String>> {
         Box::pin(async move {
             let Cause::Setting(field) = self.cause else {
-                let (point, now) = self.rest?;
-                return cost::until(&self.runs, point, now, self.cause).await;
+                let (point, new_reading) = self.rest?;
+                return cost::until(&self.runs, point, new_reading, self.cause).await;
             };
             if self.rest.is_none() {
                 return whole_runs::compared(&self.runs, field, self.sentence.as_deref()).await;
@@ -213,17 +218,24 @@ impl Moved {
             }
             // Report the first reading that has changed, or otherwise the first that has a value.
             let [newer, older] = [newer, older].map(|world| readings(&*world, point, field));
-            let mut pairs = newer.iter().filter_map(|now| {
-                Some((now, older.iter().find(|earlier| earlier.kind == now.kind)?))
+            let mut pairs = newer.iter().filter_map(|new_reading| {
+                Some((
+                    new_reading,
+                    older
+                        .iter()
+                        .find(|earlier| earlier.kind == new_reading.kind)?,
+                ))
             });
-            let first = pairs.clone().find(|(now, _)| now.value.is_some())?;
-            let (now, before) = pairs
-                .find(|(now, before)| now.value != before.value)
-                .unwrap_or(first);
+            let first_with_value = pairs
+                .clone()
+                .find(|(new_reading, _)| new_reading.value.is_some())?;
+            let (new_reading, old_reading) = pairs
+                .find(|(new_reading, old_reading)| new_reading.value != old_reading.value)
+                .unwrap_or(first_with_value);
             Some(contrast(
-                &now.kind.title(point),
-                now.value.as_deref(),
-                before.value.as_deref(),
+                &new_reading.kind.title(point),
+                new_reading.value.as_deref(),
+                old_reading.value.as_deref(),
             ))
         })
     }
@@ -357,36 +369,37 @@ fn clock(at: Time) -> String {
 fn readings(world: &dyn World, point: Point, field: Field) -> Vec<Reading> {
     let latencies = latencies(world.event_log(), world.now());
     let latency = mean(&latencies).map(|mean| duration(Span(mean)));
-    let mut messages = Vec::new();
-    let mut time = Vec::new();
-    let mut own = Vec::new();
+    let mut message_readings = Vec::new();
+    let mut time_readings = Vec::new();
+    let mut system_readings = Vec::new();
     if point != Point::FirstResponse || latency.is_some() {
         let sent = world.stats().total_sent().to_string();
-        messages.push(Reading::new(Measure::Messages, sent));
+        message_readings.push(Reading::new(Measure::Messages, sent));
     }
     if point == Point::FirstResponse {
         let latency = latency.unwrap_or_else(|| t!("no response").into());
-        time.push(Reading::new(Measure::FirstResponse, latency));
+        time_readings.push(Reading::new(Measure::FirstResponse, latency));
     } else {
-        time.extend(latency.map(|latency| Reading::new(Measure::MeanLatency, latency)));
+        time_readings.extend(latency.map(|latency| Reading::new(Measure::MeanLatency, latency)));
         let headline = world.visuals().headline().figures.into_iter();
-        own.extend(headline.map(Reading::of_headline));
+        system_readings.extend(headline.map(Reading::of_headline));
     }
-    if let Some(count) = own
+    // The system's own count of messages replaces the general count.
+    if let Some(own_count) = system_readings
         .iter()
         .find(|reading| reading.kind == Measure::OwnMessages)
     {
-        messages = vec![count.clone()];
+        message_readings = vec![own_count.clone()];
     }
     if point == Point::End && world.now() < world.scenario().until {
-        time.push(Reading::new(Measure::Length, clock(world.now())));
+        time_readings.push(Reading::new(Measure::Length, clock(world.now())));
     }
     match field {
-        Field::Count(_) => [messages, time, own],
+        Field::Count(_) => [message_readings, time_readings, system_readings],
         // Totals come last, because an attack may add a client, and totals would credit the traitor
         // with that client's requests.
-        Field::Latency | Field::Byzantine => [time, own, messages],
-        _ => [own, time, messages],
+        Field::Latency | Field::Byzantine => [time_readings, system_readings, message_readings],
+        _ => [system_readings, time_readings, message_readings],
     }
     .concat()
 }

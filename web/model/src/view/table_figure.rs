@@ -72,11 +72,11 @@ fn with_steps(request: Request, steps: &[String], point: String, data: TableData
     // Give each step two message delays. A move to the next step shows two delays, and so shows a
     // whole row of the failure models.
     let delay = request.run.latency.sampled_mean();
-    let stretch = delay.times(2).max(Span::from_ms(1)).0;
+    let step_micros = delay.times(2).max(Span::from_ms(1)).0;
     let step = |(index, sentence): (u64, &String)| {
-        let end = Time((index + 1) * stretch - 1);
+        let end = Time((index + 1) * step_micros - 1);
         LeadStep {
-            from: Time(index * stretch),
+            from: Time(index * step_micros),
             at: end,
             end,
             ms: reading_ms(sentence),
@@ -86,7 +86,7 @@ fn with_steps(request: Request, steps: &[String], point: String, data: TableData
     };
     let caption = request.caption.filter(|_| request.original.is_none());
     KeyInstant {
-        at: Time(steps.len() as u64 * stretch),
+        at: Time(steps.len() as u64 * step_micros),
         lead: Vec::from_iter((0..).zip(steps).map(step)),
         table: Some(data),
         ..only_sentence(&caption.unwrap_or(point))

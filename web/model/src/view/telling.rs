@@ -148,22 +148,22 @@ pub(crate) async fn on_stage(run: &Scenario, focus: Focus) -> Account {
 /// As on the page, a single note that does not pause becomes one step among the run's own steps. A
 /// figure uses such a note as its sentence instead.
 pub(crate) async fn as_played(run: &Scenario) -> Account {
-    let mut all = run.reached_notes();
-    let is_narrated = notes::narrate(&all);
-    let Some(note) = all.pop().filter(|_| !is_narrated) else {
+    let mut reached = run.reached_notes();
+    let is_narrated = notes::narrate(&reached);
+    let Some(note) = reached.pop().filter(|_| !is_narrated) else {
         return on_stage(run, Focus::default()).await;
     };
     let mut account = on_stage(&run.without_commentary(), Focus::default()).await;
-    let mut remark = AccountStep::new(note.at, &*note.text);
+    let mut note_step = AccountStep::new(note.at, &*note.text);
     if note.at > account.point.at {
-        let point = std::mem::replace(&mut account.point, remark);
+        let point = std::mem::replace(&mut account.point, note_step);
         account.lead.push(point);
     } else {
         // Mark the note as a cause, so that like a fault it keeps its still when other steps are
         // dropped.
-        remark.is_cause = true;
-        let place = account.lead.partition_point(|step| step.at <= note.at);
-        account.lead.insert(place, remark);
+        note_step.is_cause = true;
+        let index = account.lead.partition_point(|step| step.at <= note.at);
+        account.lead.insert(index, note_step);
     }
     account
 }
@@ -171,18 +171,19 @@ pub(crate) async fn as_played(run: &Scenario) -> Account {
 /// Puts the run's title before an inferred sentence. That sentence may be all that a reader sees,
 /// so it needs a subject.
 fn add_title(point: &mut AccountStep, run: &Scenario) {
-    let own = Some(run.title()).filter(|title| !title.is_empty());
-    let Some(title) = own.or_else(|| Some(t(title_alone(presets::matching(run)?)?).into())) else {
+    let given_title = Some(run.title()).filter(|title| !title.is_empty());
+    let Some(title) = given_title.or_else(|| Some(t(title_alone(presets::matching(run)?)?).into()))
+    else {
         return;
     };
-    let stop = if title.ends_with(['.', '?', '!']) {
+    let full_stop = if title.ends_with(['.', '?', '!']) {
         ""
     } else {
         "."
     };
-    let whole = format!("{title}{stop} {}", point.sentence);
-    if whole.chars().count() <= MAX_LENGTH {
-        point.sentence = whole;
+    let titled_sentence = format!("{title}{full_stop} {}", point.sentence);
+    if titled_sentence.chars().count() <= MAX_LENGTH {
+        point.sentence = titled_sentence;
     }
 }
 
@@ -209,12 +210,12 @@ impl KeyInstant {
     fn of_account(account: &Account, run: &Scenario) -> Self {
         let at = account.point.at;
         let delay = run.latency.sampled_mean();
-        let first = account.lead.first().map_or(Time::ZERO, |step| step.at);
+        let first_step_at = account.lead.first().map_or(Time::ZERO, |step| step.at);
         Self {
             start: Time(
-                first
+                first_step_at
                     .0
-                    .saturating_sub((at.since(first).0 / LEAD).max(delay.0)),
+                    .saturating_sub((at.since(first_step_at).0 / LEAD).max(delay.0)),
             ),
             at,
             sentence: account.point.sentence.as_str().into(),
@@ -245,16 +246,17 @@ pub(crate) fn paced(steps: &[AccountStep], end: Time, delay: Span) -> Vec<LeadSt
         let from = step.at.min(next);
         // End just before the next step, because at that step's own instant its events have already
         // happened.
-        let last = Time(next.0.saturating_sub(1)).max(from);
-        let at = step.clearest.unwrap_or(from).clamp(from, last);
-        let over = match steps {
-            [_] => last,
+        let latest = Time(next.0.saturating_sub(1)).max(from);
+        let at = step.clearest.unwrap_or(from).clamp(from, latest);
+        // A lone step lasts as long as it may.
+        let natural_end = match steps {
+            [_] => latest,
             _ => step.end.unwrap_or(from + delay.times(DELAYS)),
         };
         LeadStep {
             from,
             at,
-            end: over.clamp(at, last),
+            end: natural_end.clamp(at, latest),
             ms: reading_ms(&step.sentence).max(step.speed.map_or(STEP_MS, |_| PASSAGE_MS)),
             sentence: step.sentence.as_str().into(),
             spotlight: Spotlight::of(step),

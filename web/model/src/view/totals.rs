@@ -16,11 +16,11 @@ use quorumscope_session::verdict::{Known, Verdict};
 #[must_use]
 pub fn verdict_of(view: &View, other: Option<&ComparisonRun>) -> Verdict {
     let present = other.map_or(&view.present, |run| &run.present);
-    let place = other.and_then(|run| {
+    let index = other.and_then(|run| {
         view.compared_runs()
             .position(|compared| compared.reader.ptr_eq(&run.reader))
     });
-    let explanation = &view.compared_outcomes[place.map_or(0, |place| place + 1)];
+    let explanation = &view.compared_outcomes[index.map_or(0, |index| index + 1)];
     let outcome = explanation.as_ref().map(|explanation| &explanation.outcome);
     let known = Known {
         is_unattacked: is_unattacked(view, other),
@@ -36,8 +36,11 @@ pub fn totals(view: &View, other: Option<&ComparisonRun>) -> Vec<String> {
     let (present, reader) = other.map_or((&view.present, &view.reader), |run| {
         (&run.present, &run.reader)
     });
-    let left = other.map(|run| run.omitted.len()).filter(|left| *left > 0);
-    let left = left.map(|left| t!("{left:one fault|# faults} left out", left));
+    let left_out = other
+        .map(|run| run.omitted.len())
+        .filter(|left_out| *left_out > 0);
+    let left_out =
+        left_out.map(|left_out| t!("{left:one fault|# faults} left out", left = left_out));
     let (asked, answered) = present.request_and_response_counts();
     let has_clients = present.membership.clients() > 0;
     let answered = has_clients.then(|| t!("{answered} of {asked} answered", answered, asked));
@@ -47,12 +50,12 @@ pub fn totals(view: &View, other: Option<&ComparisonRun>) -> Vec<String> {
         |parts: &[Option<String>]| Vec::from_iter(parts.iter().flatten().cloned()).join(" · ");
     if view.third_run.is_none() {
         let is_ahead = present.now > view.present.now;
-        let ahead = is_ahead.then(|| t!("continues until {at}", at = ms(present.now)));
-        return vec![line(&[left, answered, messages, ahead])];
+        let continues = is_ahead.then(|| t!("continues until {at}", at = ms(present.now)));
+        return vec![line(&[left_out, answered, messages, continues])];
     }
     let latency = reader.event_log(|log| mean_latency(log, present.now));
     let latency = latency.map(|time| t!("mean latency {time}", time));
-    vec![line(&[answered, messages]), line(&[left, latency])]
+    vec![line(&[answered, messages]), line(&[left_out, latency])]
 }
 
 /// Returns whether an attack has missed this run, once all three compared runs are over.
@@ -83,12 +86,15 @@ pub fn without_effect(view: &View, other: &ComparisonRun, index: usize) -> Optio
     if !is_known || other.scenario.spec == view.scenario.spec {
         return None;
     }
-    let adapted = other.adapted.iter().find(|(of, _)| *of == index);
+    let adapted = other
+        .adapted
+        .iter()
+        .find(|(original_index, _)| *original_index == index);
     let action = adapted
         .map(|(_, replacement)| replacement)
         .or(view.scenario.script.get(index))?;
-    let (theirs, _) = (0..)
+    let (other_index, _) = (0..)
         .zip(&other.scenario.script)
         .find(|(_, candidate)| *candidate == action)?;
-    other.reader.with_world(|world| warning(world, theirs))
+    other.reader.with_world(|world| warning(world, other_index))
 }

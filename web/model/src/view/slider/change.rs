@@ -73,22 +73,24 @@ pub(super) fn setting(
     newer: &Scenario,
     others: &[Field],
 ) -> Option<(Cause, Scenario)> {
-    let mut moved = Field::all(newer.spec);
+    let mut moved_fields = Field::all(newer.spec);
     let main = Field::main(newer);
-    moved.retain(|field| main.contains(field) || others.contains(field));
-    moved.retain(|field| match field {
+    moved_fields.retain(|field| main.contains(field) || others.contains(field));
+    moved_fields.retain(|field| match field {
         Field::Byzantine => byzantine_nodes(older) != byzantine_nodes(newer),
         Field::Loss => loss(older) != loss(newer),
         _ => field.differs(older, newer),
     });
+    // An experiment may change any field, so all of them count. Its change of the script may only
+    // be the loss.
     if is_experiment(older, newer) {
-        moved.retain(|field| *field == Field::Loss);
-        moved.extend(changed_fields(older, newer));
-        if older.script != newer.script && moved != [Field::Loss] {
+        moved_fields.retain(|field| *field == Field::Loss);
+        moved_fields.extend(changed_fields(older, newer));
+        if older.script != newer.script && moved_fields != [Field::Loss] {
             return None;
         }
     }
-    let field = match moved[..] {
+    let field = match moved_fields[..] {
         [Field::Byzantine] if !byzantine_nodes(newer).is_empty() => {
             return Some(without_traitors(newer));
         }
@@ -99,6 +101,7 @@ pub(super) fn setting(
             let is_alone = faults(&with_loss(newer, 0)).all(is_known);
             return is_alone.then(|| (Cause::Setting(field), older.clone()));
         }
+        // A change of size together with the traitors counts as a change of size.
         [field] | [field @ Field::Count(_), Field::Byzantine] => field,
         _ => return None,
     };
@@ -121,13 +124,16 @@ pub(super) fn setting(
     };
     let mut unmatched = Vec::from_iter(faults(newer).map(|action| outline(newer, action)));
     // If a fault was removed together with its node, the runs differ in two things.
-    let has_all = older.script.iter().all(|action| {
-        let same = unmatched
+    let keeps_all_faults = older.script.iter().all(|action| {
+        let matching_index = unmatched
             .iter()
             .position(|new| *new == outline(older, action));
-        same.map(|index| unmatched.remove(index)).is_some() || action.is_in_baseline()
+        matching_index
+            .map(|index| unmatched.remove(index))
+            .is_some()
+            || action.is_in_baseline()
     });
-    (has_all && unmatched.is_empty()).then(|| (Cause::Setting(field), older.clone()))
+    (keeps_all_faults && unmatched.is_empty()).then(|| (Cause::Setting(field), older.clone()))
 }
 
 /// Returns the name of an action and its start as written, even if the action was delayed in its
@@ -144,8 +150,8 @@ fn faults(run: &Scenario) -> impl Iterator<Item = &FaultInjection> {
 fn retuned_fault(older: &Scenario, newer: &Scenario) -> Option<(Cause, Scenario)> {
     let outline = |action: &FaultInjection| (start(action), action.subjects());
     let is_alike = (older.script.iter().map(outline)).eq(newer.script.iter().map(outline));
-    let first = Presentation::of(newer).sliders.first()?;
-    let field = Field::named(newer.spec, first.name)?;
+    let first_slider = Presentation::of(newer).sliders.first()?;
+    let field = Field::named(newer.spec, first_slider.name)?;
     (is_alike && changed_fields(older, newer).is_empty() && is_experiment(older, newer))
         .then(|| (Cause::Setting(field), older.clone()))
 }
@@ -176,6 +182,7 @@ fn added_faults(older: &Scenario, newer: &Scenario) -> Option<(Cause, Scenario)>
         action.is_failure() && action.fault.name != names::RESTART && !is_known
     };
     let mut added = newer.script.iter().filter(|action| is_added(action));
+    // Return `None` if no fault was added.
     added.clone().next()?;
     if added.any(is_treachery) {
         return Some(without_traitors(newer));

@@ -37,14 +37,14 @@ pub(super) async fn until(
 ) -> Option<String> {
     let is_over = point == Point::End;
     let point = if is_over { point } else { Point::Instant(now) };
-    let with = point.replay(faulty).await?;
-    let without = point.replay(plain).await?;
-    let [so_far, usual] = [&with, &without].map(|world| Requests::of(&**world));
+    let with_fault = point.replay(faulty).await?;
+    let without_fault = point.replay(plain).await?;
+    let [so_far, usual] = [&with_fault, &without_fault].map(|world| Requests::of(&**world));
     if let Some(failures) = failures(so_far, usual) {
         return Some(failures.describe(cause));
     }
-    if let Some(property) = violated(&*with) {
-        let is_new = !property.is_violated_in(&*without);
+    if let Some(property) = violated(&*with_fault) {
+        let is_new = !property.is_violated_in(&*without_fault);
         let what = property.title;
         return is_new.then(|| t!("{what}: violated, but held without the fault", what));
     }
@@ -56,9 +56,10 @@ pub(super) async fn until(
     } else {
         None
     };
+    // Use the ends of the runs if they were replayed, and otherwise the runs at the rest.
     let (last_with, last_without) = ends
         .as_ref()
-        .map_or((&*with, &*without), |ends| (&*ends.0, &*ends.1));
+        .map_or((&*with_fault, &*without_fault), |ends| (&*ends.0, &*ends.1));
     if is_behind && Requests::of(last_with).answered < Requests::of(last_without).answered {
         let answered = Cost::of_counts(t!("Answered requests"), so_far.answered, usual.answered);
         return (is_over || ends.is_some()).then(|| answered.describe(cause));
@@ -70,21 +71,21 @@ pub(super) async fn until(
     if so_far.failed > 0 || !is_only_fault && !Presentation::of(faulty).plays_whole() {
         return None;
     }
-    let delay = match own_time(&*with, &*without) {
+    let delay = match own_time(&*with_fault, &*without_fault) {
         Some(own) => Some(own).filter(Cost::differs),
         None => slowest(last_with, last_without, now),
     };
     if let Some(Cost {
         title,
-        with,
-        without,
+        with: with_fault,
+        without: without_fault,
     }) = delay
     {
         return Some(t!(
             "{what}: {now} instead of {before}",
             what = title,
-            now = with,
-            before = without
+            now = with_fault,
+            before = without_fault
         ));
     }
     // An unchanged time reads as if the run had come to no harm. Only responses can show that, and
@@ -92,7 +93,8 @@ pub(super) async fn until(
     let bound = bound(faulty);
     let is_trusted = !matches!(cause, Cause::Traitors) || bound.is_none_or(|bound| bound.holds);
     let is_harmless = is_only_fault && is_trusted && !is_behind && so_far.answered > 0;
-    let usual = own_time(&*with, &*without).or_else(|| time(&LATENCY_MEAN, &*with, &*without))?;
+    let usual = own_time(&*with_fault, &*without_fault)
+        .or_else(|| time(&LATENCY_MEAN, &*with_fault, &*without_fault))?;
     (is_harmless && !usual.differs()).then(|| usual.describe(cause))
 }
 
@@ -167,8 +169,8 @@ fn time(metric: &Metric, with: &dyn World, without: &dyn World) -> Option<Cost> 
 fn own_time(with: &dyn World, without: &dyn World) -> Option<Cost> {
     let run = with.scenario();
     let is_series = Requests::of(without).asked > 1 && !run.spec.words.jobs;
-    let declared = Presentation::of(run).figures("").filter(|_| !is_series)?;
-    declared
+    let declared_metrics = Presentation::of(run).figures("").filter(|_| !is_series)?;
+    declared_metrics
         .into_iter()
         .find_map(|metric| time(metric, with, without))
 }
@@ -180,15 +182,17 @@ fn own_time(with: &dyn World, without: &dyn World) -> Option<Cost> {
 fn slowest(with: &dyn World, without: &dyn World, now: Time) -> Option<Cost> {
     let latency = |request: &RequestRecord| Some(request.response?.0.since(request.at));
     let compared = |title, request: &RequestRecord| {
-        let same = issued_requests(without).find(|other| other.op == request.op)?;
-        Cost::of_times(title, latency(request)?.ms(), latency(same)?.ms()).filter(Cost::differs)
+        let same_request = issued_requests(without).find(|other| other.op == request.op)?;
+        Cost::of_times(title, latency(request)?.ms(), latency(same_request)?.ms())
+            .filter(Cost::differs)
     };
     let sent = || issued_requests(with).filter(|request| request.at <= now);
     let slowest = sent().max_by_key(|request| latency(request))?;
     // If a late response has arrived while a slower one is still awaited, the caption tells of the
     // one that has arrived.
     let ended = sent().filter(|request| slowest.is_open_at(now) && !request.is_open_at(now));
-    let told = ended.max_by_key(|request| latency(request));
-    told.and_then(|request| compared(t!("Response time"), request))
+    let slowest_ended = ended.max_by_key(|request| latency(request));
+    slowest_ended
+        .and_then(|request| compared(t!("Response time"), request))
         .or_else(|| compared(t!("Slowest request"), slowest))
 }

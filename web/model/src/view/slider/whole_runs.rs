@@ -32,6 +32,8 @@ pub(super) async fn compared(
     let [failed, failed_before] = worlds.each_ref().map(|world| Requests::of(&**world).failed);
     let fails_more = failed > failed_before;
     let is_demo = !Presentation::of(newer).sliders.is_empty();
+    // Additional failed requests are reported first, unless one of a demo's own metrics counts
+    // them.
     let mut parts = Vec::new();
     if fails_more && !(is_demo && metrics.iter().any(|metric| counts_failures(metric))) {
         let [now, before] = [failed, failed_before].map(|count| count.to_string());
@@ -57,7 +59,7 @@ pub(super) async fn compared(
         }
         let mut values = worlds.each_ref().map(|world| measure(metric, &**world));
         let mut title = t(metric.title).to_owned();
-        let mut is_of_picture = true;
+        let mut matches_picture = true;
         // By chance, one run can show a loss where the curve shows a gain.
         let may_mislead = values[0] != values[1];
         // A figure has one slider. The page has several, whose lines must all give the same
@@ -65,8 +67,8 @@ pub(super) async fn compared(
         let seeds = if sentence.is_none() {
             seeds_of(metric, newer)
         } else {
-            let own = field.slider(newer).filter(|_| index == 0);
-            own.map_or(1, |slider| slider.seeds)
+            let gain_slider = field.slider(newer).filter(|_| index == 0);
+            gain_slider.map_or(1, |slider| slider.seeds)
         };
         if seeds > 1 && (sentence.is_none() || may_mislead) {
             let means = [
@@ -77,7 +79,7 @@ pub(super) async fn compared(
             if sentence.is_none() || are_opposed(values, means) {
                 values = means;
                 title = t!("{title} ({seeds} runs)", title, seeds);
-                is_of_picture = false;
+                matches_picture = false;
             }
         }
         // Skip an apparent gain that hides harm: a metric may leave out failed requests, and a lost
@@ -87,12 +89,16 @@ pub(super) async fn compared(
             continue;
         }
         let [now, before] = values.map(|value| Some(quantity(metric.unit, value?)));
-        let part = describe_values(&title, [&now, &before], sentence.filter(|_| is_of_picture));
+        let part = describe_values(
+            &title,
+            [&now, &before],
+            sentence.filter(|_| matches_picture),
+        );
         if !is_demo && now != before {
             return Some(part);
         }
-        let is_first = fails_more && metric.name == "failed";
-        parts.insert(if is_first { 0 } else { parts.len() }, part);
+        let goes_first = fails_more && metric.name == "failed";
+        parts.insert(if goes_first { 0 } else { parts.len() }, part);
     }
     // A figure states only the gain, and leaves the price to the full page.
     parts.truncate(if is_demo && sentence.is_none() { 2 } else { 1 });
@@ -110,8 +116,8 @@ fn added_work(run: &Scenario) -> usize {
 /// metric as its gain.
 fn seeds_of(metric: &Metric, run: &Scenario) -> u8 {
     let sliders = Presentation::of(run).sliders.iter();
-    let own = sliders.filter(|slider| slider.figures[0].name == metric.name);
-    own.map(|slider| slider.seeds).max().unwrap_or(1)
+    let with_this_gain = sliders.filter(|slider| slider.figures[0].name == metric.name);
+    with_this_gain.map(|slider| slider.seeds).max().unwrap_or(1)
 }
 
 /// Formats the new and the old value of a metric. If the preceding `sentence` already states the
@@ -140,17 +146,22 @@ fn states(sentence: &str, value: &str) -> bool {
         )
     };
     let sentence = words(sentence);
-    let stated = words(value);
-    let Some((_, rest)) = sentence.split_once(&stated).filter(|_| value.len() > 1) else {
+    let padded_value = words(value);
+    let Some((_, rest)) = sentence
+        .split_once(&padded_value)
+        .filter(|_| value.len() > 1)
+    else {
         return false;
     };
-    if let Some((_, unit)) = stated.trim().split_once(' ') {
+    // A value with a unit must be the last use of that unit. A value without one must be the last
+    // number.
+    if let Some((_, unit)) = padded_value.trim().split_once(' ') {
         return !rest.split([' ', ',', '.']).any(|word| word == unit);
     }
     let is_digit = |letter: char| letter.is_ascii_digit();
     // The total in "34 of 60" belongs to the value.
-    let of = t!("{some} of {all}", some = "", all = "");
-    let total = rest.strip_prefix(of.trim_start());
+    let of_word = t!("{some} of {all}", some = "", all = "");
+    let total = rest.strip_prefix(of_word.trim_start());
     let rest = total.map_or(rest, |total| total.trim_start_matches(is_digit));
     !rest.contains(is_digit)
 }

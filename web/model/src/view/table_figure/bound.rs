@@ -40,8 +40,8 @@ impl TableFigure for BoundFigure {
             // If the reader has moved n or f, the last sentence is about the cell that they have
             // chosen.
             let original = request.original.as_deref().map(cell_of);
-            let asked = original.filter(|cell| *cell != current);
-            let answer = asked.and_then(|_| survey.result_in(current, cost));
+            let moved_from = original.filter(|cell| *cell != current);
+            let answer = moved_from.and_then(|_| survey.result_in(current, cost));
             let point = answer.unwrap_or_else(|| survey.point(cost));
             let data = TableData::Bound {
                 survey: Shared::new(survey),

@@ -38,12 +38,12 @@ impl TableFigure for FailureModels {
         let Some(TableData::Failures(table)) = data_of(figure) else {
             return Scene::default();
         };
-        let moving = (figure.lead_step()).filter(|_| figure.is_moving && figure.is_current);
-        let done = moving.map_or(1.0, |step| {
-            let [past, whole] = [now.min(step.end), step.end].map(|end| end.since(step.from).0);
-            (past as f64 / whole as f64) as f32
+        let moving_step = (figure.lead_step()).filter(|_| figure.is_moving && figure.is_current);
+        let drawn_share = moving_step.map_or(1.0, |step| {
+            let [elapsed, length] = [now.min(step.end), step.end].map(|end| end.since(step.from).0);
+            (elapsed as f64 / length as f64) as f32
         });
-        table.picture(figure.step, done, size)
+        table.picture(figure.step, drawn_share, size)
     }
 
     fn describe(&self, figure: &FigureView) -> Option<String> {

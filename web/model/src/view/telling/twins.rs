@@ -37,16 +37,16 @@ pub(super) async fn find_steps(request: &Request, twin: &TwinRun) -> KeyInstant 
     {
         return of_written(twins, &request.run);
     }
-    let own = request.account().await;
-    let first = KeyInstant::of_account(&own, &request.run);
+    let first_account = request.account().await;
+    let first = KeyInstant::of_account(&first_account, &request.run);
     if has_notes {
         return of_notes(first, twin);
     }
     // The twin of an annotated run inherits notes that were not written for it, so remove them.
     let second = on_stage(&twin.scenario.without_commentary(), at_moment(moment)).await;
-    let violates = [own.has_violation, second.has_violation];
+    let has_violation = [first_account.has_violation, second.has_violation];
     let second = KeyInstant::of_account(&second, &twin.scenario);
-    merged(&[first, second], violates, &twin.titles, &request.run)
+    merged(&[first, second], has_violation, &twin.titles, &request.run)
 }
 
 /// Builds the steps from a written account of both runs.
@@ -103,13 +103,13 @@ fn marked(sentence: &str, tells: [bool; 2]) -> String {
 
 /// Merges the steps of both runs in order of time. The figure rests at the later of the two points.
 fn merged(
-    told: &[KeyInstant; 2],
+    instants: &[KeyInstant; 2],
     violates: [bool; 2],
     titles: &[String; 2],
     run: &Scenario,
 ) -> KeyInstant {
-    let at = told[0].at.max(told[1].at);
-    let points = [0, 1].map(|side| &*told[side].sentence);
+    let at = instants[0].at.max(instants[1].at);
+    let points = [0, 1].map(|side| &*instants[side].sentence);
     let own = [
         marked(points[0], [true, false]),
         marked(points[1], [false, true]),
@@ -120,7 +120,7 @@ fn merged(
         own.join(" ")
     };
     let mut steps = Vec::new();
-    for (side, own) in told.iter().enumerate() {
+    for (side, own) in instants.iter().enumerate() {
         // Keep the first step, which is the cause, and the last steps, which lead to the point.
         let skipped = own.lead.len().saturating_sub(MAX_STEPS);
         let latest = own.lead.iter().skip(1 + skipped);
@@ -128,26 +128,31 @@ fn merged(
             add(&mut steps, side, step.clone());
         }
     }
+    // The sentence about both points is too long, so the less important point becomes a step of its
+    // own.
     if sentence.chars().count() > MAX_LENGTH {
-        let weight = |side: usize| (violates[side], told[side].at);
-        let lesser = usize::from(weight(1) < weight(0));
-        let point = [AccountStep::new(told[lesser].at, points[lesser])];
+        let weight = |side: usize| (violates[side], instants[side].at);
+        let lesser_side = usize::from(weight(1) < weight(0));
+        let point = [AccountStep::new(
+            instants[lesser_side].at,
+            points[lesser_side],
+        )];
         for mut step in paced(&point, at, run.latency.sampled_mean()) {
-            step.spotlight = told[lesser].spotlight.clone();
-            add(&mut steps, lesser, step);
+            step.spotlight = instants[lesser_side].spotlight.clone();
+            add(&mut steps, lesser_side, step);
         }
-        sentence.clone_from(&own[1 - lesser]);
+        sentence.clone_from(&own[1 - lesser_side]);
     }
     let steps = sorted_by_key(steps, |(step, _)| step.from.0);
     let sides = [0, 1].map(|side| {
         let of_steps = steps
             .iter()
             .map(|(_, about)| about[side].clone().unwrap_or_default());
-        let of_point = (told[side].at == at).then(|| told[side].spotlight.clone());
+        let of_point = (instants[side].at == at).then(|| instants[side].spotlight.clone());
         TwinSide {
             title: format!("{}: {}", LETTERS[side], titles[side]),
             verdict: None,
-            callouts: told[side].callouts,
+            callouts: instants[side].callouts,
             spotlights: of_steps.chain([of_point.unwrap_or_default()]).collect(),
         }
     });
@@ -160,11 +165,11 @@ fn add(steps: &mut Vec<TwinStep>, side: usize, mut step: LeadStep) {
     let is_same =
         |(other, _): &&mut TwinStep| (other.from, &other.sentence) == (step.from, &step.sentence);
     match steps.iter_mut().find(is_same) {
-        Some((_, about)) => about[side] = spotlight,
+        Some((_, spotlights)) => spotlights[side] = spotlight,
         None => {
-            let mut about = [None, None];
-            about[side] = spotlight;
-            steps.push((step, about));
+            let mut spotlights = [None, None];
+            spotlights[side] = spotlight;
+            steps.push((step, spotlights));
         }
     }
 }
@@ -173,12 +178,16 @@ fn add(steps: &mut Vec<TwinStep>, side: usize, mut step: LeadStep) {
 /// next.
 fn in_turn(steps: Vec<TwinStep>, end: Time) -> Vec<LeadStep> {
     let beginnings = Vec::from_iter(steps.iter().map(|(step, _)| step.from.min(end)));
-    let step = |(index, (mut step, about)): (usize, TwinStep)| {
+    let step = |(index, (mut step, spotlights)): (usize, TwinStep)| {
         let next = beginnings.get(index + 1).copied().unwrap_or(end);
         step.from = beginnings[index];
-        let last = Time(next.0.saturating_sub(1)).max(step.from);
-        (step.at, step.end) = (step.at.min(last), step.end.min(last));
-        step.sentence = marked(&step.sentence, about.map(|own| own.is_some())).into();
+        let latest = Time(next.0.saturating_sub(1)).max(step.from);
+        (step.at, step.end) = (step.at.min(latest), step.end.min(latest));
+        step.sentence = marked(
+            &step.sentence,
+            spotlights.map(|spotlight| spotlight.is_some()),
+        )
+        .into();
         step
     };
     Vec::from_iter(steps.into_iter().enumerate().map(step))
