@@ -72,8 +72,8 @@ impl Atlas {
         let point = Rect::from_center(point, (0.0, 0.0));
         let mut nearest = (REACH, None);
         for site in &self.sites {
-            let name = site.name.unwrap_or(site.bounds);
-            let gap = site.bounds.gap(point).min(name.gap(point));
+            let name_area = site.name.unwrap_or(site.bounds);
+            let gap = site.bounds.gap(point).min(name_area.gap(point));
             if gap < nearest.0 {
                 nearest = (gap, Some(site.region));
             }
@@ -108,34 +108,35 @@ impl Picture for Cartographer {
         let Some(regions) = present.board.regions.as_deref() else {
             return;
         };
-        let places = regions::coordinates(&regions.names);
-        if places.is_none() && !layout.cards.is_empty() {
+        let coordinates = regions::coordinates(&regions.names);
+        if coordinates.is_none() && !layout.cards.is_empty() {
             let sites = card_sites(present, regions, layout);
             // If some names have no room, a ring gives up its cards for small nodes in clusters.
             // Other arrangements keep their cards.
-            if layout.flow != Flow::Ring || sites.iter().all(|site| site.name.is_some()) {
+            if layout.flow != Flow::Ring || sites.iter().all(|site_of| site_of.name.is_some()) {
                 layout.atlas = Some(Atlas { sites, map: None });
                 return;
             }
         }
-        let projection = places
+        let projection = coordinates
             .as_ref()
             .map(|place| Projection::fitting(place, area));
-        let site = |(region, name): (usize, &String)| {
+        let site_of = |(region, name): (usize, &String)| {
             let is_here = |node: &usize| regions.region_of(NodeId(*node as u16)) == region;
+            // Without a map, the regions are spread evenly on an ellipse around the centre.
             let (x, y) = on_circle(region as f32 / regions.names.len() as f32 - 0.25, 0.34);
             Site {
                 region,
                 title: regions::title(name),
                 nodes: (0..layout.nodes.len()).filter(is_here).collect(),
-                at: match places.as_ref().zip(projection) {
-                    Some((places, projection)) => projection.of(places[region]),
+                at: match coordinates.as_ref().zip(projection) {
+                    Some((coordinates, projection)) => projection.of(coordinates[region]),
                     None => area.center().offset(x * area.w, y * area.h),
                 },
                 ..Site::default()
             }
         };
-        let mut sites = Vec::from_iter(regions.names.iter().enumerate().map(site));
+        let mut sites = Vec::from_iter(regions.names.iter().enumerate().map(site_of));
         let map = projection.map(|projection| (projection, area));
         let has_crowns = present.spec.words.leads.is_some();
         let gathered = gather(&mut sites, area, map.is_some(), has_crowns, layout);
@@ -151,6 +152,7 @@ impl Picture for Cartographer {
             land::draw(below, projection, area);
         }
         for site in &atlas.sites {
+            // An empty region is a bare pin. Several nodes on one pin share a translucent plate.
             if !site.has_nodes() {
                 below.disc(site.at, 3.0, Some(Ink::Raised), Some((Ink::Muted, 1.25)));
                 taken.push(site.bounds);
@@ -166,6 +168,7 @@ impl Picture for Cartographer {
                 } else {
                     Ink::Muted
                 };
+                // A card's tab is opaque and outlined, whereas a name beside a pin is translucent.
                 let edge = (!layout.has_pins()).then_some((Ink::Edge, 1.0));
                 let backing = above.rounded_rect(name, 4.0, Some(Ink::Paper), edge);
                 backing.faded(edge.map_or(0.75, |_| 1.0));
@@ -179,8 +182,9 @@ impl Picture for Cartographer {
 /// Returns a site for each card whose nodes all share a region. The name becomes a tab on the first
 /// free side of the card: above, below, right or left.
 fn card_sites(present: &Present, regions: &Regions, layout: &Layout) -> Vec<Site> {
-    let top = headline::HEIGHT * f32::from(layout.has_headline);
-    let mut taken = vec![rect(0.0, 0.0, layout.size.0, top)];
+    // Tabs must avoid the headline and the titles of the frames.
+    let headline_height = headline::HEIGHT * f32::from(layout.has_headline);
+    let mut taken = vec![rect(0.0, 0.0, layout.size.0, headline_height)];
     let mut frames = Scene::default();
     card::draw_frames(&mut frames, layout);
     taken.extend(frames.marks.iter().filter_map(Mark::text_bounds));
@@ -197,23 +201,23 @@ fn card_sites(present: &Present, regions: &Regions, layout: &Layout) -> Vec<Site
         };
         let (w, h) = site.name_size();
         let (x, y) = (card.right() - w - 6.0, card.y + 6.0);
-        let corners = [
+        let tab_corners = [
             (x, card.y - h),
             (x, card.bottom()),
             (card.right(), y),
             (card.x - w, y),
         ];
-        let mut tabs = corners.into_iter().map(|(x, y)| rect(x, y, w, h));
+        let mut tabs = tab_corners.into_iter().map(|(x, y)| rect(x, y, w, h));
         site.name = tabs.find(|tab| {
             let is_clear = |area: &Rect| area == card || area.gap(*tab) >= 2.0;
             is_free(*tab, layout, &taken) && layout.cards.iter().all(is_clear)
         });
         taken.extend(site.name);
-        let is_shared = slot
+        let shares_region = slot
             .nodes
             .iter()
             .all(|node| regions.region_of(*node) == region);
-        is_shared.then_some(site)
+        shares_region.then_some(site)
     });
     sites.collect()
 }

@@ -64,12 +64,13 @@ impl CardStyle<'_> {
     /// name if necessary.
     fn fit(&self, pen: Pen, text: &Text, room: f32) -> Option<FittedText> {
         pen.fit(text, room).or_else(|| {
+            // Abbreviate the longest custom name in the text, and keep the words around the name.
             let names = self.status.membership?.given_names().map(|(_, name)| name);
-            let found = names.filter(|name| text.full.contains(name));
-            let name = found.max_by_key(|name| name.len())?;
+            let mentioned = names.filter(|name| text.full.contains(name));
+            let name = mentioned.max_by_key(|name| name.len())?;
             let (before, after) = text.full.split_once(name)?;
-            let rest = pen.measure(text, &[before, after].concat()).width;
-            let name = abridged(name, pen.size, pen.bold, room - rest)?;
+            let rest_width = pen.measure(text, &[before, after].concat()).width;
+            let name = abridged(name, pen.size, pen.bold, room - rest_width)?;
             Some(pen.measure(text, &[before, &name, after].concat()))
         })
     }
@@ -93,14 +94,14 @@ pub(super) fn draw_all(
     layout: &Layout,
     view: &StageView<'_>,
 ) {
-    let first = (scene.marks.len(), scene.hit_regions.len());
+    let lengths_before = (scene.marks.len(), scene.hit_regions.len());
     // The nodes of a role should all show their full names, or all their short ones. If the first
     // pass mixes the two, discard it and draw again.
-    let shortened = draw_each(scene, present, layout, view, 0);
-    if shortened != 0 {
-        scene.marks.truncate(first.0);
-        scene.hit_regions.truncate(first.1);
-        draw_each(scene, present, layout, view, shortened);
+    let mixed_roles = draw_each(scene, present, layout, view, 0);
+    if mixed_roles != 0 {
+        scene.marks.truncate(lengths_before.0);
+        scene.hit_regions.truncate(lengths_before.1);
+        draw_each(scene, present, layout, view, mixed_roles);
     }
 }
 
@@ -115,12 +116,15 @@ fn draw_each(
     short: u32,
 ) -> u32 {
     let board = &present.board;
-    let mut forms = [0; 2];
+    // Index 1 collects the roles with a card that shows its full name, and index 0 those with a
+    // card that does not.
+    let mut roles_by_form = [0; 2];
     let slots = board.arrangement.slots().zip(&board.cards);
     for (index, ((slot, card), place)) in slots.zip(&layout.cards).enumerate() {
+        // A cell's highlight fades with the age of its latest change.
         let changed = |row, key| {
-            let this = |change: &&Change| change.cell == (index, row, key);
-            let latest = board.changes.iter().rfind(this);
+            let is_this_cell = |change: &&Change| change.cell == (index, row, key);
+            let latest = board.changes.iter().rfind(is_this_cell);
             latest.map_or(0.0, |change| 1.0 - view.age(change.at))
         };
         let mut style = CardStyle {
@@ -130,10 +134,10 @@ fn draw_each(
         };
         // Rivals for leadership, such as Paxos proposers, have no crown.
         style.status.leads &= card.central || view.viewpoint.is_some();
-        let role = 1 << (present.membership.role_index(slot.nodes[0]) % 32);
+        let role_bit = 1 << (present.membership.role_index(slot.nodes[0]) % 32);
         let mut card = local_view(card, &slot.nodes, present, view);
-        let first = scene.marks.len();
-        if short & role != 0 && !card.title.short.is_empty() {
+        let first_mark = scene.marks.len();
+        if short & role_bit != 0 && !card.title.short.is_empty() {
             let title = &mut card.to_mut().title;
             title.full = title.short.clone();
         }
@@ -144,12 +148,12 @@ fn draw_each(
             .get(slot.nodes[0].index())
             .filter(|_| is_cropped && slot.nodes.len() == 1 && view.viewpoint.is_none());
         draw_keeping(scene, &card, main_value, *place, &style);
-        let is_full =
+        let is_full_name =
             |mark: &Mark| matches!(mark, Mark::Text { text, .. } if *text == card.title.full);
-        forms[usize::from(scene.marks[first..].iter().any(is_full))] |= role;
+        roles_by_form[usize::from(scene.marks[first_mark..].iter().any(is_full_name))] |= role_bit;
         scene.hit_rect(*place, Target::Node(slot.nodes[0]));
     }
-    forms[0] & forms[1]
+    roles_by_form[0] & roles_by_form[1]
 }
 
 /// Draws a card, and makes sure that its most important value stays visible.
@@ -164,21 +168,24 @@ fn draw_keeping(
     place: Rect,
     style: &CardStyle<'_>,
 ) {
-    let mut own = Scene::default();
-    draw(&mut own, card, place, style);
+    // Draw the card off stage first, to find out which of its texts are visible.
+    let mut trial = Scene::default();
+    draw(&mut trial, card, place, style);
     let shows = |form: &String| {
-        let has = |mark: &Mark| matches!(mark, Mark::Text { text, .. } if text.contains(form));
-        !form.is_empty() && own.marks.iter().any(has)
+        let contains_form =
+            |mark: &Mark| matches!(mark, Mark::Text { text, .. } if text.contains(form));
+        !form.is_empty() && trial.marks.iter().any(contains_form)
     };
     let is_lost = |text: &&Text| !(text.is_empty() || shows(&text.full) || shows(&text.short));
-    let value = card.rows.iter().find_map(|row| match row {
+    let large_value = card.rows.iter().find_map(|row| match row {
         Row::Value(text, _) if card.tag.is_empty() => Some(text),
         _ => None,
     });
     let keeps_tag = card.central && !is_lost(&&card.tag);
+    // If a hidden value may replace the tag, draw the card again. Otherwise keep the trial.
     match main_value
         .and_then(|main_value| {
-            value
+            large_value
                 .filter(is_lost)
                 .or(Some(&main_value.text).filter(is_lost))
         })
@@ -193,7 +200,7 @@ fn draw_keeping(
             place,
             style,
         ),
-        None => scene.append(&mut own),
+        None => scene.append(&mut trial),
     }
 }
 
@@ -210,9 +217,10 @@ pub(super) fn draw_expanded(
         return;
     };
     let place = layout.nodes[node.index()];
+    // A node that is already drawn as a card opens that card, which may stand for several nodes.
     let mut slots = board.arrangement.slots().zip(&board.cards);
-    let own = slots.find(|(slot, _)| place.card.is_some() && slot.nodes.contains(node));
-    let (nodes, card) = own.map_or((std::slice::from_ref(node), card), |(slot, card)| {
+    let own_slot = slots.find(|(slot, _)| place.card.is_some() && slot.nodes.contains(node));
+    let (nodes, card) = own_slot.map_or((std::slice::from_ref(node), card), |(slot, card)| {
         (&slot.nodes, card)
     });
     let mut status = Status::of(present, nodes, view);
@@ -225,9 +233,9 @@ pub(super) fn draw_expanded(
     }
     // An open card leaves out the node's part in a violation, so that the row it replaced is
     // visible again.
-    let is_whole = status.fact.take().is_none();
+    let hides_no_row = status.fact.take().is_none();
     let fits = |shown: CardPlace| shown.rect.w >= width && shown.rect.h >= height;
-    if is_whole && place.card.is_some_and(fits) {
+    if hides_no_row && place.card.is_some_and(fits) {
         return;
     }
     let place = open_place(place, (width, height), layout);
@@ -254,15 +262,16 @@ pub(super) fn open_place(place: NodePlace, (width, height): (f32, f32), layout: 
     if let Some(shown) = place.card {
         return around(place.at.offset(0.0, (height - shown.rect.h) / 2.0));
     }
+    // A dot's card opens beside the dot, towards the middle of the stage.
     let direction = (layout.size.0 / 2.0 - place.at.x).signum();
-    let aside = direction * (place.radius + 18.0 + width * 0.55);
-    let beside = around(place.at.offset(aside, 0.0));
+    let offset_x = direction * (place.radius + 18.0 + width * 0.55);
+    let beside = around(place.at.offset(offset_x, 0.0));
     // On a narrow stage, the place beside a dot may cover other nodes. In that case, search a grid
     // for the nearest place that hides the fewest.
     let hidden = |card: &Rect| {
         let is_hidden = |node: &&NodePlace| card.intersects(node.bounds());
-        let others = layout.nodes.iter().filter(is_hidden).count();
-        (card.intersects(place.bounds()), others)
+        let covered_nodes = layout.nodes.iter().filter(is_hidden).count();
+        (card.intersects(place.bounds()), covered_nodes)
     };
     // Among many small nodes every place hides some, and a far card would only be harder to find.
     if hidden(&beside) == (false, 0) || layout.nodes.len() > MAX_AVOIDED {
@@ -296,6 +305,7 @@ fn local_view<'a>(
             known.conceal();
         }
         [node] => {
+            // The first form becomes the full text, and the second the short one.
             let mut forms = last_received(*node, present, received, view.now).into_iter();
             let text = Text::from(forms.next().unwrap_or_default());
             known.rows = vec![Row::line(text.or(forms.next().unwrap_or_default()))];
@@ -347,9 +357,9 @@ fn body(scene: &mut Scene, card: &Card, mut room: Rect, style: &CardStyle<'_>) {
         }
         (room.y, room.h) = (room.y + h, room.h - h);
     }
-    let replaced = status.fact.map(|_| rows::for_fact(&card.rows, room.h));
+    let replaced_row = status.fact.map(|_| rows::for_fact(&card.rows, room.h));
     for (index, row) in card.rows.iter().enumerate() {
-        let first = scene.marks.len();
+        let first_mark = scene.marks.len();
         // Show the votes that led to the node's part in the violation, instead of the votes that
         // the node is counting now.
         let votes = status.fact.and_then(|fact| fact.votes.as_ref());
@@ -359,9 +369,10 @@ fn body(scene: &mut Scene, card: &Card, mut room: Rect, style: &CardStyle<'_>) {
         let Some(h) = rows::draw(scene, index, row, room, style) else {
             break;
         };
-        let fact = status.fact.filter(|_| replaced == Some(index));
+        // The replaced row was drawn only to learn its height. Erase it, and draw the fact there.
+        let fact = status.fact.filter(|_| replaced_row == Some(index));
         if let Some((fact, painter)) = fact.zip(conflict::painter()) {
-            scene.marks.truncate(first);
+            scene.marks.truncate(first_mark);
             painter.fact(scene, fact, Rect { h, ..room });
         }
         (room.y, room.h) = (room.y + h, room.h - h);
@@ -375,15 +386,17 @@ fn title(scene: &mut Scene, card: &Card, inner: Rect, status: &Status<'_>) {
     if status.leads {
         node::crown(scene, at(inner.x + 6.0, y + 1.0), 0.6);
     }
-    let own = Some(&card.tag).filter(|tag| !tag.is_empty() && !status.down && !status.paused);
-    let mut tags: Vec<&Text> = status.tags.iter().chain(own).collect();
+    let protocol_tag =
+        Some(&card.tag).filter(|tag| !tag.is_empty() && !status.down && !status.paused);
+    let mut tags: Vec<&Text> = status.tags.iter().chain(protocol_tag).collect();
     // During a partition, show a leader's term first: it distinguishes the two leaders.
-    if status.leads && status.side.is_some() && !status.byzantine && own.is_some() {
+    if status.leads && status.side.is_some() && !status.byzantine && protocol_tag.is_some() {
         tags.swap(0, status.tags.len());
     }
     let ink = if status.down { Ink::Muted } else { Ink::Ink };
     let pen = Pen { ink, ..Pen::TITLE };
     let room = inner.right() - left;
+    // Fits one form of the name together with the first `count` tags.
     let with = |count: usize, name: &String| {
         let name = pen.measure(&card.title, name);
         let tags = fit_tags(&tags[..count], room - name.width)?;
@@ -394,16 +407,16 @@ fn title(scene: &mut Scene, card: &Card, inner: Rect, status: &Status<'_>) {
         let name = status.name.filter(|_| count <= 1)?;
         let min_width = if count == 0 { 0.0 } else { MIN_NAME };
         let tags = fit_tags(&tags[..count], room - min_width)?;
-        let taken: f32 = tags.iter().map(|tag| tag.width + PAD).sum();
-        let name = abridged(name, pen.size, pen.bold, room - taken)?;
+        let tags_width: f32 = tags.iter().map(|tag| tag.width + PAD).sum();
+        let name = abridged(name, pen.size, pen.bold, room - tags_width)?;
         Some((pen.measure(&card.title, &name), tags))
     };
     // Prefer dropping further tags to shortening the name, because a short name would apply to all
     // nodes of the role.
-    let whole = (1..=tags.len())
+    let with_full_name = (1..=tags.len())
         .rev()
         .find_map(|count| with(count, &card.title.full));
-    let chosen = whole.or_else(|| {
+    let chosen = with_full_name.or_else(|| {
         (0..=tags.len()).rev().find_map(|count| {
             let short = Some(&card.title.short).filter(|name| !name.is_empty());
             let unabridged = with(count, &card.title.full).or_else(|| with(count, short?));
@@ -424,13 +437,13 @@ fn title(scene: &mut Scene, card: &Card, inner: Rect, status: &Status<'_>) {
 
 /// Returns the forms in which all tags fit into `room` pixels, or `None` if they cannot all fit.
 fn fit_tags(tags: &[&Text], mut room: f32) -> Option<Vec<FittedText>> {
-    let mut all = Vec::new();
+    let mut fitted = Vec::new();
     for tag in tags {
         // Reserve one letter's width for each remaining tag.
-        let reserved = (tags.len() - all.len() - 1) as f32 * (PAD + 9.0);
+        let reserved = (tags.len() - fitted.len() - 1) as f32 * (PAD + 9.0);
         let tag = Pen::TAG.fit(tag, room - PAD - reserved)?;
         room -= tag.width + PAD;
-        all.push(tag);
+        fitted.push(tag);
     }
-    Some(all)
+    Some(fitted)
 }

@@ -49,8 +49,8 @@ fn fits_bold(text: &str, room: f32) -> bool {
 /// Shortens a text to `room` pixels. Drops everything from the first comma on, and then truncates
 /// with an ellipsis if the text is still too long.
 fn clipped(text: &str, room: f32) -> String {
-    let first = text.split_once(", ").filter(|_| text_width(text) > room);
-    let mut text = first.map_or(text, |parts| parts.0).to_owned();
+    let split_at_comma = text.split_once(", ").filter(|_| text_width(text) > room);
+    let mut text = split_at_comma.map_or(text, |parts| parts.0).to_owned();
     if text_width(&text) > room {
         while text_width(&text) + text_width("…") > room && text.pop().is_some() {}
         text.push('…');
@@ -80,7 +80,7 @@ pub fn compared_chart(
         ChartShape::Curves(shape) => curves::draw(&mut scene, shape, frame),
         ChartShape::Bars(shape) => bars::draw(&mut scene, shape, frame),
         ChartShape::Matrix(shape) if layers::is_stack(shape) => {
-            layers::draw(&mut scene, shape, frame)
+            layers::draw(&mut scene, shape, frame);
         }
         ChartShape::Matrix(shape) => matrix::draw(&mut scene, shape, frame),
         ChartShape::Lanes(shape) => lanes::draw(&mut scene, shape, frame),
@@ -100,15 +100,16 @@ fn crosshair(scene: &mut Scene, plot: &Plot, frame: Frame, (x, y): (f64, f64)) {
     if let ChartShape::Map(_) | ChartShape::Tree(_) | ChartShape::Dials(_) = plot.shape {
         return;
     }
-    let count = plot.places().1;
-    let row = (y * count as f64).min(count as f64 - 1.0) as usize;
+    let row_count = plot.places().1;
+    let row = (y * row_count as f64).min(row_count as f64 - 1.0) as usize;
+    // If the rows are split into panels, use the frame of the panel with the cursor's row.
     let (frame, rows) = match frame.panels {
-        1 => (frame, 0..count),
-        panels => frame.panel(row / count.div_ceil(panels)),
+        1 => (frame, 0..row_count),
+        panels => frame.panel(row / row_count.div_ceil(panels)),
     };
     let x = frame.left + frame.width() * frame.filled * x as f32;
-    let vertical = !matches!(plot.shape, ChartShape::Bars(_));
-    if vertical {
+    let has_vertical_line = !matches!(plot.shape, ChartShape::Bars(_));
+    if has_vertical_line {
         scene.line(at(x, frame.top), at(x, frame.bottom), Ink::Ink, 1.0);
     }
     if !matches!(plot.shape, ChartShape::Curves(_)) {
@@ -193,6 +194,7 @@ fn block(scene: &mut Scene, corner: (f32, f32), size: (f32, f32), look: Look) {
 
 /// Centres a name in a block if it fits, and returns whether it did.
 fn label_block(scene: &mut Scene, name: &str, middle: Point, size: (f32, f32), look: Look) -> bool {
+    // The label of a block with a symbol leaves room for that symbol at the left.
     let (ink, inset) = match look {
         Look::Warn | Look::Faint => (Ink::Ink, 0.0),
         Look::Good | Look::Bad => (Ink::Paper, size.1.min(MAX_SYMBOL_SIZE)),
@@ -238,6 +240,7 @@ fn row_labels<'a>(
     frame: Frame,
 ) {
     let count = row_labels.len();
+    // Only every `stride`-th row gets a name in the margin, so that names do not overlap.
     let stride = (LINE / frame.row(0, count).1).ceil().max(1.0) as usize;
     for (index, head) in row_labels.enumerate() {
         let (top, height) = frame.row(index, count);
@@ -247,10 +250,11 @@ fn row_labels<'a>(
             let name = clipped(&head.name, frame.left - 7.0);
             scene.text(anchor, name, SMALL, Ink::Ink, Align::End);
             let note = t(&head.note);
-            let bad = [t!("down"), t!("lost")].contains(&note);
-            let ink = if bad { Ink::Bad } else { Ink::Muted };
+            let is_failure = [t!("down"), t!("lost")].contains(&note);
+            let ink = if is_failure { Ink::Bad } else { Ink::Muted };
             margin_text(scene, note, middle, ink, frame);
         } else if stride == 2 && frame.stagger > 0.0 {
+            // Every other name moves further left, with a line that leads to its row.
             let anchor = at(frame.left - 6.0 - frame.stagger, middle);
             scene.text(anchor, head.name.as_str(), SMALL, Ink::Ink, Align::End);
             scene.line(
@@ -280,6 +284,7 @@ fn ticks(max: f64, count: u64) -> Vec<f64> {
     /// Steps are computed in thousandths, so that fractions get round ticks too.
     const RESOLUTION: f64 = 1000.0;
     let step = step((max * RESOLUTION) as u64, count) as f64 / RESOLUTION;
+    // The tolerance keeps a last tick that exceeds `max` only by a rounding error.
     (0..=count)
         .map(|tick| tick as f64 * step)
         .filter(|tick| *tick <= max * 1.001)
@@ -312,6 +317,7 @@ fn time_unit(max: f64) -> (f64, &'static str) {
 fn x_axis(scene: &mut Scene, max: f64, unit: Unit, frame: Frame) {
     let count = (frame.width() / 80.0).max(1.0) as u64;
     let is_valid = |tick: &f64| unit != Unit::Count || tick.fract() == 0.0;
+    // Ticks are chosen in the displayed unit, so that they are round in seconds or minutes too.
     let scale = if unit == Unit::Ms {
         time_unit(max).0
     } else {

@@ -106,18 +106,21 @@ impl ConflictPainter for Conflicts {
         view: &StageView<'_>,
         taken: &mut Vec<Rect>,
     ) {
-        let name = partition::draw(below, present, layout, taken);
-        let earlier = taken.len();
+        let name_area = partition::draw(below, present, layout, taken);
+        let first_fact = taken.len();
         facts::draw([below, nodes, front], present, layout, view, taken);
         if layout.has_rings {
             spokes::draw(below, nodes, present, layout, view, taken);
         }
         // Leave out the partition's name if a fact covers it, so that no empty frame shows under
         // the fact.
-        let is_uncovered =
-            |name: &Rect| !taken[earlier..].iter().any(|fact| fact.intersects(*name));
-        if let Some(name) = name.filter(is_uncovered) {
-            partition::draw_name(front, name);
+        let is_uncovered = |name_area: &Rect| {
+            !taken[first_fact..]
+                .iter()
+                .any(|fact| fact.intersects(*name_area))
+        };
+        if let Some(name_area) = name_area.filter(is_uncovered) {
+            partition::draw_name(front, name_area);
         }
     }
 }
@@ -213,7 +216,7 @@ pub(super) fn note(scene: &mut Scene, text: &Text, area: Rect, strength: f32) {
 /// Returns the longest form of a text that fits in a box of this width, abbreviating it as a last
 /// resort.
 fn fitted(pen: Pen, text: &Text, width: f32) -> Option<FittedText> {
-    let cut = || {
+    let abbreviate = || {
         let value = if text.short.is_empty() {
             &text.full
         } else {
@@ -222,47 +225,57 @@ fn fitted(pen: Pen, text: &Text, width: f32) -> Option<FittedText> {
         let pen = Pen { size: SMALL, ..pen };
         Some(pen.measure(text, &abridged(value, SMALL, true, width - PAD)?))
     };
-    pen.shrink(text, width - PAD).or_else(cut)
+    pen.shrink(text, width - PAD).or_else(abbreviate)
 }
 
 /// Draws a column for each value that a node has sent, under the names of its recipients.
-fn draw_sent_values(scene: &mut Scene, all: &[SentValue], membership: &Membership, room: Rect) {
-    let width = room.w / all.len() as f32;
+fn draw_sent_values(
+    scene: &mut Scene,
+    sent_values: &[SentValue],
+    membership: &Membership,
+    room: Rect,
+) {
+    let column_width = room.w / sent_values.len() as f32;
     let has_heading = room.h >= HEADING + CHIP;
-    for (index, told) in all.iter().enumerate() {
-        let mut column = rect(room.x + width * index as f32, room.y, width, room.h);
+    for (index, sent) in sent_values.iter().enumerate() {
+        let mut column = rect(
+            room.x + column_width * index as f32,
+            room.y,
+            column_width,
+            room.h,
+        );
         if index > 0 {
             let top = at(column.x, room.y + 3.0);
             let bottom = at(column.x, room.bottom() - 2.0);
             scene.line(top, bottom, Ink::Ink, 1.0).dashed().faded(0.5);
         }
-        let node = told.recipients(membership);
-        let mut name = told.name.clone();
+        let recipients = sent.recipients(membership);
+        let mut chip_text = sent.name.clone();
         // If there is no room for a heading, the recipients' names go into the chip instead.
         if has_heading {
-            let counted = membership.role(told.to[0]).counted(told.to.len() as u16);
+            let counted = membership.role(sent.to[0]).counted(sent.to.len() as u16);
             let forms = [
-                Text::from(t!("tells {node}", node)).or(node),
-                Text::from(counted).or(format!("{} ×", told.to.len())),
+                Text::from(t!("tells {node}", node = recipients)).or(recipients),
+                Text::from(counted).or(format!("{} ×", sent.to.len())),
             ];
             let top = room.center().y - (HEADING + CHIP) / 2.0;
             if let Some(form) = forms
                 .iter()
-                .find_map(|form| Pen::NOTE.fit(form, width - 4.0))
+                .find_map(|form| Pen::NOTE.fit(form, column_width - 4.0))
             {
                 form.draw(scene, at(column.center().x, top + 6.0), Align::Middle);
             }
             (column.y, column.h) = (top + HEADING, CHIP);
         } else {
-            let value = if name.short.is_empty() {
-                name.full
+            let value = if chip_text.short.is_empty() {
+                chip_text.full
             } else {
-                name.short
+                chip_text.short
             };
-            name = Text::from(format!("{node}: {value}")).or(value);
+            chip_text = Text::from(format!("{recipients}: {value}")).or(value);
         }
-        let column = Rect::from_center(column.center(), (width - 3.0, column.h));
-        ValueChip::new(told.look, &name, column.w).draw(scene, column);
+        let column = Rect::from_center(column.center(), (column_width - 3.0, column.h));
+        ValueChip::new(sent.look, &chip_text, column.w).draw(scene, column);
     }
 }
 
@@ -271,6 +284,8 @@ fn draw_sent_values(scene: &mut Scene, all: &[SentValue], membership: &Membershi
 pub(super) fn draw_unequal_sign(scene: &mut Scene, centre: Point, radius: f32) {
     scene.sign(centre, Symbol::Unequal);
     scene.disc(centre, radius, Some(Ink::Raised), Some((Ink::Bad, 1.5)));
+    // The first two strokes are the bars of the equals sign, and the third is the slash. All
+    // lengths are fractions of the radius.
     for (x, y, slant) in [(0.5, -0.2, 0.0), (0.5, 0.2, 0.0), (0.22, 0.0, 0.55)] {
         let end = |side: f32| centre.offset(side * x * radius, (y - side * slant) * radius);
         scene.line(end(-1.0), end(1.0), Ink::Bad, radius / 6.0);

@@ -27,16 +27,17 @@ impl Overlay for CriticalPath {
     }
 
     fn on_stage(&self, scene: &mut Scene, layout: &Layout, taken: &mut Vec<Rect>) {
-        let mut numbers = Scene::default();
+        // The badges are collected separately, so that they lie on top of all arrows.
+        let mut badges = Scene::default();
         let is_numbered = is_numbered(self);
-        let weight = if is_numbered { 2.5 } else { 1.25 };
+        let line_width = if is_numbered { 2.5 } else { 1.25 };
         let hops = (self.segments.iter()).filter(|segment| segment.kind == SegmentKind::Network);
         for (number, hop) in (1..).zip(hops) {
             let Some(lane) = Lane::between(layout, hop.nodes[0], hop.nodes[1]) else {
                 continue;
             };
             for line in [lane.up_to(1.0), lane.head()] {
-                scene.path(line, None, Some((Ink::Accent, weight)));
+                scene.path(line, None, Some((Ink::Accent, line_width)));
             }
             let mut places = POSITIONS.iter().map(|along| badge(lane.at(*along), number));
             let covers_node = |bounds: Rect| {
@@ -47,11 +48,11 @@ impl Overlay for CriticalPath {
                 && let Some(bounds) =
                     places.find(|place| is_free(*place, layout, taken) && !covers_node(*place))
             {
-                draw_badge(&mut numbers, bounds, number);
+                draw_badge(&mut badges, bounds, number);
                 taken.push(bounds);
             }
         }
-        scene.append(&mut numbers);
+        scene.append(&mut badges);
     }
 
     fn on_diagram(&self, scene: &mut Scene, point: &dyn Fn(Time, NodeId) -> Point, left: f32) {
@@ -77,6 +78,7 @@ impl Overlay for CriticalPath {
                 SegmentKind::Timer => scene.line(from, to, Ink::Muted, 4.0).dashed(),
             };
             let bounds = badge(from.lerp(to, 0.5), number);
+            // A badge needs a hop that is long enough, and must not overlap the previous badge.
             if is_numbered && is_hop && bounds.x >= free_from && from.distance(to) > 1.5 * bounds.w
             {
                 draw_badge(&mut numbers, bounds, number);
@@ -98,8 +100,8 @@ fn is_numbered(path: &CriticalPath) -> bool {
 
 /// Returns the bounds of the badge for a number: a circle, or a wider pill for a long number.
 fn badge(middle: Point, number: u32) -> Rect {
-    let across = width(&number.to_string(), SMALL, true) + 6.0;
-    Rect::from_center(middle, (across.max(16.0), 16.0))
+    let padded_width = width(&number.to_string(), SMALL, true) + 6.0;
+    Rect::from_center(middle, (padded_width.max(16.0), 16.0))
 }
 
 fn draw_badge(scene: &mut Scene, bounds: Rect, number: u32) {

@@ -30,20 +30,24 @@ pub fn sides(stroke: Stroke, layout: &Layout) -> Option<[Vec<u16>; 2]> {
         (to.x - from.x) * (point.y - from.y) - (to.y - from.y) * (point.x - from.x) < 0.0
     };
     let places = layout.nodes.iter().zip(0u16..);
-    let mut a = Vec::new();
-    let mut b = Vec::new();
+    let mut left_nodes = Vec::new();
+    let mut right_nodes = Vec::new();
     for (place, index) in places {
         if left(place.at) {
-            a.push(index);
+            left_nodes.push(index);
         } else {
-            b.push(index);
+            right_nodes.push(index);
         }
     }
-    if a.is_empty() || b.is_empty() {
+    if left_nodes.is_empty() || right_nodes.is_empty() {
         return None;
     }
     // The first node is always on side A, whichever way the line was drawn.
-    Some(if a[0] == 0 { [a, b] } else { [b, a] })
+    Some(if left_nodes[0] == 0 {
+        [left_nodes, right_nodes]
+    } else {
+        [right_nodes, left_nodes]
+    })
 }
 
 /// Returns the script action that partitions the network into these sides.
@@ -87,6 +91,7 @@ pub(super) fn draw(scene: &mut Scene, stroke: Stroke, layout: &Layout) {
         for place in places.filter(|place| place.card.is_some() || place.radius >= MIN_NAMED_RADIUS)
         {
             let bounds = place.bounds();
+            // Side A has a light disc with a dark letter, and side B the reverse.
             let inks = [Ink::Raised, Ink::Ink];
             let corner = at(bounds.x, bounds.y);
             let index = usize::from(side);

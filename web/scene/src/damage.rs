@@ -44,20 +44,20 @@ impl Damage {
     #[must_use]
     pub fn between(mut before: &[Mark], mut after: &[Mark]) -> Option<Self> {
         let mut damage = Self::EMPTY;
-        while let ([old, older @ ..], [new, newer @ ..]) = (before, after) {
+        while let ([old, old_rest @ ..], [new, new_rest @ ..]) = (before, after) {
             if old == new {
-                before = older;
-                after = newer;
+                before = old_rest;
+                after = new_rest;
                 continue;
             }
             let with_old = damage.with_mark(old);
             let with_new = damage.with_mark(new);
             if with_old.area() <= with_new.area() {
                 damage = with_old;
-                before = older;
+                before = old_rest;
             } else {
                 damage = with_new;
-                after = newer;
+                after = new_rest;
             }
         }
         for mark in before.iter().chain(after) {
@@ -69,11 +69,11 @@ impl Damage {
     /// Returns whether a mark may paint inside the rectangle.
     #[must_use]
     pub fn touches(self, mark: &Mark) -> bool {
-        let own = Self::EMPTY.with_mark(mark);
-        own.left < self.right
-            && self.left < own.right
-            && own.top < self.bottom
-            && self.top < own.bottom
+        let mark_area = Self::EMPTY.with_mark(mark);
+        mark_area.left < self.right
+            && self.left < mark_area.right
+            && mark_area.top < self.bottom
+            && self.top < mark_area.bottom
     }
 
     fn area(self) -> f32 {

@@ -45,12 +45,12 @@ fn describe_nodes(present: &Present, viewpoint: Option<NodeId>) -> String {
     let down = present.actors.iter().filter(|actor| !actor.status.up);
     let down = Some(down.count()).filter(|down| *down > 0);
     let in_flight = present.kinds.iter().zip(&present.in_flight_by_kind);
-    let kinds: Vec<String> = in_flight
+    let kind_counts: Vec<String> = in_flight
         .filter(|(_, count)| **count > 0)
         .map(|(kind, count)| format!("{count} {}", t(kind.title)))
         .collect();
-    let traffic =
-        (!kinds.is_empty()).then(|| t!("in flight: {messages}", messages = kinds.join(", ")));
+    let traffic = (!kind_counts.is_empty())
+        .then(|| t!("in flight: {messages}", messages = kind_counts.join(", ")));
     let mut clients = present
         .membership
         .role_ranges()
@@ -64,14 +64,14 @@ fn describe_nodes(present: &Present, viewpoint: Option<NodeId>) -> String {
         .maybe("traffic", traffic);
     let mut text = say(STAGE, &fields).text;
     for sentence in
-        picture::current_picture(present).map_or_else(Vec::new, |own| own.describe(present))
+        picture::current_picture(present).map_or_else(Vec::new, |picture| picture.describe(present))
     {
         text.extend([" ", &sentence]);
     }
-    for (liar, told) in present.board.false_messages.iter().take(MAX_LIARS) {
-        let recipients = t!("tells {node}", node = told.recipients(&present.membership));
+    for (liar, lie) in present.board.false_messages.iter().take(MAX_LIARS) {
+        let recipients = t!("tells {node}", node = lie.recipients(&present.membership));
         let liar = present.membership.short(*liar);
-        text = format!("{text} {liar}: {recipients}: {}.", told.name.full);
+        text = format!("{text} {liar}: {recipients}: {}.", lie.name.full);
     }
     text + &describe_conflict(present).unwrap_or_default()
 }
@@ -87,6 +87,7 @@ fn describe_conflict(present: &Present) -> Option<String> {
     };
     let nodes = present.actors.iter().map(|actor| actor.id);
     let liars = nodes.filter(|node| !conflict.sent_values(*node).is_empty());
+    // First describe the lies, and then the facts.
     let mut text = String::new();
     for node in liars.take(MAX_LIARS) {
         text = format!("{text} {}.", said(node)?);

@@ -65,10 +65,10 @@ pub const fn colour(ink: Ink) -> &'static str {
 #[must_use]
 pub fn room(size: Size) -> (f32, f32) {
     let (width, height) = size.pixels();
-    let unit = size.least_type() as f32 / SMALL;
+    let pixels_per_unit = size.least_type() as f32 / SMALL;
     (
-        (width as f32 / unit).floor(),
-        (height as f32 / unit).floor(),
+        (width as f32 / pixels_per_unit).floor(),
+        (height as f32 / pixels_per_unit).floor(),
     )
 }
 
@@ -139,17 +139,17 @@ pub fn stage_of_instant(instant: &Instant, title: String, size: Size) -> String 
 /// Returns several stages as one SVG image: side by side on a slide, and below each other in a
 /// column.
 #[must_use]
-pub fn stages(all: &[Stage<'_>], size: Size) -> String {
-    stages_with_bars(all, &[], size)
+pub fn stages(shown_stages: &[Stage<'_>], size: Size) -> String {
+    stages_with_bars(shown_stages, &[], size)
 }
 
 /// Returns an image like [`stages`], with a bar of phases and the verdict below each stage.
 #[must_use]
-pub fn stages_with_bars(all: &[Stage<'_>], bars: &[PhaseBar], size: Size) -> String {
+pub fn stages_with_bars(stages: &[Stage<'_>], bars: &[PhaseBar], size: Size) -> String {
     let room = room(size);
-    let count = all.len().max(1) as f32;
+    let count = stages.len().max(1) as f32;
     let bar_height = |width| PhaseBar::height(bars.first(), width);
-    let (each, step) = match size {
+    let (stage_size, stage_offset) = match size {
         Size::Slide => ((room.0 / count, room.1), (room.0 / count, 0.0)),
         _ => {
             let height = (COLUMN_STAGE + bar_height(room.0) + CAPTION).min(room.1 / count);
@@ -157,26 +157,30 @@ pub fn stages_with_bars(all: &[Stage<'_>], bars: &[PhaseBar], size: Size) -> Str
         }
     };
     let draw = |(index, stage): (usize, &Stage<'_>)| {
-        let height = each.1 - CAPTION - bar_height(each.0);
-        let layout = Layout::of((each.0, height), stage.present);
+        let height = stage_size.1 - CAPTION - bar_height(stage_size.0);
+        let layout = Layout::of((stage_size.0, height), stage.present);
         let mut scene = draw_stage(stage.present, &layout, &stage.view);
         if let Some(bar) = bars.get(index) {
-            bar.draw(&mut scene, at(0.0, height), each.0);
+            bar.draw(&mut scene, at(0.0, height), stage_size.0);
         }
         // Shorten a long title, to leave 150 pixels for the time.
-        let run = abridged(&stage.title, 12.0, false, each.0 - 150.0).unwrap_or_default();
-        let caption = caption(&run, stage.present.now);
-        let middle = at(each.0 / 2.0, each.1 - CAPTION / 2.0);
+        let run_title =
+            abridged(&stage.title, 12.0, false, stage_size.0 - 150.0).unwrap_or_default();
+        let caption = caption(&run_title, stage.present.now);
+        let middle = at(stage_size.0 / 2.0, stage_size.1 - CAPTION / 2.0);
         scene.text(middle, caption, 12.0, Ink::Ink, Align::Middle);
-        (scene, (step.0 * index as f32, step.1 * index as f32))
+        (
+            scene,
+            (stage_offset.0 * index as f32, stage_offset.1 * index as f32),
+        )
     };
-    let scenes = Vec::from_iter(all.iter().enumerate().map(draw));
-    let extent = (room.0, each.1 + step.1 * (count - 1.0));
+    let scenes = Vec::from_iter(stages.iter().enumerate().map(draw));
+    let extent = (room.0, stage_size.1 + stage_offset.1 * (count - 1.0));
     image(
         &scenes,
         extent,
         size,
-        all.first().map_or("", |stage| &stage.title),
+        stages.first().map_or("", |stage| &stage.title),
     )
 }
 

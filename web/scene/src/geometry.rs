@@ -165,9 +165,10 @@ impl Rect {
     #[must_use]
     pub(crate) fn edge_towards(self, towards: Point) -> Point {
         let center = self.center();
-        let across = self.w / 2.0 / (towards.x - center.x).abs().max(1e-3);
-        let down = self.h / 2.0 / (towards.y - center.y).abs().max(1e-3);
-        center.lerp(towards, across.min(down).min(1.0))
+        // The line leaves through whichever pair of edges it reaches first.
+        let fraction_to_side = self.w / 2.0 / (towards.x - center.x).abs().max(1e-3);
+        let fraction_to_top = self.h / 2.0 / (towards.y - center.y).abs().max(1e-3);
+        center.lerp(towards, fraction_to_side.min(fraction_to_top).min(1.0))
     }
 }
 

@@ -29,29 +29,29 @@ const VALUE: Pen = Pen {
 /// Draws the headline. From one node's viewpoint, there are no metrics, alerts or notes. A figure
 /// omits a plain title, and any metric that has no value yet.
 pub(super) fn draw(scene: &mut Scene, present: &Present, width: f32, view: &StageView<'_>) {
-    let observer = view.viewpoint.is_none();
+    let is_observer = view.viewpoint.is_none();
     let headline = &present.board.headline;
-    let notes = if observer {
+    let notes = if is_observer {
         present.notes()
     } else {
         String::new()
     };
     let is_violated = headline.title.tone == Tone::Bad;
     let (heading, is_urgent) = match &headline.alert {
-        Some(alert) if observer => (alert.clone().toned(Tone::Bad).observed(), true),
+        Some(alert) if is_observer => (alert.clone().toned(Tone::Bad).observed(), true),
         _ if is_violated || notes.is_empty() => (headline.title.clone(), is_violated),
         _ => (notes.into(), true),
     };
     // Space goes first to an alert or note, then to metrics, then to a plain title.
     let room = width - 2.0 * MARGIN;
-    let urgent = Pen::NOTE
+    let urgent_text = Pen::NOTE
         .fit(&heading, room * 0.6)
         .or_else(|| Pen::NOTE.fit(&heading, room));
-    let urgent = urgent.filter(|_| is_urgent);
-    let reserved = urgent.map_or(0.0, |text| text.width + METRIC_GAP);
-    let mut shown = Vec::new();
-    let mut taken = 0.0;
-    for metric in headline.figures.iter().filter(|_| observer) {
+    let urgent_text = urgent_text.filter(|_| is_urgent);
+    let reserved = urgent_text.map_or(0.0, |text| text.width + METRIC_GAP);
+    let mut shown_metrics = Vec::new();
+    let mut metrics_width = 0.0;
+    for metric in headline.figures.iter().filter(|_| is_observer) {
         if view.is_figure && metric.value.full == NO_VALUE {
             continue;
         }
@@ -59,18 +59,20 @@ pub(super) fn draw(scene: &mut Scene, present: &Present, width: f32, view: &Stag
         let label = Pen::NOTE.measure(&Text::default(), &metric.label);
         // Round up to 8 px, so that a changing value does not move its neighbours.
         let needed = label.width + VALUE_GAP + (value.width / 8.0).ceil() * 8.0;
-        if reserved + taken + needed > room {
+        if reserved + metrics_width + needed > room {
             break;
         }
-        shown.push((taken + label.width, label, value));
-        taken += needed + METRIC_GAP;
+        shown_metrics.push((metrics_width + label.width, label, value));
+        metrics_width += needed + METRIC_GAP;
     }
-    for (offset, label, value) in shown {
-        let x = width - MARGIN + METRIC_GAP - taken + offset;
+    // The metrics are aligned to the right, so their total width must be known before they are
+    // drawn.
+    for (offset, label, value) in shown_metrics {
+        let x = width - MARGIN + METRIC_GAP - metrics_width + offset;
         label.draw(scene, at(x, CENTRE_Y), Align::End);
         value.draw(scene, at(x + VALUE_GAP, CENTRE_Y), Align::Start);
     }
-    let fitted = Pen::NOTE.fit(&heading, room - taken);
+    let fitted = Pen::NOTE.fit(&heading, room - metrics_width);
     // The page and an export already name the system, so a plain title is drawn only if it names a
     // variant.
     let names_variant = !view.is_figure && heading.full != t(present.spec.title);

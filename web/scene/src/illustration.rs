@@ -76,7 +76,7 @@ impl Picture for Illustrator {
         let panel = board
             .illustration
             .as_ref()
-            .and_then(|own| own.panel.as_ref());
+            .and_then(|illustration| illustration.panel.as_ref());
         let expanded = board.expanded.as_ref().map(|(node, ..)| *node);
         Drawn {
             messages: self.has_arrows(canvas.present),
@@ -95,7 +95,10 @@ impl Picture for Illustrator {
 
     fn describe(&self, present: &Present) -> Vec<String> {
         let board = &present.board;
-        let sentences = board.illustration.iter().flat_map(|own| &own.description);
+        let sentences = board
+            .illustration
+            .iter()
+            .flat_map(|illustration| &illustration.description);
         let shown = sentences.filter(|sentence| !(sentence.observed && board.is_concealed));
         shown.map(|sentence| sentence.full.clone()).collect()
     }
@@ -127,8 +130,9 @@ impl IllustrationDrawing<'_> {
         let has_discs = self.layout.cards.is_empty();
         // A field (a large population) numbers either all of its nodes or none, so check whether
         // the highest number fits.
-        let highest = (self.layout.nodes.len() - 1).to_string();
-        let is_small = |place: &NodePlace| super::node::fit_name(&highest, place.radius).is_none();
+        let highest_number = (self.layout.nodes.len() - 1).to_string();
+        let is_small =
+            |place: &NodePlace| super::node::fit_name(&highest_number, place.radius).is_none();
         let has_dots =
             self.present.board.is_field() && self.layout.nodes.first().is_some_and(is_small);
         if has_dots {
@@ -176,9 +180,9 @@ impl IllustrationDrawing<'_> {
 
     /// Reserves an area if it is free, and returns whether it was.
     fn reserve(&mut self, area: Rect) -> bool {
-        let free = is_free(area.inflate(1.0), self.layout, self.taken);
-        self.taken.extend(free.then_some(area));
-        free
+        let is_vacant = is_free(area.inflate(1.0), self.layout, self.taken);
+        self.taken.extend(is_vacant.then_some(area));
+        is_vacant
     }
 
     /// Reserves a free area of `size` next to `anchor`, as near to the direction `(x, y)` as
@@ -188,9 +192,12 @@ impl IllustrationDrawing<'_> {
             0.0, 0.06, -0.06, 0.12, -0.12, 0.18, -0.18, 0.25, -0.25, 0.37, -0.37, 0.5,
         ];
         let centre: Point = anchor.center();
+        // An area whose centre lies on the edge of `reach` just touches the anchor.
         let reach = Rect::from_center(centre, (anchor.w + size.0, anchor.h + size.1));
         let candidates = [4.0, 19.0].into_iter().flat_map(|gap| {
             TURNS.into_iter().map(move |turn| {
+                // Rotate the direction `(x, y)` by `turn`, and follow it to a point far outside
+                // `reach`.
                 let (right, down) = on_circle(turn, 1e4);
                 let far = centre.offset(-x * down - y * right, x * right - y * down);
                 Rect::from_center(reach.inflate(gap).edge_towards(far), size)

@@ -45,6 +45,8 @@ impl Lane {
             let bend = (clearance.min(MAX_CLEARANCE) / distance).min(BEND);
             return Some(Self::between_rings(layout, *a, *b, bend));
         }
+        // Start and end on the nodes' outlines. The cap keeps the ends from crossing if the nodes
+        // are very close.
         let from = a.at.lerp(b.at, (a.radius / distance).min(0.45));
         let to = b.at.lerp(a.at, (b.radius / distance).min(0.45));
         let bend = layout.panel.map_or(clearance / distance, |_| BEND);
@@ -54,17 +56,17 @@ impl Lane {
     /// Returns the lane between two cards. Cards in different tiers (rows or columns) are joined by
     /// their facing sides. Cards in the same tier are joined by an arc beside that tier.
     pub(super) fn between_cards(layout: &Layout, a: CardPlace, b: CardPlace, bend: f32) -> Self {
-        let here = a.rect.center();
-        let there = b.rect.center();
+        let a_centre = a.rect.center();
+        let b_centre = b.rect.center();
         if layout.flow == Flow::Ring {
             return Self::across_ring(layout, &layout.cards, a.rect, b.rect, bend);
         }
-        let vertical = layout.flow == Flow::Down;
+        let is_vertical = layout.flow == Flow::Down;
         let is_stacked = (a.rect.x - b.rect.x).abs() + (a.rect.w - b.rect.w).abs() < 0.5;
         if layout.schematic.is_some() && a.tier != b.tier && is_stacked {
             return Self::passing(
-                a.rect.edge_towards(there),
-                b.rect.edge_towards(here),
+                a.rect.edge_towards(b_centre),
+                b.rect.edge_towards(a_centre),
                 bend / 4.0,
             );
         }
@@ -72,29 +74,33 @@ impl Lane {
             let direction = if a.tier < b.tier { 1.0 } else { -1.0 };
             // In a schematic, all lanes meet at the mouth of a queue. Swapping the centres aims
             // each port at its own card, which puts it in the middle of the side.
-            let (here, there) = if layout.schematic.is_some() && !vertical {
-                (there, here)
+            let (a_centre, b_centre) = if layout.schematic.is_some() && !is_vertical {
+                (b_centre, a_centre)
             } else {
-                (here, there)
+                (a_centre, b_centre)
             };
-            let from = port(a.rect, there, vertical, direction);
-            let to = port(b.rect, here, vertical, -direction);
+            let from = port(a.rect, b_centre, is_vertical, direction);
+            let to = port(b.rect, a_centre, is_vertical, -direction);
             let straight = Self::passing(from, to, bend);
             let cards = &layout.cards;
             // A schematic that fills the room between its nodes draws its own paths there.
-            let may_cross = layout.schematic.is_none_or(|filled| filled.w > 0.0);
+            let may_cross = layout
+                .schematic
+                .is_none_or(|filled_area| filled_area.w > 0.0);
             return if may_cross || straight.is_clear(layout, cards, [a.rect, b.rect]) {
                 straight
             } else {
                 Self::across_ring(layout, cards, a.rect, b.rect, bend)
             };
         }
+        // The first of several tiers has its arcs on the downstream side, and any other tier on the
+        // upstream side.
         let direction = if a.tier == 0 && !a.single_tier {
             1.0
         } else {
             -1.0
         };
-        Self::arc(a, b, vertical, direction, bend)
+        Self::arc(a, b, is_vertical, direction, bend)
     }
 
     /// Returns whether every two cards of `ring` are joined by a lane that crosses none of the
@@ -115,6 +121,7 @@ impl Lane {
         if direct.is_clear(layout, cards, [a, b]) {
             return direct;
         }
+        // Try ever wider detours, each first to the right and then to the left.
         for detour in DETOURS {
             for by in [detour, -detour] {
                 let bend = Self::bent(a.center(), b.center(), by).control;
@@ -146,17 +153,17 @@ impl Lane {
     /// Returns an arc that leaves and enters two cards on the same side. One of the two directions
     /// arches further out, so that they do not coincide.
     fn arc(a: CardPlace, b: CardPlace, vertical: bool, direction: f32, bend: f32) -> Self {
-        let here = a.rect.center();
-        let there = b.rect.center();
-        let from = port(a.rect, there, vertical, direction);
-        let to = port(b.rect, here, vertical, direction);
-        let offset = if a.slot < b.slot { 0.0 } else { 200.0 * bend };
-        let out = direction * ((34.0 + from.distance(to) * 0.12).min(70.0) + offset);
+        let a_centre = a.rect.center();
+        let b_centre = b.rect.center();
+        let from = port(a.rect, b_centre, vertical, direction);
+        let to = port(b.rect, a_centre, vertical, direction);
+        let extra_height = if a.slot < b.slot { 0.0 } else { 200.0 * bend };
+        let arch_height = direction * ((34.0 + from.distance(to) * 0.12).min(70.0) + extra_height);
         let middle = from.lerp(to, 0.5);
         let bend = if vertical {
-            middle.offset(0.0, out)
+            middle.offset(0.0, arch_height)
         } else {
-            middle.offset(out, 0.0)
+            middle.offset(arch_height, 0.0)
         };
         Self {
             from,
@@ -167,6 +174,7 @@ impl Lane {
 
     /// Returns a lane that bends more if it is short, so that opposing messages can still pass.
     fn passing(from: Point, to: Point, bend: f32) -> Self {
+        // A lane shorter than 420 px bulges as far as one of 420 px, down to a length of 60 px.
         let factor = (420.0 / from.distance(to).max(60.0)).max(1.0);
         Self::bent(from, to, bend * factor)
     }
@@ -184,8 +192,8 @@ impl Lane {
 
     /// Returns the point at a fraction of the lane, from 0 at its start to 1 at its end.
     pub(super) fn at(&self, fraction: f32) -> Point {
-        let one = self.from.lerp(self.control, fraction);
-        one.lerp(self.control.lerp(self.to, fraction), fraction)
+        let on_first_leg = self.from.lerp(self.control, fraction);
+        on_first_leg.lerp(self.control.lerp(self.to, fraction), fraction)
     }
 
     /// Returns the path from the start of the lane to a fraction of it.
@@ -195,16 +203,17 @@ impl Lane {
 
     /// Returns the path between two fractions of the lane.
     pub(super) fn part(&self, start: f32, end: f32) -> [Seg; 2] {
-        let bend = self.from.lerp(self.control, end);
-        let bend = bend.lerp(self.control.lerp(self.to, end), start);
-        [Seg::Move(self.at(start)), Seg::Quad(bend, self.at(end))]
+        // De Casteljau's construction gives the control point of the part.
+        let control = self.from.lerp(self.control, end);
+        let control = control.lerp(self.control.lerp(self.to, end), start);
+        [Seg::Move(self.at(start)), Seg::Quad(control, self.at(end))]
     }
 
     /// Maps a fraction to the part of the lane that keeps `margin` pixels from both ends. On a
     /// short lane, each margin is at most a fifth of the length.
     pub(super) fn inset(&self, fraction: f32, margin: f32) -> f32 {
-        let end = (margin / self.from.distance(self.to).max(1.0)).min(0.2);
-        end + (1.0 - 2.0 * end) * fraction
+        let margin_fraction = (margin / self.from.distance(self.to).max(1.0)).min(0.2);
+        margin_fraction + (1.0 - 2.0 * margin_fraction) * fraction
     }
 
     /// Returns an open arrowhead at a fraction of the lane.
@@ -221,6 +230,7 @@ impl Lane {
 
     /// Returns an open arrowhead at the end of the lane.
     pub(super) fn head(&self) -> Vec<Seg> {
+        // The head is 9 px long and equally wide.
         let back = self
             .to
             .lerp(self.control, 9.0 / self.to.distance(self.control).max(9.0));

@@ -35,15 +35,18 @@ impl Projection {
     /// Returns the largest projection that shows all `places` within `area`. Places are in degrees
     /// east and north.
     pub(crate) fn fitting(places: &[(f32, f32)], area: Rect) -> Self {
-        let range = |of: fn(&(f32, f32)) -> f32| {
-            let ends =
+        let range = |coordinate: fn(&(f32, f32)) -> f32| {
+            let widen =
                 |(low, high): (f32, f32), degrees: f32| (low.min(degrees), high.max(degrees));
-            let (low, high) = places.iter().map(of).fold((f32::MAX, f32::MIN), ends);
+            let (low, high) = places
+                .iter()
+                .map(coordinate)
+                .fold((f32::MAX, f32::MIN), widen);
             (low.midpoint(high), high - low + 2.0 * MARGIN)
         };
-        let (east, across) = range(|place| place.0);
-        let (north, down) = range(|place| place.1);
-        let scale = (area.w / (across.max(MIN_SPAN) * SQUEEZE)).min(area.h / down);
+        let (east, span_east) = range(|place| place.0);
+        let (north, span_north) = range(|place| place.1);
+        let scale = (area.w / (span_east.max(MIN_SPAN) * SQUEEZE)).min(area.h / span_north);
         Self {
             origin: area.center().offset(-east * SQUEEZE * scale, north * scale),
             pixels_per_degree: scale,
@@ -78,6 +81,7 @@ fn projected(land: &[Vec<(f32, f32)>], projection: Projection, area: Rect) -> Ve
             .map(|corner| place(*corner).center())
             .collect();
         points.dedup_by(|next, last| next.distance(*last) < 2.0);
+        // An outline with fewer than three points has no area.
         if let [first, _, _, ..] = points[..] {
             segs.push(Seg::Move(first));
             segs.extend(points[1..].iter().copied().map(Seg::Line));

@@ -36,6 +36,7 @@ fn cell_width(row: &Cells, short: bool, padding: f32) -> f32 {
             width(&text.full, SMALL, bold)
         }
     };
+    // A cell is at least 10 px wide, and a cell without text needs no padding.
     let measure = |cell: &Cell| match text_width(&cell.text, true) {
         0.0 => 10.0_f32.max(text_width(&cell.heading, false)),
         text => (text.max(10.0) + padding).max(text_width(&cell.heading, false) + 2.0),
@@ -62,11 +63,12 @@ fn fit(row: &Cells, count: usize, room: f32, lines: usize) -> (f32, usize, Optio
     let shown = count.min(per_line * lines);
     // The overflow count goes on the first line of a log and on the last line of a queue.
     let reserved = width(&format!("+{}", count + row.more), SMALL, false) + GAP;
-    let short_line = columns(cell_w, room - reserved);
-    if shown < count + row.more && short_line + lines > 1 {
+    let columns_beside_count = columns(cell_w, room - reserved);
+    // Show the count only if it leaves room for at least one cell.
+    if shown < count + row.more && columns_beside_count + lines > 1 {
         (
             cell_w,
-            shown.min(per_line * (lines - 1) + short_line),
+            shown.min(per_line * (lines - 1) + columns_beside_count),
             Some(reserved),
         )
     } else {
@@ -78,16 +80,16 @@ fn fit(row: &Cells, count: usize, room: f32, lines: usize) -> (f32, usize, Optio
 /// the logs on all cards line up. Returns zero if the blanks would push out all of the log's own
 /// entries.
 fn missing_cells(row: &Cells, end: Option<u64>, room: f32, lines: usize) -> usize {
-    let own = row
+    let last_key = row
         .cells
         .last()
         .and_then(|cell| cell.key)
         .filter(|_| row.keep_last);
-    let count = end
-        .zip(own)
-        .map_or(0, |(end, own)| end.saturating_sub(own) as usize);
-    let (_, shown, _) = fit(row, row.cells.len() + count, room, lines);
-    if shown > count { count } else { 0 }
+    let blanks = end
+        .zip(last_key)
+        .map_or(0, |(end, last_key)| end.saturating_sub(last_key) as usize);
+    let (_, shown, _) = fit(row, row.cells.len() + blanks, room, lines);
+    if shown > blanks { blanks } else { 0 }
 }
 
 /// Draws a row's label, its cells on up to `lines` lines, and its note. `bounds` is the area of the
@@ -104,19 +106,20 @@ pub(super) fn draw(
     let middle = |line: usize| top + HEIGHT / 2.0 + line as f32 * bounds.h;
     let mut left = bounds.x;
     // The more cells there are, the less of the row the label may take.
-    let share = match row.cells.len() {
+    let label_share = match row.cells.len() {
         0 | 1 => 0.6,
         4.. if bounds.w < 120.0 => 0.0,
         _ => 0.36,
     };
-    if let Some(label) = Pen::NOTE.fit(&row.label, bounds.w * share) {
+    if let Some(label) = Pen::NOTE.fit(&row.label, bounds.w * label_share) {
         left += label.width + 6.0;
         label.draw(scene, at(bounds.x, middle(0)), Align::Start);
     }
+    // Decide which cells are shown, and where the overflow count goes.
     let room = bounds.right() - left;
-    let lacking = missing_cells(row, style.status.log_end, room, lines);
-    let (cell_w, places, reserved) = fit(row, row.cells.len() + lacking, room, lines);
-    let shown = places - lacking;
+    let blanks = missing_cells(row, style.status.log_end, room, lines);
+    let (cell_w, places, reserved) = fit(row, row.cells.len() + blanks, room, lines);
+    let shown = places - blanks;
     let total = row.cells.len() + row.more;
     let overflows = reserved.is_some();
     let reserved = reserved.unwrap_or(0.0);
@@ -126,9 +129,10 @@ pub(super) fn draw(
     } else {
         0
     };
+    // Draw the cells, wrapping at the right edge.
     let mut x = left + if count_first { reserved } else { 0.0 };
     let mut line = 0;
-    let mut eyes = Vec::new();
+    let mut eye_icons = Vec::new();
     for cell in row.cells.iter().skip(skipped).take(shown) {
         if x + cell_w > bounds.right() + 0.01 {
             (x, line) = (left, line + 1);
@@ -138,16 +142,17 @@ pub(super) fn draw(
         draw_cell(scene, cell, bounds, changed, style);
         draw_heading_and_bar(scene, cell, row, bounds, style);
         // Narrow cells share one eye icon, which marks state that no node can observe.
-        if cell.flag.is_some() && (cell_w >= HEIGHT || eyes.is_empty()) {
-            eyes.push(at(bounds.right() - 4.0, bounds.y));
+        if cell.flag.is_some() && (cell_w >= HEIGHT || eye_icons.is_empty()) {
+            eye_icons.push(at(bounds.right() - 4.0, bounds.y));
         }
         x += cell_w + GAP;
     }
-    eyes.into_iter()
+    eye_icons
+        .into_iter()
         .for_each(|middle| observer_icon(scene, middle));
     if overflows {
-        let count = Pen::NOTE.measure(&Text::default(), &format!("+{}", total - shown));
-        if !count_first && x + count.width > bounds.right() + GAP {
+        let overflow_label = Pen::NOTE.measure(&Text::default(), &format!("+{}", total - shown));
+        if !count_first && x + overflow_label.width > bounds.right() + GAP {
             (x, line) = (left, line + 1);
         }
         let anchor = if count_first {
@@ -155,8 +160,12 @@ pub(super) fn draw(
         } else {
             at(x, middle(line))
         };
-        x += if count_first { 0.0 } else { count.width };
-        count.draw(scene, anchor, Align::Start);
+        x += if count_first {
+            0.0
+        } else {
+            overflow_label.width
+        };
+        overflow_label.draw(scene, anchor, Align::Start);
     }
     if total == 0 && row.note.is_empty() {
         // An empty row shows a dashed outline where the first entry will appear, so it needs no
@@ -177,6 +186,7 @@ pub(super) fn draw(
 /// the cell is empty.
 fn look(cell: &Cell, style: &CardStyle<'_>) -> Option<Look> {
     let conflict = style.status.conflict.filter(|_| cell.fill != Fill::Empty)?;
+    // A fixed conflict identifies a value by the cell's hue, and any other conflict by its text.
     let found = if conflict.is_fixed {
         [Look::First, Look::Second]
             .into_iter()
@@ -209,6 +219,7 @@ pub(crate) fn draw_cell(
         );
         ring.faded(changed);
     }
+    // Draw the box, and choose a colour for the text that is readable on it.
     let ink = match cell.fill {
         _ if cell.flag.is_some() && look.is_none() => {
             let edge = Some((Ink::Bad, if bounds.w < HEIGHT { 1.0 } else { 1.75 }));

@@ -41,10 +41,11 @@ pub(crate) fn draw(scene: &mut Scene, card: &Card, place: Rect, status: &Status<
     if status.paused {
         node::pause_sign(scene, at(place.right() - 2.0, place.y), 7.0);
     }
-    if let Some(left) = status.timeout {
+    if let Some(fraction_left) = status.timeout {
+        // The pie moves left when the pause sign takes the corner.
         let inset = if status.paused { 19.0 } else { 3.0 };
         let corner = at(place.right() - inset, place.y - 1.0);
-        timer::pie(scene, corner, timer::RADIUS - 1.0, left);
+        timer::pie(scene, corner, timer::RADIUS - 1.0, fraction_left);
     }
 }
 
@@ -80,14 +81,16 @@ pub(crate) fn spikes(scene: &mut Scene, place: Rect) {
     for (side, start) in tips.into_iter().enumerate() {
         let end = tips[(side + 1) % tips.len()];
         let length = start.distance(end).max(1.0);
-        let count = (length / SPIKE_PITCH).round().max(1.0);
+        let spike_count = (length / SPIKE_PITCH).round().max(1.0);
         // The inside of a clockwise outline is at the right of each side.
         let inwards_x = (start.y - end.y) / length * SPIKE_HEIGHT;
         let inwards_y = (end.x - start.x) / length * SPIKE_HEIGHT;
-        for spike in 0..count as usize {
-            let notch = start.lerp(end, (spike as f32 + 0.5) / count);
+        for spike in 0..spike_count as usize {
+            let notch = start.lerp(end, (spike as f32 + 0.5) / spike_count);
             segs.push(Seg::Line(notch.offset(inwards_x, inwards_y)));
-            segs.push(Seg::Line(start.lerp(end, (spike as f32 + 1.0) / count)));
+            segs.push(Seg::Line(
+                start.lerp(end, (spike as f32 + 1.0) / spike_count),
+            ));
         }
     }
     segs.push(Seg::Close);

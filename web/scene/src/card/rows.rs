@@ -53,6 +53,7 @@ pub(crate) fn height_steps(rows: &[Row]) -> Vec<f32> {
             steps.push(total);
         }
     }
+    // A card without rows still has the height of its header and footer.
     steps.extend(steps.is_empty().then_some(total));
     steps
 }
@@ -60,14 +61,14 @@ pub(crate) fn height_steps(rows: &[Row]) -> Vec<f32> {
 /// Returns the index of the row that the node's part in a violation replaces, on a card with `room`
 /// pixels for rows. This is the first large value that fits, or else the last row that fits.
 pub(super) fn for_fact(rows: &[Row], mut room: f32) -> usize {
-    let mut last = 0;
+    let mut chosen = 0;
     for (index, row) in rows.iter().enumerate() {
-        if room + 0.01 < height(row) || matches!(rows[last], Row::Value(..)) {
+        if room + 0.01 < height(row) || matches!(rows[chosen], Row::Value(..)) {
             break;
         }
-        (last, room) = (index, room - height(row) * lines(row) as f32);
+        (chosen, room) = (index, room - height(row) * lines(row) as f32);
     }
-    last
+    chosen
 }
 
 /// Draws a row at the top of `room` and returns its height, or `None` if the row does not fit.
@@ -78,6 +79,7 @@ pub(crate) fn draw(
     room: Rect,
     style: &CardStyle<'_>,
 ) -> Option<f32> {
+    // The 0.01 keeps a rounding error from dropping a line that fits exactly.
     let lines = lines(row).min(((room.h + 0.01) / height(row)) as usize);
     let bounds = rect(room.x, room.y, room.w, height(row));
     let ink = if style.status.down {
@@ -85,12 +87,12 @@ pub(crate) fn draw(
     } else {
         Ink::Ink
     };
-    let line = Pen { ink, ..Pen::LINE };
-    let value = Pen { ink, ..Pen::VALUE };
+    let line_pen = Pen { ink, ..Pen::LINE };
+    let value_pen = Pen { ink, ..Pen::VALUE };
     match row {
         _ if lines == 0 => return None,
-        Row::Line(text, note) => text_with_note(scene, line, text, note, bounds, style),
-        Row::Value(text, note) => text_with_note(scene, value, text, note, bounds, style),
+        Row::Line(text, note) => text_with_note(scene, line_pen, text, note, bounds, style),
+        Row::Value(text, note) => text_with_note(scene, value_pen, text, note, bounds, style),
         Row::Cells(row) => cells::draw(scene, index, row, bounds, lines, style),
         Row::Meter {
             label,
@@ -100,6 +102,7 @@ pub(crate) fn draw(
         } => {
             let track = meter_labels(scene, label, note, bounds, style);
             let ink = ink_of(*tone).unwrap_or(Ink::Edge);
+            // A meter that is named after a bounded queue is drawn as that queue.
             match style
                 .status
                 .buffers
@@ -120,17 +123,25 @@ pub(crate) fn draw(
             hue,
             text,
         } => {
-            let behind = style.status.fact.filter(|fact| fact.votes.is_some());
-            let look = behind.map(|fact| fact.look).or(style.status.counts);
+            let fact_with_votes = style.status.fact.filter(|fact| fact.votes.is_some());
+            let look = fact_with_votes
+                .map(|fact| fact.look)
+                .or(style.status.counts);
             let ink = look.map_or(Ink::Kind(colour(hue.0)), Look::ink);
-            let taken = draw_votes(scene, bounds, *held, *of, ink, look);
-            let beside = rect(bounds.x + taken, bounds.y, bounds.w - taken, bounds.h);
-            let is_too_long = *of > 0 && line.shrink(text, beside.w).is_none();
+            let votes_width = draw_votes(scene, bounds, *held, *of, ink, look);
+            let beside = rect(
+                bounds.x + votes_width,
+                bounds.y,
+                bounds.w - votes_width,
+                bounds.h,
+            );
+            // If the text does not fit, fall back to a count such as "2/3".
+            let is_too_long = *of > 0 && line_pen.shrink(text, beside.w).is_none();
             let count = is_too_long.then(|| Text::from(format!("{held}/{of}")));
             let text = count.as_ref().unwrap_or(text);
-            text_with_note(scene, line, text, &Text::default(), beside, style);
+            text_with_note(scene, line_pen, text, &Text::default(), beside, style);
         }
-        Row::Dial(row) => dial(scene, row, bounds, value, style),
+        Row::Dial(row) => dial(scene, row, bounds, value_pen, style),
     }
     Some(bounds.h * lines as f32)
 }
@@ -212,6 +223,7 @@ fn meter_labels(
     let y = bounds.center().y;
     // Round widths up to 8 px, so that a card's bars align and do not jitter.
     let stepped = |width: f32, max: f32| (((width + TEXT_GAP) / 8.0).ceil() * 8.0).min(max);
+    // The note is placed first, and may take 70% of what the shortest bar leaves.
     let note = style.fit(Pen::NOTE, note, (bounds.w - MIN_BAR_WIDTH) * 0.7 - TEXT_GAP);
     if let Some(note) = note {
         right -= stepped(note.width, bounds.w - MIN_BAR_WIDTH);
@@ -254,6 +266,8 @@ fn dial(scene: &mut Scene, dial: &Dial, bounds: Rect, pen: Pen, style: &CardStyl
     // With true time at the top, a clock that is behind points to the left of it.
     let hand = dial.hand - dial.truth.unwrap_or(0.0);
     if let Some(bound) = dial.bound {
+        // Turns count from the top, and arcs from the x axis. Each half of the wedge stays below
+        // half a turn, so that the ends never meet.
         let angle = |turn: f32| (turn - 0.25) * TAU;
         let from = hand - bound.min(0.49);
         let to = hand + bound.min(0.49);
@@ -272,6 +286,7 @@ fn dial(scene: &mut Scene, dial: &Dial, bounds: Rect, pen: Pen, style: &CardStyl
     }
     scene.line(middle, tip(hand, radius - 5.0), pen.ink, 2.5);
     scene.disc(middle, 2.5, Some(pen.ink), None);
+    // The texts go below the face on a narrow card, and otherwise at its right.
     if is_stacked {
         if let Some(note) = Pen::NOTE.fit(&dial.note, bounds.w + PAD) {
             note.draw(scene, at(middle.x, bounds.bottom() - 8.0), Align::Middle);
@@ -279,10 +294,10 @@ fn dial(scene: &mut Scene, dial: &Dial, bounds: Rect, pen: Pen, style: &CardStyl
         return;
     }
     let x = middle.x + radius + 8.0;
-    let none = Text::default();
+    let no_note = Text::default();
     let line = |y: f32| rect(x, middle.y + y - 8.0, bounds.right() - x, 16.0);
-    text_with_note(scene, pen, &dial.reading, &none, line(-9.0), style);
-    text_with_note(scene, Pen::NOTE, &dial.note, &none, line(10.0), style);
+    text_with_note(scene, pen, &dial.reading, &no_note, line(-9.0), style);
+    text_with_note(scene, Pen::NOTE, &dial.note, &no_note, line(10.0), style);
 }
 
 /// Draws a ring of `needed` segments, of which `held` are filled.
@@ -297,6 +312,7 @@ fn segments(
 ) {
     let held = held.min(needed);
     let needed = needed.max(1);
+    // The ring starts at the top.
     let start = -TAU / 4.0;
     if needed > MAX_SEGMENTS || TAU * radius < MIN_SEGMENT_LENGTH * needed as f32 {
         let end = start + TAU * held as f32 / needed as f32;
@@ -311,17 +327,23 @@ fn segments(
         }
         return;
     }
-    let angle = TAU / needed as f32;
-    let gap = if needed == 1 {
+    let segment_angle = TAU / needed as f32;
+    // The gap is slightly wider than the stroke, but takes at most 60% of a segment.
+    let gap_angle = if needed == 1 {
         0.0
     } else {
-        ((width + 1.5) / radius).min(angle * 0.6)
+        ((width + 1.5) / radius).min(segment_angle * 0.6)
     };
     for vote in 0..needed {
-        let from = start + angle * vote as f32 + gap / 2.0;
+        let from = start + segment_angle * vote as f32 + gap_angle / 2.0;
         let ink = if vote < held { ink } else { Ink::Line };
         scene.path(
-            vec![Seg::Arc(middle, radius, from, from + angle - gap)],
+            vec![Seg::Arc(
+                middle,
+                radius,
+                from,
+                from + segment_angle - gap_angle,
+            )],
             None,
             Some((ink, width)),
         );

@@ -69,7 +69,7 @@ impl<'a> Status<'a> {
             timeout: (nodes.iter().filter(|node| view.knows(**node)))
                 .filter_map(|node| *present.board.timeouts.get(node.index())?)
                 .reduce(f32::min)
-                .filter(|left| !view.is_figure || *left < ABOUT_TO_EXPIRE),
+                .filter(|fraction_left| !view.is_figure || *fraction_left < ABOUT_TO_EXPIRE),
             conflict: conflict::shown(present, view).filter(|conflict| conflict.has_values()),
             ..Self::default()
         };
@@ -77,18 +77,18 @@ impl<'a> Status<'a> {
             status.leads = view.leader(present).is_some_and(|node| nodes == [node]);
             return status;
         }
-        let first = &present.actors[nodes[0].index()];
-        let down = actors().filter(|actor| !actor.status.up).count();
+        let first_actor = &present.actors[nodes[0].index()];
+        let crashed_count = actors().filter(|actor| !actor.status.up).count();
         let all_on_side = |side: &u8| actors().all(|actor| actor.status.side == Some(*side));
-        status.buffers = first.buffers().filter(|_| nodes.len() == 1).collect();
-        status.down = down == nodes.len();
+        status.buffers = first_actor.buffers().filter(|_| nodes.len() == 1).collect();
+        status.down = crashed_count == nodes.len();
         status.byzantine = actors().all(|actor| !actor.status.honest);
         status.silent = actors().all(|actor| actor.status.silent);
         status.paused = actors().all(|actor| actor.is_paused);
-        status.leads = present.is_crowned(first) && !status.down && nodes.len() == 1;
-        status.side = first.status.side.filter(all_on_side);
+        status.leads = present.is_crowned(first_actor) && !status.down && nodes.len() == 1;
+        status.side = first_actor.status.side.filter(all_on_side);
         let has_byzantine = actors().any(|actor| !actor.status.honest);
-        status.tags = status.fault_tags(first, down, has_byzantine, view);
+        status.tags = status.fault_tags(first_actor, crashed_count, has_byzantine, view);
         if let (Some(conflict), &[node]) = (&present.board.conflict, nodes) {
             status.counts = conflict
                 .parts
@@ -114,7 +114,8 @@ impl<'a> Status<'a> {
         view: &StageView<'_>,
     ) -> Vec<Text> {
         let mut tags = Vec::new();
-        let mut add = |on: bool, text: Text, tone| tags.extend(on.then(|| text.toned(tone)));
+        let mut add =
+            |applies: bool, text: Text, tone| tags.extend(applies.then(|| text.toned(tone)));
         let crashed = Text::from(t!("crashed")).or("×");
         add(self.down, crashed, Tone::Bad);
         if !self.down && down > 0 {
@@ -134,11 +135,11 @@ impl<'a> Status<'a> {
             );
         }
         let condition = actor.status;
-        let up = !self.down;
-        add(up && self.silent, t!("silent").into(), Tone::Warn);
-        add(up && condition.slow > 0, t!("slowed").into(), Tone::Warn);
+        let is_up = !self.down;
+        add(is_up && self.silent, t!("silent").into(), Tone::Warn);
+        add(is_up && condition.slow > 0, t!("slowed").into(), Tone::Warn);
         let stale = Text::from(t!("lost state")).or("↺");
-        add(up && actor.is_stale(), stale, Tone::Warn);
+        add(is_up && actor.is_stale(), stale, Tone::Warn);
         tags
     }
 }

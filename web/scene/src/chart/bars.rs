@@ -28,21 +28,22 @@ pub(super) fn longest(shape: &Bars) -> f64 {
 pub(super) fn draw(scene: &mut Scene, shape: &Bars, frame: Frame) {
     legend(scene, &shape.keys, frame);
     let max = frame.axes.x;
-    let height = frame.row(0, shape.rows.len()).1;
+    let row_height = frame.row(0, shape.rows.len()).1;
     // Draw integer counts as unit squares if they all fit.
     let mut values = shape.rows.iter().flat_map(|(_, values)| values);
-    let counts = shape.stacked && values.all(|value| value.fract() == 0.0);
-    let as_squares = counts && max as f32 * SQUARE.1 <= frame.width() && height >= SQUARE.0 + 1.0;
+    let are_counts = shape.stacked && values.all(|value| value.fract() == 0.0);
+    let as_squares =
+        are_counts && max as f32 * SQUARE.1 <= frame.width() && row_height >= SQUARE.0 + 1.0;
     // Empty bars need no axis.
     if !as_squares && (max > 1.0 || longest(shape) > 0.0) {
         value_axis(scene, max, frame);
     }
     for (index, (_, values)) in shape.rows.iter().enumerate() {
-        let (top, height) = frame.row(index, shape.rows.len());
+        let (top, row_height) = frame.row(index, shape.rows.len());
         match (as_squares, shape.stacked) {
-            (true, _) => unit_squares(scene, shape, values, square_top(top, height), frame),
-            (_, true) => stacked(scene, shape, values, top, height, max, frame),
-            _ => grouped(scene, shape, values, top, height, max, frame),
+            (true, _) => unit_squares(scene, shape, values, square_top(top, row_height), frame),
+            (_, true) => stacked(scene, shape, values, top, row_height, max, frame),
+            _ => grouped(scene, shape, values, top, row_height, max, frame),
         }
     }
     row_labels(scene, shape.rows.iter().map(|(head, _)| head), frame);

@@ -62,21 +62,22 @@ impl AxisRanges {
 /// are comparable. Returns `None` if no merging is needed.
 #[must_use]
 pub fn with_common_bins(plot: &Plot, other: &Plot) -> Option<Plot> {
-    let own = bin_micros(plot)?;
-    let theirs = bin_micros(other)?;
+    let own_width = bin_micros(plot)?;
+    let other_width = bin_micros(other)?;
     // Widths are 1, 2 or 5 times a power of ten, so either the wider one or its double is a common
     // multiple.
-    let wider = own.max(theirs);
-    let common = if wider.is_multiple_of(own.min(theirs)) {
+    let wider = own_width.max(other_width);
+    let common_width = if wider.is_multiple_of(own_width.min(other_width)) {
         wider
     } else {
         2 * wider
     };
-    let mut plot = (common > own).then(|| plot.clone())?;
+    // A plot whose bins already have the common width needs no merging.
+    let mut plot = (common_width > own_width).then(|| plot.clone())?;
     let ChartShape::Curves(shape) = &mut plot.shape else {
         return None;
     };
-    let width = common as f64 / 1000.0;
+    let common_ms = common_width as f64 / 1000.0;
     for curve in &mut shape.curves {
         // A step curve has a point at the start of each bin, plus a final one. Other curves have
         // one at each bin's centre.
@@ -87,11 +88,12 @@ pub fn with_common_bins(plot: &Plot, other: &Plot) -> Option<Plot> {
             (&curve.points[..], 0.5)
         };
         let sums = bins
-            .chunks((common / own) as usize)
+            .chunks((common_width / own_width) as usize)
             .map(|bins| bins.iter().map(|bin| bin.1).sum());
+        // A step curve gets its final point back, at height zero.
         let heights = sums.chain(is_steps.then_some(0.0)).enumerate();
         curve.points = heights
-            .map(|(bin, height)| ((bin as f64 + offset) * width, height))
+            .map(|(bin, height)| ((bin as f64 + offset) * common_ms, height))
             .collect();
     }
     Some(plot)
@@ -103,6 +105,7 @@ fn bin_micros(plot: &Plot) -> Option<u64> {
     let ChartShape::Curves(shape) = &plot.shape else {
         return None;
     };
+    // The second point of a step curve lies one bin from the origin.
     let width = shape.curves.first()?.points.get(1)?.0;
     Some(((width * 1000.0).round() as u64).max(1))
 }

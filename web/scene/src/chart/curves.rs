@@ -21,19 +21,19 @@ pub(super) fn draw(scene: &mut Scene, shape: &Curves, frame: Frame) {
     let scale = Scale::of(shape, frame.axes);
     x_axis(scene, x_max, shape.x.unit, frame);
     y_axis(scene, shape, scale, frame);
-    let mut ends = Vec::new();
+    let mut end_heights = Vec::new();
     for curve in &shape.curves {
         if let Some(end) = draw_curve(scene, curve, x_max, scale, frame) {
-            ends.push((end, curve));
+            end_heights.push((end, curve));
         }
     }
     draw_markers(scene, shape, x_max, frame);
     draw_points(scene, shape, x_max, scale, frame);
-    let listed = legend(shape, frame.outer_width);
-    if listed.is_empty() {
-        return end_labels(scene, shape, ends, frame);
+    let legend_names = legend(shape, frame.outer_width);
+    if legend_names.is_empty() {
+        return end_labels(scene, shape, end_heights, frame);
     }
-    for (curve, anchor) in named(shape).zip(frame.legend(&listed)) {
+    for (curve, anchor) in named(shape).zip(frame.legend(&legend_names)) {
         let end = anchor.offset(SWATCH - 4.0, 0.0);
         let sample = scene.line(anchor, end, ink(curve.key.style), 1.75);
         if curve.stroke == Stroke::Theory {
@@ -47,8 +47,9 @@ pub(super) fn draw(scene: &mut Scene, shape: &Curves, frame: Frame) {
 /// same key.
 fn named(shape: &Curves) -> impl Iterator<Item = &Curve> {
     shape.curves.iter().filter(|curve| {
-        let same = |other: &Curve| other.key == curve.key && other.stroke != Stroke::Theory;
-        let is_named = curve.stroke != Stroke::Theory || !shape.curves.iter().any(same);
+        let is_measured_twin =
+            |other: &Curve| other.key == curve.key && other.stroke != Stroke::Theory;
+        let is_named = curve.stroke != Stroke::Theory || !shape.curves.iter().any(is_measured_twin);
         // The marked run has its name beside its dot.
         is_named && shape.marked_run() != Some(*curve)
     })
@@ -67,6 +68,7 @@ pub(super) fn left_margin(shape: &Curves, axes: AxisRanges) -> f32 {
 pub(super) fn right_margin(shape: &Curves, width: f32) -> f32 {
     let names = named(shape).map(|curve| super::text_width(t(curve.key.name)));
     let names = names.fold(0.0, f32::max);
+    // The frame adds 9 px of padding to the widest label.
     if names + 9.0 <= width * MAX_MARGIN {
         names
     } else {
@@ -130,18 +132,19 @@ impl Scale {
     /// powers of ten on a logarithmic one.
     fn ticks(self) -> Vec<f64> {
         let Some(min) = self.min else {
-            let mut all = ticks(self.max - self.low, 3);
-            let below = Vec::from_iter(
-                all[1..]
+            let mut linear_ticks = ticks(self.max - self.low, 3);
+            let negative_ticks = Vec::from_iter(
+                linear_ticks[1..]
                     .iter()
                     .map(|tick| -tick)
                     .filter(|tick| *tick >= self.low),
             );
-            all.retain(|tick| *tick <= self.max * 1.001);
-            all.extend(below);
-            return all;
+            linear_ticks.retain(|tick| *tick <= self.max * 1.001);
+            linear_ticks.extend(negative_ticks);
+            return linear_ticks;
         };
         let decades = (self.max / min).log10().floor() as i32;
+        // Skip decades so that the axis has at most four ticks.
         let stride = decades / 4 + 1;
         let ticks = (0..=decades / stride).map(|step| min * 10.0_f64.powi(step * stride));
         ticks.collect()
@@ -151,23 +154,12 @@ impl Scale {
 /// Draws the y axis and its title.
 fn y_axis(scene: &mut Scene, shape: &Curves, scale: Scale, frame: Frame) {
     for tick in scale.ticks() {
-        let height = scale.y(tick, frame);
+        let y = scale.y(tick, frame);
         scene
-            .line(
-                at(frame.left, height),
-                at(frame.right, height),
-                Ink::Line,
-                1.0,
-            )
+            .line(at(frame.left, y), at(frame.right, y), Ink::Line, 1.0)
             .faded(0.7);
         let text = tick_label(shape, tick);
-        scene.text(
-            at(frame.left - 6.0, height),
-            text,
-            SMALL,
-            Ink::Muted,
-            Align::End,
-        );
+        scene.text(at(frame.left - 6.0, y), text, SMALL, Ink::Muted, Align::End);
     }
     scene.text(
         at(frame.left, frame.top - 11.0),
@@ -192,17 +184,17 @@ fn draw_curve(
         let point = at(frame.x(*x, x_max), scale.y(*y, frame));
         match last_y {
             None => segs.push(Seg::Move(point)),
-            Some(height) if curve.stroke == Stroke::Steps => {
-                segs.push(Seg::Line(at(point.x, height)));
+            Some(previous_y) if curve.stroke == Stroke::Steps => {
+                segs.push(Seg::Line(at(point.x, previous_y)));
                 segs.push(Seg::Line(point));
             }
             Some(_) => segs.push(Seg::Line(point)),
         }
         last_y = Some(point.y);
     }
-    let theory = curve.stroke == Stroke::Theory;
+    let is_theory = curve.stroke == Stroke::Theory;
     let mark = scene.path(segs, None, Some((ink(curve.key.style), 1.75)));
-    if theory {
+    if is_theory {
         mark.dashed();
     }
     last_y
@@ -246,7 +238,7 @@ fn draw_points(scene: &mut Scene, shape: &Curves, x_max: f64, scale: Scale, fram
             },
         );
     }
-    let mut labels: Vec<(Point, f32)> = Vec::new();
+    let mut placed_labels: Vec<(Point, f32)> = Vec::new();
     for dot in dots {
         let Dot { point, text, .. } = dot;
         let (radius, colour) = if dot.is_present {
@@ -255,27 +247,29 @@ fn draw_points(scene: &mut Scene, shape: &Curves, x_max: f64, scale: Scale, fram
             (3.5, ink(shape.curves[0].key.style))
         };
         scene.disc(point, radius, Some(colour), None);
-        let half = super::text_width(&text) / 2.0;
+        let half_width = super::text_width(&text) / 2.0;
         // A label keeps clear of the marker's line, of the axis and of the curve's name.
-        let shift = match dot.is_marked || point.x - half < frame.left {
-            _ if point.x + half > frame.right => -half - 4.0,
-            true if point.x + 2.0 * half + 6.0 > frame.right => -half - 6.0,
-            true => half + 6.0,
+        let shift = match dot.is_marked || point.x - half_width < frame.left {
+            _ if point.x + half_width > frame.right => -half_width - 4.0,
+            true if point.x + 2.0 * half_width + 6.0 > frame.right => -half_width - 6.0,
+            true => half_width + 6.0,
             false => 0.0,
         };
         // The label stands above its dot, or below it near the top of the chart.
-        let height = if point.y < frame.top + 30.0 {
+        let label_y = if point.y < frame.top + 30.0 {
             (point.y + 13.0).max(frame.top + 19.0)
         } else {
             point.y - 11.0
         };
-        let label = at(point.x + shift, height);
-        let is_clear = |(other, other_half): &(Point, f32)| {
-            (label.x - other.x).abs() > half + other_half + 4.0 || (label.y - other.y).abs() > 13.0
+        let label = at(point.x + shift, label_y);
+        // A label that would touch an earlier label, or leave the picture, is left out.
+        let is_clear = |(other, other_half_width): &(Point, f32)| {
+            (label.x - other.x).abs() > half_width + other_half_width + 4.0
+                || (label.y - other.y).abs() > 13.0
         };
-        if label.x > half && labels.iter().all(is_clear) {
+        if label.x > half_width && placed_labels.iter().all(is_clear) {
             scene.text(label, text, SMALL, colour, Align::Middle);
-            labels.push((label, half));
+            placed_labels.push((label, half_width));
         }
     }
 }
@@ -286,45 +280,45 @@ fn draw_markers(scene: &mut Scene, shape: &Curves, x_max: f64, frame: Frame) {
     // title shares.
     let mut occupied = vec![(0.0, frame.left + super::text_width(t(shape.y.title)) + 11.0)];
     // The horizontal span of the label that stands beside its line, if there is one.
-    let mut beside = 0.0..0.0;
+    let mut side_label_span = 0.0..0.0;
     for (index, (position, name)) in shape.marks.iter().enumerate() {
-        let line = frame.x(*position, x_max);
-        let half = super::text_width(name) / 2.0;
+        let line_x = frame.x(*position, x_max);
+        let half_width = super::text_width(name) / 2.0;
         // With runs, their values leave no room inside the plot, so the label shifts sideways to
         // clear the axis title and the right edge.
-        let x = match shape.runs() {
-            Some(_) => line
-                .max(occupied[0].1 + half + 1.0)
-                .min(frame.outer_width - half - 1.0),
-            None => line,
+        let label_x = match shape.runs() {
+            Some(_) => line_x
+                .max(occupied[0].1 + half_width + 1.0)
+                .min(frame.outer_width - half_width - 1.0),
+            None => line_x,
         };
         let is_free = occupied
             .iter()
-            .all(|(left, right)| x + half < *left || x - half > *right);
-        let has_label = is_free && x + half < frame.outer_width;
+            .all(|(left, right)| label_x + half_width < *left || label_x - half_width > *right);
+        let has_label = is_free && label_x + half_width < frame.outer_width;
         // Skip an unlabelled line that passes through another line's label, because the label would
         // seem to name it.
-        if !has_label && beside.contains(&line) {
+        if !has_label && side_label_span.contains(&line_x) {
             continue;
         }
-        let top = at(line, frame.top - 4.0);
-        let bottom = at(line, frame.bottom);
+        let top = at(line_x, frame.top - 4.0);
+        let bottom = at(line_x, frame.bottom);
         scene.line(top, bottom, Ink::Warn, 1.0).dashed();
         if has_label {
             scene.text(
-                at(x, frame.top - 11.0),
+                at(label_x, frame.top - 11.0),
                 name.as_str(),
                 SMALL,
                 Ink::Warn,
                 Align::Middle,
             );
-            occupied.push((x - half - 4.0, x + half + 4.0));
-        } else if index == 0 && x + 2.0 * half < frame.right {
+            occupied.push((label_x - half_width - 4.0, label_x + half_width + 4.0));
+        } else if index == 0 && label_x + 2.0 * half_width < frame.right {
             // The first marker is the most important, so its label moves below the axis title,
             // and below the curve's peak, which its halo would erase.
-            beside = x..x + 4.0 + 2.0 * half;
+            side_label_span = label_x..label_x + 4.0 + 2.0 * half_width;
             scene.text(
-                at(x + 4.0, frame.top + 12.0),
+                at(label_x + 4.0, frame.top + 12.0),
                 name.as_str(),
                 SMALL,
                 Ink::Warn,
@@ -337,22 +331,18 @@ fn draw_markers(scene: &mut Scene, shape: &Curves, x_max: f64, frame: Frame) {
 /// Labels each curve at its end, shifting labels so that they do not overlap.
 fn end_labels(scene: &mut Scene, shape: &Curves, mut ends: Vec<(f32, &Curve)>, frame: Frame) {
     const SPACING: f32 = 13.0;
-    ends.retain(|(_, curve)| named(shape).any(|one| std::ptr::eq(one, *curve)));
-    insertion_sort_by_key(&mut ends, |(height, _)| *height);
+    ends.retain(|(_, curve)| named(shape).any(|labelled| std::ptr::eq(labelled, *curve)));
+    insertion_sort_by_key(&mut ends, |(y, _)| *y);
     let count = ends.len();
     // In a low chart, the labels also use the lines of the axis title and of the ticks.
-    let highest = frame.bottom + 2.0 * SPACING - SPACING * count as f32;
-    let mut free = highest.clamp(frame.top - 11.0, frame.top + 1.0);
-    for (index, (height, curve)) in ends.into_iter().enumerate() {
-        let below = SPACING * (count - index - 1) as f32;
-        let height = height.min(frame.bottom - below).max(free);
-        free = height + SPACING;
-        margin_text(
-            scene,
-            t(curve.key.name),
-            height,
-            ink(curve.key.style),
-            frame,
-        );
+    let first_y = frame.bottom + 2.0 * SPACING - SPACING * count as f32;
+    let mut next_free_y = first_y.clamp(frame.top - 11.0, frame.top + 1.0);
+    for (index, (y, curve)) in ends.into_iter().enumerate() {
+        // A label stays level with its curve, unless it must clear the previous label or leave room
+        // for the rest.
+        let room_for_rest = SPACING * (count - index - 1) as f32;
+        let y = y.min(frame.bottom - room_for_rest).max(next_free_y);
+        next_free_y = y + SPACING;
+        margin_text(scene, t(curve.key.name), y, ink(curve.key.style), frame);
     }
 }

@@ -60,39 +60,39 @@ struct AxisLabels<'a> {
 
 impl<'a> AxisLabels<'a> {
     fn of(shape: &'a ChartShape, axes: AxisRanges, width: f32) -> Self {
-        let mut all = Self::default();
+        let mut labels = Self::default();
         match shape {
             ChartShape::Curves(shape) => {
-                all.left = curves::left_margin(shape, axes);
-                all.right = curves::right_margin(shape, width);
-                all.legend = curves::legend(shape, width);
+                labels.left = curves::left_margin(shape, axes);
+                labels.right = curves::right_margin(shape, width);
+                labels.legend = curves::legend(shape, width);
             }
             ChartShape::Bars(shape) => {
-                all.keys(&shape.keys);
-                shape.rows.iter().for_each(|row| all.head(&row.0));
+                labels.keys(&shape.keys);
+                shape.rows.iter().for_each(|row| labels.head(&row.0));
             }
             ChartShape::Matrix(shape) if layers::is_stack(shape) => {
-                shape.rows.iter().for_each(|row| all.head(&row.0));
+                shape.rows.iter().for_each(|row| labels.head(&row.0));
             }
             ChartShape::Matrix(shape) => {
-                all.keys(shape.states);
-                all.right = text_width(t(shape.of.1));
-                shape.rows.iter().for_each(|row| all.head(&row.0));
+                labels.keys(shape.states);
+                labels.right = text_width(t(shape.of.1));
+                shape.rows.iter().for_each(|row| labels.head(&row.0));
             }
             ChartShape::Lanes(shape) => {
-                all.keys(shape.states);
-                shape.rows.iter().for_each(|row| all.head(&row.0));
+                labels.keys(shape.states);
+                shape.rows.iter().for_each(|row| labels.head(&row.0));
             }
             ChartShape::Logs(shape) => {
-                all.legend = logs::legend().to_vec();
-                all.right = text_width(t(shape.of.0));
-                shape.rows.iter().for_each(|row| all.head(&row.0));
+                labels.legend = logs::legend().to_vec();
+                labels.right = text_width(t(shape.of.0));
+                shape.rows.iter().for_each(|row| labels.head(&row.0));
             }
-            ChartShape::Map(shape) => all.keys(shape.keys),
-            ChartShape::Tree(shape) => all.keys(shape.keys),
+            ChartShape::Map(shape) => labels.keys(shape.keys),
+            ChartShape::Tree(shape) => labels.keys(shape.keys),
             ChartShape::Dials(_) => {}
         }
-        all
+        labels
     }
 
     fn keys(&mut self, keys: &[Key]) {
@@ -132,10 +132,10 @@ impl Frame {
         // Logs that do not fit below each other continue in further panels to the right.
         let panels = match plot.shape {
             ChartShape::Logs(_) => {
-                let fit = ((height - TOP - BOTTOM) / LINE).max(1.0) as usize;
+                let rows_per_panel = ((height - TOP - BOTTOM) / LINE).max(1.0) as usize;
                 labels
                     .rows
-                    .div_ceil(fit)
+                    .div_ceil(rows_per_panel)
                     .min((width / MIN_PANEL_WIDTH) as usize)
                     .max(1)
             }
@@ -143,26 +143,26 @@ impl Frame {
         };
         let outer_width = width;
         let width = width / panels as f32;
-        let min = match plot.shape {
+        let min_margins = match plot.shape {
             ChartShape::Dials(_) => (0.0, 0.0),
             _ if width < NARROW => (44.0, 28.0),
             _ => (60.0, 76.0),
         };
         // Round margins up to 16 px, so that the chart does not jitter as labels change.
-        let margin = |label: f32, min: f32| {
+        let margin = |label: f32, min_margins: f32| {
             let needed = ((label + 9.0) / 16.0).ceil() * 16.0;
-            needed.min(width * MAX_MARGIN).max(min)
+            needed.min(width * MAX_MARGIN).max(min_margins)
         };
-        let pitch = (height - TOP - BOTTOM) / labels.rows.div_ceil(panels).max(1) as f32;
+        let row_height = (height - TOP - BOTTOM) / labels.rows.div_ceil(panels).max(1) as f32;
         // If rows are a little too low for a line of text, their labels alternate between two
         // columns.
-        let staggered =
-            (LINE * 0.6..LINE).contains(&pitch) && 2.0 * labels.left + 16.0 < width * MAX_MARGIN;
-        let stagger = if staggered { labels.left + 6.0 } else { 0.0 };
-        let left = margin(labels.left + stagger, min.0);
+        let is_staggered = (LINE * 0.6..LINE).contains(&row_height)
+            && 2.0 * labels.left + 16.0 < width * MAX_MARGIN;
+        let stagger = if is_staggered { labels.left + 6.0 } else { 0.0 };
+        let left = margin(labels.left + stagger, min_margins.0);
         let mut frame = Self {
             left,
-            right: (width - margin(labels.right, min.1)).max(left + 1.0),
+            right: (width - margin(labels.right, min_margins.1)).max(left + 1.0),
             top: TOP,
             bottom: height - BOTTOM,
             outer_width,
@@ -173,8 +173,9 @@ impl Frame {
             world: None,
             rows: labels.rows,
         };
-        if let Some(last) = frame.legend(&labels.legend).last() {
-            frame.top = last.y + TOP / 2.0;
+        // The plot starts below the last line of the legend, which may have wrapped.
+        if let Some(last_swatch) = frame.legend(&labels.legend).last() {
+            frame.top = last_swatch.y + TOP / 2.0;
         }
         match &plot.shape {
             // The title of the vertical axis has a line of its own below a legend.
@@ -221,8 +222,9 @@ impl Frame {
     /// picture.
     pub(super) fn legend(&self, names: &[&str]) -> Vec<Point> {
         let room = |name: &&str| SWATCH + text_width(name) + GAP;
-        let all: f32 = names.iter().map(room).sum();
-        let start = (self.outer_width - all).min(self.left).max(4.0);
+        let total_width: f32 = names.iter().map(room).sum();
+        // The legend starts above the plot, or further left if that helps it to fit on one line.
+        let start = (self.outer_width - total_width).min(self.left).max(4.0);
         let mut next = at(start, TOP / 2.0);
         let place = |name| {
             if next.x > start && next.x + room(name) - GAP > self.outer_width - 2.0 {
@@ -238,6 +240,8 @@ impl Frame {
     /// Converts a point to fractions of the plot area, or returns `None` if the point is outside.
     #[must_use]
     pub fn normalize(&self, point: Point) -> Option<(f64, f64)> {
+        // Find the position within the panel under the point, and convert it to a fraction of all
+        // rows.
         if self.panels > 1 {
             let (panel, rows) =
                 self.panel((point.x / self.outer_width * self.panels as f32) as usize);

@@ -28,9 +28,9 @@ pub(super) fn draw(scene: &mut Scene, shape: &Lanes, frame: Frame) {
     legend(scene, shape.states, frame);
     x_axis(scene, frame.axes.x, Unit::Ms, frame);
     if frame.row(0, shape.rows.len()).1 < DENSE {
-        areas(scene, shape, frame)
+        areas(scene, shape, frame);
     } else {
-        (0..shape.rows.len()).for_each(|index| lane(scene, shape, index, frame))
+        (0..shape.rows.len()).for_each(|index| lane(scene, shape, index, frame));
     }
     row_labels(scene, shape.rows.iter().map(|(head, _)| head), frame);
 }
@@ -49,11 +49,11 @@ fn areas(scene: &mut Scene, shape: &Lanes, frame: Frame) {
         for interval in intervals {
             let state = usize::from(interval.state);
             let (left, right) = ends(interval, frame);
-            let min = match shape.states[state].style {
+            let min_size = match shape.states[state].style {
                 Look::Bad => (MIN_FAILURE_SIZE, MIN_FAILURE_SIZE),
                 _ => (MIN_BAR_WIDTH, 0.0),
             };
-            let size = ((right - left).max(min.0), height.max(min.1));
+            let size = ((right - left).max(min_size.0), height.max(min_size.1));
             outlines[state].extend(rectangle((left, top), size));
         }
     }
@@ -73,12 +73,12 @@ fn areas(scene: &mut Scene, shape: &Lanes, frame: Frame) {
 /// Returns the height of a bar, and the vertical offset between layers, for `count` layers in
 /// `room` pixels. The layers overlap if that makes the bars high enough for labels.
 fn stacking(room: f32, count: usize) -> (f32, f32) {
-    let even = (room / count.max(1) as f32).min(MAX_BAR_HEIGHT);
-    let offset = (room - LABELLED_HEIGHT) / (count.max(2) - 1) as f32;
-    if even < LABELLED_HEIGHT && offset >= MIN_OFFSET {
-        (LABELLED_HEIGHT, offset)
+    let even_height = (room / count.max(1) as f32).min(MAX_BAR_HEIGHT);
+    let overlap_offset = (room - LABELLED_HEIGHT) / (count.max(2) - 1) as f32;
+    if even_height < LABELLED_HEIGHT && overlap_offset >= MIN_OFFSET {
+        (LABELLED_HEIGHT, overlap_offset)
     } else {
-        (even, even)
+        (even_height, even_height)
     }
 }
 
@@ -86,38 +86,51 @@ fn stacking(room: f32, count: usize) -> (f32, f32) {
 fn lane(scene: &mut Scene, shape: &Lanes, row: usize, frame: Frame) {
     let (top, row_height) = frame.row(row, shape.rows.len());
     let intervals = &shape.rows[row].1;
-    let (layers, count) = layers(intervals);
-    let (height, offset) = stacking(row_height - 2.0, count);
-    let top = top + (row_height - height - offset * (count as f32 - 1.0)) / 2.0;
+    let (layers, layer_count) = layers(intervals);
+    let (height, layer_offset) = stacking(row_height - 2.0, layer_count);
+    // Centre the stack of layers in the row.
+    let top = top + (row_height - height - layer_offset * (layer_count as f32 - 1.0)) / 2.0;
     let mut bars: Vec<(usize, &Piece)> = layers.into_iter().zip(intervals).collect();
     // Short bars come last, so that long ones do not cover them.
     bars.sort_by_key(|(_, interval)| Reverse(interval.to.since(interval.from)));
     for (index, (layer, interval)) in bars.iter().enumerate() {
         let (left, right) = ends(interval, frame);
-        let top = top + offset * *layer as f32;
+        let top = top + layer_offset * *layer as f32;
         let look = shape.states[usize::from(interval.state)].style;
         let size = ((right - left - 0.5).max(MIN_BAR_WIDTH), height - 0.5);
-        let mut free = (left, right);
+        let mut label_span = (left, right);
         // Overlapping bars get a rim in the background colour, and the label moves to the part that
         // no later bar covers.
-        if offset < height {
+        if layer_offset < height {
             let edge = Some((Ink::Paper, 1.0));
             scene.path(rectangle((left, top), size), Some(Ink::Paper), edge);
             if size.0 > SMALL {
-                let covers = bars[index + 1..]
+                let later_spans = bars[index + 1..]
                     .iter()
                     .map(|(_, later)| ends(later, frame));
-                free = covers.fold(free, uncovered);
+                label_span = later_spans.fold(label_span, uncovered);
             }
         }
         block(scene, (left, top), size, look);
-        let middle = at(free.0.midpoint(free.1), top + height / 2.0);
+        let middle = at(label_span.0.midpoint(label_span.1), top + height / 2.0);
         // If the name does not fit, try the part before its first comma.
-        let short = interval.name.split(',').next();
-        let mut label = |name| label_block(scene, name, middle, (free.1 - free.0, size.1), look);
-        let named = label(interval.name.as_str()) || short.is_some_and(label);
+        let short_name = interval.name.split(',').next();
+        let mut label = |name| {
+            label_block(
+                scene,
+                name,
+                middle,
+                (label_span.1 - label_span.0, size.1),
+                look,
+            )
+        };
+        let has_label = label(interval.name.as_str()) || short_name.is_some_and(label);
         // Shorten ticks under a label, so that they do not cross the text.
-        let tick_top = if named { middle.y + SMALL / 2.0 } else { top };
+        let tick_top = if has_label {
+            middle.y + SMALL / 2.0
+        } else {
+            top
+        };
         let bottom = top + size.1;
         for tick in &interval.ticks {
             let x = frame.x(tick.ms(), frame.axes.x);
@@ -147,16 +160,17 @@ fn layers(intervals: &[Piece]) -> (Vec<usize>, usize) {
     let mut order: Vec<usize> = (0..intervals.len()).collect();
     order.sort_by_key(|index| intervals[*index].from);
     let mut layer_of = vec![0; intervals.len()];
-    let mut ends = Vec::<Time>::new();
+    let mut layer_ends = Vec::<Time>::new();
+    // Each interval takes the first layer that is free at its start, or else a new layer.
     for index in order {
         let interval = &intervals[index];
-        let free = ends.iter().position(|end| *end <= interval.from);
-        let layer = free.unwrap_or(ends.len());
-        match free {
-            Some(layer) => ends[layer] = interval.to,
-            None => ends.push(interval.to),
+        let free_layer = layer_ends.iter().position(|end| *end <= interval.from);
+        let layer = free_layer.unwrap_or(layer_ends.len());
+        match free_layer {
+            Some(layer) => layer_ends[layer] = interval.to,
+            None => layer_ends.push(interval.to),
         }
         layer_of[index] = layer;
     }
-    (layer_of, ends.len())
+    (layer_of, layer_ends.len())
 }

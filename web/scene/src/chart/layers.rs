@@ -22,22 +22,23 @@ pub(super) fn is_stack(shape: &Matrix) -> bool {
 
 /// Draws the machines, and over them the components of each layer.
 pub(super) fn draw(scene: &mut Scene, shape: &Matrix, frame: Frame) {
-    let count = shape.rows.len();
+    let row_count = shape.rows.len();
     let pitch = frame.width() / shape.columns.len().max(1) as f32;
     let gap = (pitch * 0.05).min(6.0);
     machines(scene, shape, pitch, gap, frame);
     for (index, (head, states)) in shape.rows.iter().enumerate() {
-        let (top, height) = frame.row(index, count);
-        let above = if index + 1 == count { CABLE } else { 0.0 };
+        let (top, height) = frame.row(index, row_count);
+        // The last row is the network, which leaves room for the cables above it.
+        let cable_room = if index + 1 == row_count { CABLE } else { 0.0 };
         let mut left = frame.left;
         for span in states.chunk_by(|one, next| head.group == 0 && one == next) {
             let width = pitch * span.len() as f32;
-            let inside = (
+            let box_size = (
                 (width - 4.0 * gap).max(1.0),
-                (height - above - 4.0).max(1.0),
+                (height - cable_room - 4.0).max(1.0),
             );
             if let Some(state) = span[0] {
-                let bounds = rect(left + 2.0 * gap, top + above, inside.0, inside.1);
+                let bounds = rect(left + 2.0 * gap, top + cable_room, box_size.0, box_size.1);
                 component(scene, bounds, shape.states[usize::from(state)]);
             }
             left += width;

@@ -71,9 +71,9 @@ impl Columns {
             let width = self.pitch * span as f32 - 2.0;
             rect(self.x(column) + 1.0, y - height / 2.0, width, height)
         };
-        let compacted = (log.snapshot_index + 1).saturating_sub(self.first);
-        if compacted > 0 {
-            draw_snapshot(scene, area(0, self.count.min(compacted as usize)));
+        let snapshot_columns = (log.snapshot_index + 1).saturating_sub(self.first);
+        if snapshot_columns > 0 {
+            draw_snapshot(scene, area(0, self.count.min(snapshot_columns as usize)));
         }
         let records = log.records.iter().enumerate().skip(self.skipped);
         for (position, record) in records.take(self.count) {
@@ -106,11 +106,11 @@ pub(super) fn draw(scene: &mut Scene, shape: &Logs, frame: Frame) {
         }
     }
     let names = legend();
-    for (place, (anchor, name)) in frame.legend(&names).into_iter().zip(names).enumerate() {
+    for (entry_index, (anchor, name)) in frame.legend(&names).into_iter().zip(names).enumerate() {
         let sample = rect(anchor.x, anchor.y - 5.0, 12.0, 10.0);
-        match place {
+        match entry_index {
             // The legend's samples are grey, so that they match no term's colour.
-            0 | 1 => draw_box(scene, Hue::SLATE, place == 0, sample),
+            0 | 1 => draw_box(scene, Hue::SLATE, entry_index == 0, sample),
             2 => dot(scene, anchor.offset(8.0, 0.0)),
             _ => arrow(scene, anchor.offset(8.0, 0.0)),
         }
@@ -128,12 +128,12 @@ fn panel(scene: &mut Scene, shape: &Logs, rows: &[(Head, Log)], frame: Frame) {
         left: frame.left,
         pitch: frame.width() / count as f32,
     };
-    let all = Vec::from_iter(shape.rows.iter().map(|(_, log)| log));
+    let all_logs = Vec::from_iter(shape.rows.iter().map(|(_, log)| log));
     for (index, (_, log)) in rows.iter().enumerate() {
         let (top, height) = frame.row(index, rows.len());
         let y = top + height / 2.0;
         scene.line(at(frame.left, y), at(frame.right, y), Ink::Line, 1.0);
-        columns.draw_log(scene, log, &all, y, height);
+        columns.draw_log(scene, log, &all_logs, y, height);
         draw_progress(scene, log, columns, y);
     }
     let y = frame.bottom + 13.0;
@@ -145,8 +145,8 @@ fn panel(scene: &mut Scene, shape: &Logs, rows: &[(Head, Log)], frame: Frame) {
 /// Returns whether `record` is committed and differs from the first record that any log has
 /// committed at that position. Colour alone may not show this, because the two can have the same
 /// term.
-fn diverges(all: &[&Log], position: usize, record: &Record) -> bool {
-    let logs = all.iter();
+fn diverges(all_logs: &[&Log], position: usize, record: &Record) -> bool {
+    let logs = all_logs.iter();
     let mut records = logs.filter_map(|log| log.records.get(position)?.as_ref());
     record.committed && records.find(|other| other.committed) != Some(record)
 }
@@ -166,6 +166,7 @@ pub(crate) fn draw_record(scene: &mut Scene, record: &Record, area: Rect) {
 /// Draws a committed entry that contradicts another server's.
 pub(crate) fn draw_divergent(scene: &mut Scene, record: &Record, area: Rect) {
     scene.rounded_rect(area, CORNER, Some(Ink::BadWash), Some((Ink::Bad, 2.0)));
+    // The sign ≠ goes beside the label in a wide box, and on the corner of a narrower one.
     if area.w >= 60.0 {
         draw_unequal_sign(scene, at(area.x + 10.0, area.center().y), 7.0);
     } else if area.w >= 22.0 {
@@ -211,13 +212,13 @@ fn label(scene: &mut Scene, record: &Record, ink: Ink, area: Rect) {
     let middle = area.center();
     let round = record.round.to_string();
     let name = record.name.as_str();
-    let both = format!("{round}: {name}");
+    let one_line = format!("{round}: {name}");
     let has_two_lines = area.h >= 2.0 * LINE + 2.0 && text_width(name) <= area.w - 1.0;
     if !name.is_empty() && has_two_lines && fits(&round) {
         scene.bold(middle.offset(0.0, -LINE / 2.0), round, SMALL, ink);
         scene.plain_text(middle.offset(0.0, LINE / 2.0), name, SMALL, false, ink);
-    } else if !name.is_empty() && fits(&both) {
-        scene.bold(middle, both, SMALL, ink);
+    } else if !name.is_empty() && fits(&one_line) {
+        scene.bold(middle, one_line, SMALL, ink);
     } else if fits(&round) {
         scene.bold(middle, round, SMALL, ink);
     }
@@ -243,6 +244,7 @@ fn draw_progress(scene: &mut Scene, log: &Log, columns: Columns, y: f32) {
     if let Some(column) = columns.of_index(next) {
         arrow(scene, at(columns.x(column) + 6.0, y));
     } else if next == columns.first + columns.count as u64 {
+        // The next index is just past the last column, so the arrow goes at the right edge.
         arrow(scene, at(columns.x(columns.count) + 1.0, y));
     }
 }

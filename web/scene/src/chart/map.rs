@@ -42,9 +42,10 @@ pub fn is_world_map(plot: &Plot) -> bool {
 pub(super) fn fit(shape: &Map, frame: &mut Frame) {
     if coordinates(shape).is_some() {
         let projection = Projection::fitting(&CORNERS, area(*frame));
-        let [first, last] = CORNERS.map(|corner| projection.of(corner));
+        let [top_left, bottom_right] = CORNERS.map(|corner| projection.of(corner));
         frame.world = Some((projection, area(*frame)));
-        (frame.left, frame.top, frame.right, frame.bottom) = (first.x, first.y, last.x, last.y);
+        (frame.left, frame.top, frame.right, frame.bottom) =
+            (top_left.x, top_left.y, bottom_right.x, bottom_right.y);
     }
 }
 
@@ -57,7 +58,7 @@ fn area(frame: Frame) -> Rect {
 /// remains.
 pub(super) fn draw(scene: &mut Scene, shape: &Map, frame: Frame) {
     legend(scene, shape.keys, frame);
-    let within = |spot: &Spot| {
+    let position_in_frame = |spot: &Spot| {
         at(
             frame.x(spot.at.0, 1.0),
             frame.top + frame.height() * spot.at.1 as f32,
@@ -71,7 +72,7 @@ pub(super) fn draw(scene: &mut Scene, shape: &Map, frame: Frame) {
                 .map(|place| projection.of(place))
                 .collect()
         }
-        None => shape.spots.iter().map(within).collect(),
+        None => shape.spots.iter().map(position_in_frame).collect(),
     };
     for line in &shape.lines {
         let look = line.state.map(|state| shape.keys[usize::from(state)].style);
@@ -84,12 +85,14 @@ pub(super) fn draw(scene: &mut Scene, shape: &Map, frame: Frame) {
             )
             .faded(0.7);
     }
-    let small = shape.spots.len() > MANY;
+    // Draw the markers with their names. Names are placed first, so they take priority over the
+    // labels of lines.
+    let is_crowded = shape.spots.len() > MANY;
     let mut occupancy = Occupancy::new(&points, frame);
     let ends = shape.lines.iter().map(|line| [line.ends.0, line.ends.1]);
     occupancy.lines = Vec::from_iter(ends.map(|ends| ends.map(|end| points[end])));
     for (marker, middle) in shape.spots.iter().zip(&points) {
-        let side = if small && marker.head.node.is_none() {
+        let side = if is_crowded && marker.head.node.is_none() {
             MARKER_SIZE.1
         } else {
             MARKER_SIZE.0
@@ -100,7 +103,7 @@ pub(super) fn draw(scene: &mut Scene, shape: &Map, frame: Frame) {
         if let Some(node) = marker.head.node {
             scene.hit_line(*middle, *middle, 12.0, Target::Node(node));
         }
-        if !small || marker.head.node.is_some() {
+        if !is_crowded || marker.head.node.is_some() {
             let head = &marker.head;
             let title = frame
                 .world
@@ -133,15 +136,17 @@ fn name(scene: &mut Scene, [name, note]: [&str; 2], middle: Point, occupancy: &m
         (text_width(name), [name, ""]),
     ];
     for (width, texts) in texts {
-        let lines = texts.iter().filter(|text| !text.is_empty()).count();
-        let up = LINE * lines.saturating_sub(1) as f32;
+        let line_count = texts.iter().filter(|text| !text.is_empty()).count();
+        let extra_height = LINE * line_count.saturating_sub(1) as f32;
+        // The places, in order of preference: right, left, both again with the last line level with
+        // the marker, below and above.
         let candidates = [
             (Align::Start, LABEL_OFFSET, 0.0),
             (Align::End, -LABEL_OFFSET, 0.0),
-            (Align::Start, LABEL_OFFSET, -up),
-            (Align::End, -LABEL_OFFSET, -up),
+            (Align::Start, LABEL_OFFSET, -extra_height),
+            (Align::End, -LABEL_OFFSET, -extra_height),
             (Align::Middle, 0.0, LINE),
-            (Align::Middle, 0.0, -LINE - up),
+            (Align::Middle, 0.0, -LINE - extra_height),
         ];
         let mut places = candidates.map(|(align, right, down)| {
             let (x, y) = (middle.x + right, middle.y + down);
@@ -157,11 +162,11 @@ fn name(scene: &mut Scene, [name, note]: [&str; 2], middle: Point, occupancy: &m
                 *left,
                 anchor.y - LINE / 2.0,
                 width,
-                LINE * lines as f32,
+                LINE * line_count as f32,
             ))
         });
         for (align, Point { x, y }, left) in places {
-            if occupancy.try_reserve(left, y, width, lines) {
+            if occupancy.try_reserve(left, y, width, line_count) {
                 for (line, text) in texts.into_iter().enumerate() {
                     let ink = if line == 0 { Ink::Ink } else { Ink::Muted };
                     scene.text(at(x, y + LINE * line as f32), text, SMALL, ink, align);
@@ -185,8 +190,15 @@ struct Occupancy {
 impl Occupancy {
     /// Creates an occupancy in which the markers and the legend are already taken.
     fn new(points: &[Point], frame: Frame) -> Self {
-        let side = MARKER_SIZE.0 / 2.0;
-        let around = |spot: &Point| [spot.x - side, spot.y - side, spot.x + side, spot.y + side];
+        let half_side = MARKER_SIZE.0 / 2.0;
+        let marker_edges = |spot: &Point| {
+            [
+                spot.x - half_side,
+                spot.y - half_side,
+                spot.x + half_side,
+                spot.y + half_side,
+            ]
+        };
         let legend = [
             0.0,
             -frame.bottom,
@@ -194,7 +206,7 @@ impl Occupancy {
             frame.world.map_or(frame.top, |world| world.1.y) - LINE / 2.0,
         ];
         Self {
-            taken: points.iter().map(around).chain([legend]).collect(),
+            taken: points.iter().map(marker_edges).chain([legend]).collect(),
             lines: Vec::new(),
             right: frame.outer_width - 2.0,
             bottom: frame

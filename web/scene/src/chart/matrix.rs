@@ -23,19 +23,20 @@ const DENSE: f32 = 8.0;
 pub(super) fn draw(scene: &mut Scene, shape: &Matrix, frame: Frame) {
     legend(scene, shape.states, frame);
     let pitch = frame.width() / shape.columns.len().max(1) as f32;
-    let dense = frame.row(0, shape.rows.len()).1.min(pitch) < DENSE;
-    if dense {
-        areas(scene, shape, pitch, frame)
+    let is_dense = frame.row(0, shape.rows.len()).1.min(pitch) < DENSE;
+    if is_dense {
+        areas(scene, shape, pitch, frame);
     } else {
-        cells(scene, shape, pitch, frame)
+        cells(scene, shape, pitch, frame);
     }
+    // Draw a separator wherever two neighbouring rows belong to different groups.
     for (index, pair) in shape.rows.windows(2).enumerate() {
         if pair[0].0.group != pair[1].0.group {
             let y = frame.row(index + 1, shape.rows.len()).0.round();
             let end = at(frame.right, y);
             // Staggered labels leave no gap for the line.
             let start = if frame.stagger > 0.0 { frame.left } else { 8.0 };
-            if dense {
+            if is_dense {
                 scene.line(at(frame.left, y), end, Ink::Paper, 2.0)
             } else {
                 scene.line(at(start, y), end, Ink::Edge, 1.0).dashed()
@@ -79,6 +80,7 @@ fn areas(scene: &mut Scene, shape: &Matrix, pitch: f32, frame: Frame) {
             let band = rectangle((frame.left, top), (frame.width(), height));
             scene.path(band, Some(Ink::Bad), None).faded(0.3);
         }
+        // Neighbouring cells in the same state become one rectangle.
         let mut left = frame.left;
         for run in states.chunk_by(|a, b| a == b) {
             let width = pitch * run.len() as f32;
@@ -111,8 +113,9 @@ fn lost_column(scene: &mut Scene, x: f32, pitch: f32, frame: Frame) {
 /// triangle.
 fn column_labels(scene: &mut Scene, shape: &Matrix, pitch: f32, frame: Frame) {
     let widths = shape.columns.iter().map(|column| text_width(&column.name));
+    // Only every `stride`-th column is named, so that the names do not overlap.
     let stride = ((widths.fold(0.0, f32::max) + 6.0) / pitch).ceil().max(1.0) as usize;
-    let mut last_warning = f32::MIN;
+    let mut last_warning_x = f32::MIN;
     for (index, column) in shape.columns.iter().enumerate() {
         let x = frame.left + pitch * (index as f32 + 0.5);
         let ink = match column.note.as_str() {
@@ -123,10 +126,11 @@ fn column_labels(scene: &mut Scene, shape: &Matrix, pitch: f32, frame: Frame) {
         let mut cells = shape.rows.iter().filter_map(|(_, row)| row.get(index));
         if ink == Ink::Bad && pitch >= DENSE && cells.all(Option::is_none) {
             lost_column(scene, x, pitch, frame);
-        } else if ink == Ink::Bad || ink == Ink::Warn && x - last_warning >= DENSE {
-            last_warning = x;
-            let mark = [(-1.0, 0.7), (1.0, 0.7), (0.0, -0.9)];
-            scene.polygon(at(x, frame.bottom + 3.0), 3.5, &mark, Some(ink), None);
+        } else if ink == Ink::Bad || ink == Ink::Warn && x - last_warning_x >= DENSE {
+            // A warning too close to the previous triangle is skipped, but a loss is always marked.
+            last_warning_x = x;
+            let triangle = [(-1.0, 0.7), (1.0, 0.7), (0.0, -0.9)];
+            scene.polygon(at(x, frame.bottom + 3.0), 3.5, &triangle, Some(ink), None);
         }
         if index.is_multiple_of(stride) && x + text_width(&column.name) / 2.0 <= frame.right + 3.0 {
             let anchor = at(x, frame.bottom + 13.0);

@@ -84,9 +84,9 @@ fn log_legend_uses_no_term_colour() {
             && let (Seg::Arc(corner, ..), Some(Ink::Kind(hue))) = (segs[0], fill)
         {
             if corner.y < top {
-                legend.push(hue)
+                legend.push(hue);
             } else {
-                entries.push(hue)
+                entries.push(hue);
             }
         }
     }

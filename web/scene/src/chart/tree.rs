@@ -52,14 +52,21 @@ fn selector(scene: &mut Scene, shape: &Tree, frame: Frame) {
     let left = frame.left + text_width(label) + 6.0;
     let widths = shape.of.iter().map(|head| text_width(&head.name));
     let pitch = widths.fold(0.0, f32::max) + 18.0;
-    let count = ((frame.outer_width - left) / pitch) as usize;
-    let first = shape
+    let visible_count = ((frame.outer_width - left) / pitch) as usize;
+    // Centre the buttons on the chosen node, without running past either end of the list.
+    let first_visible = shape
         .chosen
-        .saturating_sub(count / 2)
-        .min(shape.of.len().saturating_sub(count));
-    for (column, head) in shape.of.iter().skip(first).take(count).enumerate() {
+        .saturating_sub(visible_count / 2)
+        .min(shape.of.len().saturating_sub(visible_count));
+    for (column, head) in shape
+        .of
+        .iter()
+        .skip(first_visible)
+        .take(visible_count)
+        .enumerate()
+    {
         let bounds = rect(left + pitch * column as f32, y - 8.5, pitch - 4.0, 17.0);
-        let (fill, edge) = if first + column == shape.chosen {
+        let (fill, edge) = if first_visible + column == shape.chosen {
             (Ink::Wash, (Ink::Accent, 2.0))
         } else {
             (Ink::Node, (Ink::Edge, 1.0))

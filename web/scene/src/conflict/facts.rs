@@ -94,8 +94,9 @@ pub(super) fn draw(
     // If every node shows its own fact, on its card or in its note, no labels are needed.
     let has_row = |fact: &ConflictFact| {
         let mut slots = present.board.arrangement.slots().zip(&present.board.cards);
-        let is_own = slots.any(|(slot, card)| slot.nodes == [fact.node] && !card.rows.is_empty());
-        is_own && !layout.cards.is_empty() || layout.note(fact.node).is_some()
+        let has_own_card =
+            slots.any(|(slot, card)| slot.nodes == [fact.node] && !card.rows.is_empty());
+        has_own_card && !layout.cards.is_empty() || layout.note(fact.node).is_some()
     };
     if conflict.replaces_rows && conflict.facts.iter().all(has_row) {
         join_cards([nodes, above], conflict, layout, taken);
@@ -116,15 +117,20 @@ pub(super) fn draw(
         texts: taken,
         messages: &resting_messages(conflict, present, layout, view),
     };
-    let apart = place(conflict, present, layout, obstacles);
-    let joined = as_one(conflict, &apart, present, layout);
-    let labels = (joined.as_ref()).map_or(apart, |one| place(one, present, layout, obstacles));
-    let conflict = joined.as_ref().unwrap_or(conflict);
+    // Place the labels separately. If two facts of one node are better merged, place the merged
+    // label instead.
+    let separate_labels = place(conflict, present, layout, obstacles);
+    let merged = as_one(conflict, &separate_labels, present, layout);
+    let labels = (merged.as_ref()).map_or(separate_labels, |merged_conflict| {
+        place(merged_conflict, present, layout, obstacles)
+    });
+    let conflict = merged.as_ref().unwrap_or(conflict);
     // A figure omits labels that would hide its nodes. Its sentence states the facts too, and its
     // reader cannot look under a label.
     if view.is_figure && labels.iter().any(|label| is_cramped(label.area, layout)) {
         return;
     }
+    // Draw the lines first, and the labels last, so that the labels lie on top.
     for (fact, label) in conflict.facts.iter().zip(&labels) {
         erase([below, nodes, above], label.area);
         draw_stem(
@@ -157,9 +163,9 @@ pub(super) fn draw(
     }
     for (fact, label) in conflict.facts.iter().zip(labels) {
         if conflict.replaces_rows {
-            ValueChip::new(fact.look, &label.text, label.area.w).draw(above, label.area)
+            ValueChip::new(fact.look, &label.text, label.area.w).draw(above, label.area);
         } else {
-            note(above, &label.text, label.area, strength)
+            note(above, &label.text, label.area, strength);
         }
     }
 }
@@ -201,31 +207,32 @@ fn as_one(
     let [first, second] = &conflict.facts[..] else {
         return None;
     };
-    let own = layout.nodes[first.node.index()].bounds();
+    let node_bounds = layout.nodes[first.node.index()].bounds();
     let nodes = Vec::from_iter(layout.nodes.iter().map(|node| node.bounds()));
     let is_astray = |label: &FactLabel| {
-        own.gap(label.area) > MAX_NEAR || is_nearer_to_another(label.area, own, &nodes)
+        node_bounds.gap(label.area) > MAX_NEAR
+            || is_nearer_to_another(label.area, node_bounds, &nodes)
     };
     if first.node != second.node || conflict.replaces_rows || !labels.iter().any(is_astray) {
         return None;
     }
-    let link = if conflict.is_pair { " ≠ " } else { " · " };
-    let full = [&*first.text.full, &*second.text.full].join(link);
+    let separator = if conflict.is_pair { " ≠ " } else { " · " };
+    let full = [&*first.text.full, &*second.text.full].join(separator);
     let label = Text::from(format!("{}: {full}", present.names().tag(first.node)));
     let width = ValueChip::new(first.look, &label, f32::MAX).width();
-    let mut joined = conflict.clone();
-    joined.is_pair = false;
-    joined.facts = vec![ConflictFact {
+    let mut merged = conflict.clone();
+    merged.is_pair = false;
+    merged.facts = vec![ConflictFact {
         text: full.into(),
         ..first.clone()
     }];
-    (width <= MAX_WIDTH).then_some(joined)
+    (width <= MAX_WIDTH).then_some(merged)
 }
 
 /// Returns whether a label's centre is nearer to one of the `others` than to its `own` node.
 fn is_nearer_to_another(label: Rect, own: Rect, others: &[Rect]) -> bool {
-    let middle = Rect::from_center(label.center(), (0.0, 0.0));
-    let is_nearer = |other: &Rect| other.gap(middle) < own.gap(middle);
+    let label_centre = Rect::from_center(label.center(), (0.0, 0.0));
+    let is_nearer = |other: &Rect| other.gap(label_centre) < own.gap(label_centre);
     others.iter().any(is_nearer)
 }
 
@@ -260,9 +267,11 @@ fn draw_stem(scene: &mut Scene, node: NodePlace, label: Rect, ink: Ink) -> &mut 
 
 /// Returns the ends of the line from a node to its label.
 fn stem(node: NodePlace, label: Rect) -> [Point; 2] {
+    // The line ends as near to the node's column as possible, but at least 8 px inside the label.
     let x = node.at.x.max(label.x + 8.0).min(label.right() - 8.0);
     let end = at(x, label.center().y);
     let bounds = node.bounds().inflate(-4.0);
+    // The line starts at the nearest point of a card, or at the centre of a round node.
     let start = match node.card {
         Some(_) => Rect::from_center(end, (0.0, 0.0)).clamp_to(bounds).center(),
         None => node.at,
@@ -295,10 +304,11 @@ fn square(centre: Point, radius: f32) -> Rect {
 /// Returns the largest free place for the sign ≠ on a path, as near to the path's middle as
 /// possible. `path` maps a fraction from 0 to 1 to a point.
 fn sign_place(path: &dyn Fn(f32) -> Point, layout: &Layout, taken: &[Rect]) -> Option<Rect> {
-    let along = [0.5, 0.42, 0.58, 0.33, 0.67, 0.22, 0.78];
-    let sizes = [SIGN, 9.0, MIN_SIGN].into_iter();
-    let mut all = sizes.flat_map(|radius| along.map(|fraction| square(path(fraction), radius)));
-    all.find(|area| is_free(*area, layout, taken))
+    let fractions = [0.5, 0.42, 0.58, 0.33, 0.67, 0.22, 0.78];
+    let radii = [SIGN, 9.0, MIN_SIGN].into_iter();
+    let mut candidates =
+        radii.flat_map(|radius| fractions.map(|fraction| square(path(fraction), radius)));
+    candidates.find(|area| is_free(*area, layout, taken))
 }
 
 /// Draws the sign ≠ on a path, and returns its bounds. If no place is free, draws the smallest sign
@@ -325,22 +335,28 @@ fn draw_time(
     taken: &mut Vec<Rect>,
 ) {
     let time = rounded(Span(conflict.at.0));
-    let text = bounds(sign.center(), &time, SMALL, false, Align::Middle);
-    let (x, y) = (sign.w.midpoint(text.w) + 3.0, sign.h.midpoint(text.h) + 2.0);
+    let text_bounds = bounds(sign.center(), &time, SMALL, false, Align::Middle);
+    // At these offsets from the sign's centre, the text just clears the sign.
+    let (x, y) = (
+        sign.w.midpoint(text_bounds.w) + 3.0,
+        sign.h.midpoint(text_bounds.h) + 2.0,
+    );
     let beside = [(x, 0.0), (-x, 0.0), (0.0, y), (0.0, -y)];
     let diagonal = [(x, -y), (-x, -y), (x, y), (-x, y)];
     let shifts = beside.into_iter().chain(diagonal);
-    let all = shifts.map(|(x, y)| Rect::from_center(sign.center().offset(x, y), (text.w, text.h)));
-    let mut points = Vec::new();
+    let candidates = shifts.map(|(x, y)| {
+        Rect::from_center(sign.center().offset(x, y), (text_bounds.w, text_bounds.h))
+    });
+    let mut lane_points = Vec::new();
     for fact in &conflict.facts {
-        points.extend(paths(fact.node, layout));
+        lane_points.extend(paths(fact.node, layout));
     }
     let crossings = |area: &Rect| {
         let is_near = |point: &&Point| is_crossed(*area, &[**point]);
-        points.iter().filter(is_near).count()
+        lane_points.iter().filter(is_near).count()
     };
-    let free = all.filter(|area| is_free(area.inflate(1.0), layout, taken));
-    if let Some(area) = free.min_by_key(crossings) {
+    let free_places = candidates.filter(|area| is_free(area.inflate(1.0), layout, taken));
+    if let Some(area) = free_places.min_by_key(crossings) {
         scene.text(area.center(), time, SMALL, Ink::Bad, Align::Middle);
         // Without a gap, the name of a passing message would read as part of the time.
         taken.push(area.inflate(4.0));
@@ -360,19 +376,22 @@ fn place(
     let overlap =
         |a: &FactLabel, b: &FactLabel| f32::from(a.area.gap(b.area) < 1.0) * cost::OVERLAP;
     if let ([a, b], true) = (&conflict.facts[..], conflict.is_pair) {
-        let mut least = f32::MAX;
-        let others = options(b);
-        for one in options(a) {
-            for other in &others {
-                let own = one.cost + other.cost + overlap(&one, other);
-                let total = (own < least).then(|| own + line_cost([one.area, other.area], layout));
-                if let Some(total) = total.filter(|total| *total < least) {
-                    (least, placed) = (total, vec![one.clone(), other.clone()]);
+        let mut least_cost = f32::MAX;
+        let second_options = options(b);
+        for first_label in options(a) {
+            for other in &second_options {
+                let labels_cost = first_label.cost + other.cost + overlap(&first_label, other);
+                // The cost of the line is computed only for a pair that can still win.
+                let total = (labels_cost < least_cost)
+                    .then(|| labels_cost + line_cost([first_label.area, other.area], layout));
+                if let Some(total) = total.filter(|total| *total < least_cost) {
+                    (least_cost, placed) = (total, vec![first_label.clone(), other.clone()]);
                 }
             }
         }
         return placed;
     }
+    // Any other facts are placed in turn, each avoiding the labels before it.
     for fact in &conflict.facts {
         let total = |label: &FactLabel| {
             label.cost
@@ -395,17 +414,17 @@ fn line_cost(labels: [Rect; 2], layout: &Layout) -> f32 {
     let [from, to] = ends(labels[0], labels[1]);
     let path = |along| from.lerp(to, along);
     let crosses = |card: &&Rect| (1..12_u8).any(|step| card.contains(path(f32::from(step) / 12.0)));
-    let crossed = layout.cards.iter().filter(crosses).count() as f32;
+    let crossed_cards = layout.cards.iter().filter(crosses).count() as f32;
     let obstacles = [&layout.cards, &labels[..]].concat();
-    let sign = sign_place(&path, layout, &obstacles).map_or(0.0, |area| area.w / 2.0);
+    let sign_radius = sign_place(&path, layout, &obstacles).map_or(0.0, |area| area.w / 2.0);
     // The line must show on both sides of the sign.
     let short_by = (56.0 - from.distance(to)).max(0.0);
     let is_backwards = to.x + to.y < from.x + from.y;
     from.distance(to) * cost::LENGTH
         + f32::from(is_backwards) * cost::AGAINST_READING_ORDER
         + short_by * 2.0
-        + crossed * cost::CROSSED_CARD
-        + (1.0 - sign / SIGN) * cost::NO_SIGN
+        + crossed_cards * cost::CROSSED_CARD
+        + (1.0 - sign_radius / SIGN) * cost::NO_SIGN
 }
 
 /// Returns the best places for a fact's label, the cheapest first. The places lie around the node
@@ -424,20 +443,21 @@ fn options(
     let stage = rect(0.0, top, layout.size.0, layout.size.1 - top).inflate(-3.0);
     let node = layout.nodes[fact.node.index()];
     let name = present.names().tag(fact.node);
-    let own = node.bounds();
-    let mut all = Vec::<FactLabel>::new();
+    let node_bounds = node.bounds();
+    let mut shortlist = Vec::<FactLabel>::new();
+    // Keeps the shortlist sorted by cost, and free of duplicate areas.
     let mut add = |area: Rect, text: &Text, cost: f32| {
-        let place = all.partition_point(|label| label.cost <= cost);
-        if place < SHORTLIST && all.iter().all(|label| label.area != area) {
-            all.insert(
-                place,
+        let rank = shortlist.partition_point(|label| label.cost <= cost);
+        if rank < SHORTLIST && shortlist.iter().all(|label| label.area != area) {
+            shortlist.insert(
+                rank,
                 FactLabel {
                     area,
                     text: text.clone(),
                     cost,
                 },
             );
-            all.truncate(SHORTLIST);
+            shortlist.truncate(SHORTLIST);
         }
     };
     let paths = paths(fact.node, layout);
@@ -451,26 +471,32 @@ fn options(
         let size = (ValueChip::new(fact.look, &text, f32::MAX).width(), CHIP);
         // Only a user's own value can be too long in both forms.
         let penalty = penalty + f32::from(size.0 > room) * cost::NO_SIGN;
-        for area in around(own, (size.0.min(room), CHIP)).map(|area| area.clamp_to(stage)) {
+        for area in around(node_bounds, (size.0.min(room), CHIP)).map(|area| area.clamp_to(stage)) {
             if layout.cards.iter().all(|card| card.gap(area) >= 2.0) {
                 let is_struck = strikes_text(node, area, layout, obstacles.texts);
-                let covered = covering_cost(area, layout, obstacles)
+                let hiding_cost = covering_cost(area, layout, obstacles)
                     + f32::from(is_struck) * cost::COVERED_TEXT;
                 // Avoid the paths of messages. Unlike the messages themselves, paths do not move,
                 // so the label stays still while messages pass.
-                let in_the_way = f32::from(is_crossed(area, &paths)) * cost::ON_A_PATH;
-                let misleading = f32::from(is_nearer_to_another(area, own, &layout.cards))
-                    * cost::NEARER_TO_ANOTHER;
+                let path_cost = f32::from(is_crossed(area, &paths)) * cost::ON_A_PATH;
+                let misleading_cost =
+                    f32::from(is_nearer_to_another(area, node_bounds, &layout.cards))
+                        * cost::NEARER_TO_ANOTHER;
                 add(
                     area,
                     &text,
-                    penalty + own.gap(area).abs() + covered + in_the_way + misleading,
+                    penalty
+                        + node_bounds.gap(area).abs()
+                        + hiding_cost
+                        + path_cost
+                        + misleading_cost,
                 );
             }
         }
     }
+    // As a last resort, the label covers one of the two lowest lines of the node's card.
     if node.card.is_some() {
-        let room = own.inflate(-2.0);
+        let room = node_bounds.inflate(-2.0);
         let size = (
             ValueChip::new(fact.look, &fact.text, room.w)
                 .width()
@@ -483,7 +509,7 @@ fn options(
             add(area, &fact.text, cost::ON_CARD * (1.0 + line));
         }
     }
-    all
+    shortlist
 }
 
 /// Returns the cost of the texts, nodes and messages that a label in `area` would hide.
@@ -515,9 +541,11 @@ fn is_crossed(area: Rect, paths: &[Point]) -> bool {
 
 /// Returns rectangles of this size around a node, in every direction and at each of the `GAPS`.
 fn around(node: Rect, size: (f32, f32)) -> impl Iterator<Item = Rect> {
+    // A label whose centre lies on the edge of `reach` just touches the node.
     let reach = Rect::from_center(node.center(), (node.w + size.0, node.h + size.1));
     GAPS.into_iter().flat_map(move |gap| {
         (0..DIRECTIONS).map(move |step| {
+            // The factor 9 only has to put `far` well outside `reach`.
             let (x, y) = on_circle(f32::from(step) / f32::from(DIRECTIONS), 9.0);
             let far = reach.center().offset(x * reach.w, y * reach.h);
             Rect::from_center(reach.inflate(gap).edge_towards(far), size)

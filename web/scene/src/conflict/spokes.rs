@@ -44,12 +44,12 @@ pub(super) fn draw(
     taken: &mut Vec<Rect>,
 ) {
     let statements = shown_statements(present, view);
-    let count: usize = statements
+    let spoke_count: usize = statements
         .iter()
         .map(|statement| statement.sent.to.len())
         .sum();
     // The more spokes there are, the thinner each one is.
-    let width = (14.0 / count.max(1) as f32).clamp(0.8, 3.0);
+    let width = (14.0 / spoke_count.max(1) as f32).clamp(0.8, 3.0);
     for (index, statement) in statements.iter().enumerate() {
         let sent = &statement.sent;
         let ink = if statement.is_value {
@@ -61,9 +61,9 @@ pub(super) fn draw(
             // A node that was told several things has parallel spokes.
             let reaches =
                 |other: &&Statement| other.from == statement.from && other.sent.to.contains(&to);
-            let before = statements[..index].iter().filter(reaches).count() as f32;
-            let all = statements.iter().filter(reaches).count() as f32;
-            let shift = (before - (all - 1.0) / 2.0) * (width + 2.0);
+            let earlier_spokes = statements[..index].iter().filter(reaches).count() as f32;
+            let parallel_spokes = statements.iter().filter(reaches).count() as f32;
+            let shift = (earlier_spokes - (parallel_spokes - 1.0) / 2.0) * (width + 2.0);
             spoke(layout, statement.from, to, shift)
         };
         for to in &sent.to {
@@ -71,18 +71,18 @@ pub(super) fn draw(
             below.line(start, end, ink, width);
         }
         // The middle recipients come first, so that a single label stands amid its spokes.
-        let (first, second) = sent.to.split_at(sent.to.len() / 2);
-        let mut wanted = if sent.to.len() <= MAX_LABELS {
+        let (first_half, second_half) = sent.to.split_at(sent.to.len() / 2);
+        let mut labels_left = if sent.to.len() <= MAX_LABELS {
             sent.to.len()
         } else {
             1
         };
-        for to in second.iter().chain(first) {
-            if wanted > 0
+        for to in second_half.iter().chain(first_half) {
+            if labels_left > 0
                 && let Some(area) = write_label(above, statement, ends(*to), layout, taken)
             {
                 above.hit_rect(area, Target::Link(statement.from, *to));
-                wanted -= 1;
+                labels_left -= 1;
             }
         }
     }
@@ -92,11 +92,12 @@ pub(super) fn draw(
 /// returns only one traitor's statements.
 fn shown_statements(present: &Present, view: &StageView<'_>) -> Vec<Statement> {
     let board = &present.board;
-    let mut all = Vec::new();
+    let mut statements = Vec::new();
     for actor in &present.actors {
         if actor.status.honest || !actor.status.up {
             continue;
         }
+        // The system's own picture says which values were sent. Failing that, the conflict does.
         let in_conflict = || Some(board.conflict.as_ref()?.sent_values(actor.id).to_vec());
         let in_picture =
             picture::current_picture(present).and_then(|own| own.values_sent_by(present, actor.id));
@@ -105,27 +106,30 @@ fn shown_statements(present: &Present, view: &StageView<'_>) -> Vec<Statement> {
             .false_messages
             .iter()
             .filter(|(from, _)| *from == actor.id);
-        let both = values.map(|sent| (sent, true));
-        for (sent, is_value) in both.chain(lies.map(|(_, sent)| (sent.clone(), false))) {
-            all.push(Statement {
+        let tagged_values = values.map(|sent| (sent, true));
+        for (sent, is_value) in tagged_values.chain(lies.map(|(_, sent)| (sent.clone(), false))) {
+            statements.push(Statement {
                 from: actor.id,
                 sent,
                 is_value,
             });
         }
     }
-    let count: usize = all.iter().map(|statement| statement.sent.to.len()).sum();
-    if count > MAX_SPOKES {
+    let spoke_count: usize = statements
+        .iter()
+        .map(|statement| statement.sent.to.len())
+        .sum();
+    if spoke_count > MAX_SPOKES {
         // Prefer the selected traitor, and otherwise the first traitor with the most statements.
         let rank = |own: &[Statement]| (view.focus.node == Some(own[0].from), own.len());
-        let traitors = all.chunk_by(|one, next| one.from == next.from);
+        let traitors = statements.chunk_by(|one, next| one.from == next.from);
         let chosen = traitors
             .rev()
             .max_by_key(|own| rank(own))
             .map(|own| own[0].from);
-        all.retain(|statement| Some(statement.from) == chosen);
+        statements.retain(|statement| Some(statement.from) == chosen);
     }
-    all
+    statements
 }
 
 /// Returns the ends of the line between the centres of two nodes, moved sideways by `shift` pixels.

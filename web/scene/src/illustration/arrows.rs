@@ -31,18 +31,20 @@ impl IllustrationDrawing<'_> {
         let to = self.node(arrow.to)?;
         let positions = &self.orbit.positions;
         let index = |node| positions.iter().position(|position| position.node == node);
-        let ends = index(arrow.from).zip(index(arrow.to));
-        let mut points = match (arrow.route, ends.filter(|_| from.card.is_none())) {
+        let orbit_indices = index(arrow.from).zip(index(arrow.to));
+        let mut points = match (arrow.route, orbit_indices.filter(|_| from.card.is_none())) {
             _ if arrow.from == arrow.to => return None,
             (Route::Rim, Some((tail, head))) => {
                 let start = positions[tail].shown;
                 let angle = clockwise(start, positions[head].shown);
                 // An arrow that skips nodes arches over them, outside the ring.
-                let skips = (tail + 1) % positions.len() != head;
-                let height = if skips { from.radius + 8.0 } else { 0.0 };
+                let skips_nodes = (tail + 1) % positions.len() != head;
+                let arch_height = if skips_nodes { from.radius + 8.0 } else { 0.0 };
                 sample((4.0 + angle * 240.0) as u8, &|along| {
+                    // The fourth power makes the arch rise steeply at both ends and stay flat
+                    // between them.
                     let arch = 1.0 - (2.0 * along - 1.0).powi(4);
-                    self.orbit.point(start + angle * along, height * arch)
+                    self.orbit.point(start + angle * along, arch_height * arch)
                 })
             }
             (Route::Inward, Some(_)) => {
@@ -60,6 +62,7 @@ impl IllustrationDrawing<'_> {
                 return Some(sample(20, &|along| lane.at(along)));
             }
         };
+        // Cut off the parts that lie inside the two nodes.
         points.retain(|point| {
             point.distance(from.at) > from.radius && point.distance(to.at) > to.radius
         });
@@ -79,19 +82,19 @@ impl IllustrationDrawing<'_> {
         // If the viewer may not know that an arrow is wrong, the arrow is not bold either, because
         // the emphasis would give it away.
         let is_bold = arrow.bold && is_wrong == arrow.wrong;
-        let (line, head) = if is_bold { (3.0, 11.0) } else { (1.5, 8.0) };
+        let (line_width, head_length) = if is_bold { (3.0, 11.0) } else { (1.5, 8.0) };
         let tail = points[0];
         let tip = points.pop()?;
-        let head = (tail.distance(tip) * 0.8).min(head);
+        let head_length = (tail.distance(tip) * 0.8).min(head_length);
         // End the shaft at the base of the head, so that it does not blunt the tip.
         points.truncate(
             points
                 .iter()
-                .rposition(|point| point.distance(tip) > head)?
+                .rposition(|point| point.distance(tip) > head_length)?
                 + 1,
         );
-        let last = *points.last()?;
-        let base = tip.lerp(last, head / last.distance(tip));
+        let shaft_end = *points.last()?;
+        let base = tip.lerp(shaft_end, head_length / shaft_end.distance(tip));
         let mut segs = vec![Seg::Move(tail)];
         segs.extend(
             points[1..]
@@ -99,10 +102,11 @@ impl IllustrationDrawing<'_> {
                 .chain([&base])
                 .map(|point| Seg::Line(*point)),
         );
-        let shaft = self.below.path(segs, None, Some((ink, line)));
+        let shaft = self.below.path(segs, None, Some((ink, line_width)));
         if is_wrong {
             shaft.dashed();
         }
+        // The head is a triangle that is as wide as it is long.
         let (x, y) = ((tip.x - base.x) / 2.0, (tip.y - base.y) / 2.0);
         self.below.polygon(
             base,
@@ -132,12 +136,13 @@ impl IllustrationDrawing<'_> {
     ) -> Option<()> {
         let is_shown = !label.is_empty() && (!arrow.wrong || self.observes());
         let points = self.route(arrow).filter(|_| is_shown)?;
-        let text = width(label, SMALL, arrow.bold);
+        let text_width = width(label, SMALL, arrow.bold);
         let size = if arrow.bold {
-            (text + 9.0, 16.0)
+            (text_width + 9.0, 16.0)
         } else {
-            (text, SMALL)
+            (text_width, SMALL)
         };
+        // The places to try, in percent of the arrow's length, from the middle outwards.
         let anchors = [50, 62, 38, 74, 26, 84];
         let middle = self.layout.middle;
         let anchors = anchors.map(|percent| points[points.len() * percent / 100]);

@@ -40,12 +40,12 @@ impl IllustrationDrawing<'_> {
     pub(super) fn discs(&mut self, discs: &[Disc]) {
         for (actor, place) in self.present.actors.iter().zip(&self.layout.nodes) {
             let status = Status::of(self.present, &[actor.id], self.view);
-            let own = disc_of(discs, actor.id);
+            let declared = disc_of(discs, actor.id);
             let plain = Disc::new(actor.id);
-            let known = own.filter(|_| self.view.knows(actor.id) && !status.down);
-            let disc = known.unwrap_or(&plain);
+            let visible = declared.filter(|_| self.view.knows(actor.id) && !status.down);
+            let disc = visible.unwrap_or(&plain);
             self.outline(disc, *place, &status);
-            let name = own
+            let name = declared
                 .map(|disc| disc.name.clone())
                 .filter(|name| !name.is_empty());
             let name = name.unwrap_or_else(|| match self.present.membership.given_name(actor.id) {
@@ -63,8 +63,8 @@ impl IllustrationDrawing<'_> {
                 };
                 self.above.plain_text(place.at, name, size, is_active, ink);
             }
-            let is_presumed = self.view.leader(self.present) == Some(actor.id);
-            if let Some(tone) = disc.crown.or(is_presumed.then_some(Tone::Plain)) {
+            let is_presumed_leader = self.view.leader(self.present) == Some(actor.id);
+            if let Some(tone) = disc.crown.or(is_presumed_leader.then_some(Tone::Plain)) {
                 self.crown(*place, tone == Tone::Bad && self.observes());
             }
             self.taken.push(place.bounds());
@@ -89,9 +89,9 @@ impl IllustrationDrawing<'_> {
         (node.status.leads, node.status.silent) = (false, status.silent || disc.hollow);
         node.status.timeout = disc.meter.or(status.timeout);
         node.draw(scene);
-        let line = (radius / 7.0).clamp(0.75, 2.0);
+        let line_width = (radius / 7.0).clamp(0.75, 2.0);
         if let Some(shade) = ink_of(disc.shade) {
-            scene.disc(centre, radius, None, Some((shade, line)));
+            scene.disc(centre, radius, None, Some((shade, line_width)));
             scene.disc(centre, radius, Some(shade), None).faded(0.22);
         }
     }
@@ -111,8 +111,10 @@ impl IllustrationDrawing<'_> {
     /// On a crowded ring, captions would move inwards and cover the arrows. A caption that all
     /// nodes of one colour share is then written only once.
     pub(super) fn captions(&mut self, discs: &[Disc]) {
-        let count = discs.iter().filter(|disc| !disc.caption.is_empty()).count();
-        let pitch = PI * (self.layout.radii.0 + self.layout.radii.1) / count.max(1) as f32;
+        let caption_count = discs.iter().filter(|disc| !disc.caption.is_empty()).count();
+        // The circumference of the ellipse is roughly π times the sum of its radii.
+        let room_per_caption =
+            PI * (self.layout.radii.0 + self.layout.radii.1) / caption_count.max(1) as f32;
         let mut written: Vec<&Disc> = Vec::new();
         for (node, place) in (0..).map(NodeId).zip(&self.layout.nodes) {
             if !self.is_annotated(node) {
@@ -138,7 +140,9 @@ impl IllustrationDrawing<'_> {
                         is_hidden || other.caption.is_empty() || other.caption == disc.caption
                     };
                     let width = Pen::LINE.measure(&disc.caption, &disc.caption.full).width;
-                    let is_repeated = width > pitch
+                    // Skip a wide caption if it has been written for a disc of this colour, and no
+                    // such disc has a different one.
+                    let is_repeated = width > room_per_caption
                         && written
                             .iter()
                             .filter(|earlier| !earlier.caption.is_empty())
@@ -160,8 +164,12 @@ impl IllustrationDrawing<'_> {
                 && let Some(area) = self.beside(place.bounds().inflate(2.0), place.outward, size)
             {
                 for (index, line) in lines.into_iter().enumerate() {
-                    let down = 13.0 * (index as f32 + 0.5) - area.h / 2.0;
-                    line.draw(self.above, area.center().offset(0.0, down), Align::Middle);
+                    let offset_y = 13.0 * (index as f32 + 0.5) - area.h / 2.0;
+                    line.draw(
+                        self.above,
+                        area.center().offset(0.0, offset_y),
+                        Align::Middle,
+                    );
                 }
             }
         }

@@ -36,35 +36,44 @@ const GOLDEN_TURN: f32 = 0.381_966;
 pub(super) fn place(area: Rect, layout: &mut Layout) {
     let count = layout.nodes.len() as f32;
     let is_ring = layout.nodes.len() <= MAX_RING;
-    let half = area.w.min(area.h) / 2.0;
+    let half_side = area.w.min(area.h) / 2.0;
     let radius = if is_ring {
-        half * 2.4 / (count + 4.0)
+        half_side * 2.4 / (count + 4.0)
     } else {
-        half * 0.6 / (count.sqrt() + 0.6)
+        half_side * 0.6 / (count.sqrt() + 0.6)
     };
     let radius = radius.min(16.0);
-    let reach = |length: f32| (length / 2.0).min(half * 1.6) - radius;
+    // The radii fill the area, but stretch to at most 1.6 times its shorter half.
+    let reach = |length: f32| (length / 2.0).min(half_side * 1.6) - radius;
     // A large ring leaves margins for captions.
-    let margin = if is_ring && half > 120.0 { 24.0 } else { 0.0 };
+    let margin = if is_ring && half_side > 120.0 {
+        24.0
+    } else {
+        0.0
+    };
     layout.middle = area.center();
     layout.radii = (reach(area.w - 4.0 * margin), reach(area.h - margin));
-    let (sine, up) = on_circle(if is_ring { 1.0 / count } else { GOLDEN_TURN }, 1.0);
+    // The turn from one node to the next, as a unit vector. The first node is at the top.
+    let (step_x, step_y) = on_circle(if is_ring { 1.0 / count } else { GOLDEN_TURN }, 1.0);
     let (mut x, mut y) = (0.0, -1.0);
     for (index, place) in layout.nodes.iter_mut().enumerate() {
         // The square root gives every node of the spiral the same share of the area.
-        let out = if is_ring {
+        let radius_fraction = if is_ring {
             1.0
         } else {
             ((index as f32 + 0.5) / count).sqrt()
         };
         *place = NodePlace {
-            at: (layout.middle).offset(x * out * layout.radii.0, y * out * layout.radii.1),
+            at: (layout.middle).offset(
+                x * radius_fraction * layout.radii.0,
+                y * radius_fraction * layout.radii.1,
+            ),
             radius,
             outward: (x, y),
             card: None,
         };
         // Rotate the direction by one step, for the next node.
-        (x, y) = (-x * up - y * sine, x * sine - y * up);
+        (x, y) = (-x * step_y - y * step_x, x * step_x - y * step_y);
     }
 }
 
@@ -110,8 +119,8 @@ impl IllustrationDrawing<'_> {
             let radius = place.radius;
             let focus = &self.view.focus;
             if is_global && !actor.status.up {
-                for down in [radius, -radius] {
-                    let ends = [centre.offset(-radius, -down), centre.offset(radius, down)];
+                for slope in [radius, -radius] {
+                    let ends = [centre.offset(-radius, -slope), centre.offset(radius, slope)];
                     batches.add(
                         (None, Some((Ink::Bad, 1.0))),
                         &[Seg::Move(ends[0]), Seg::Line(ends[1])],
@@ -124,14 +133,14 @@ impl IllustrationDrawing<'_> {
                     &circle(centre, radius),
                 );
             }
-            let ring = match () {
+            let ring_ink = match () {
                 () if !actor.status.honest => Some(Ink::Traitor),
                 () if actor.is_paused || actor.status.silent || actor.status.slow > 0 => {
                     Some(Ink::Warn)
                 }
                 () => None,
             };
-            if let Some(ink) = ring.filter(|_| is_global) {
+            if let Some(ink) = ring_ink.filter(|_| is_global) {
                 batches.add((None, Some((ink, 1.0))), &circle(centre, radius * 1.35));
             }
             if focus.node == Some(actor.id) || focus.has_endpoint(actor.id) {
@@ -153,15 +162,15 @@ impl IllustrationDrawing<'_> {
     /// Draws the edges of a tree on the paths that their messages took, or straight if they are many.
     pub(super) fn edges(&mut self, edges: &[(NodeId, NodeId)], hue: Hue) {
         let mut segs = Vec::new();
-        let are_few = edges.len() <= MAX_LINES;
+        let are_few_edges = edges.len() <= MAX_LINES;
         for lane in edges
             .iter()
             .filter_map(|edge| Lane::between(self.layout, edge.0, edge.1))
         {
-            if are_few {
-                segs.extend(lane.up_to(1.0))
+            if are_few_edges {
+                segs.extend(lane.up_to(1.0));
             } else {
-                segs.extend([Seg::Move(lane.at(0.0)), Seg::Line(lane.at(1.0))])
+                segs.extend([Seg::Move(lane.at(0.0)), Seg::Line(lane.at(1.0))]);
             }
             if self.layout.nodes.len() <= MAX_RING {
                 segs.extend(lane.head());
@@ -169,7 +178,7 @@ impl IllustrationDrawing<'_> {
         }
         let (width, alpha) = if self.layout.nodes.len() <= MAX_RING {
             (2.0, 0.9)
-        } else if are_few {
+        } else if are_few_edges {
             (1.0, 0.8)
         } else {
             (HAIRLINE, 0.22)
@@ -184,8 +193,8 @@ impl IllustrationDrawing<'_> {
         let view = self.view;
         // When many messages are bold, they become streaks too.
         let are_few = labels.iter().filter(|label| !label.faint).count() <= MAX_LINES / 3;
-        let mut faint = Batches(Vec::new());
-        let mut bold = Batches(Vec::new());
+        let mut faint_lines = Batches(Vec::new());
+        let mut bold_lines = Batches(Vec::new());
         for (flight, label) in self.present.flights.iter().zip(labels) {
             let transit = &flight.transit;
             let lane = Lane::between(self.layout, transit.from, transit.to);
@@ -199,13 +208,13 @@ impl IllustrationDrawing<'_> {
             // From one node's viewpoint nothing is faint, because a sender does not know whether
             // its message is news.
             if view.is_faint(&flight.transit, label.faint) && view.viewpoint.is_none() {
-                faint.add(ink, &streak);
+                faint_lines.add(ink, &streak);
             } else if are_few {
                 let along = if view.reduced_motion { 1.0 } else { along };
-                bold.add(ink, &lane.up_to(along));
-                bold.add(ink, &lane.head_at(along));
+                bold_lines.add(ink, &lane.up_to(along));
+                bold_lines.add(ink, &lane.head_at(along));
             } else {
-                bold.add(ink, &streak);
+                bold_lines.add(ink, &streak);
             }
             if view.focus.is_copy(transit) {
                 self.above.disc(head, 7.0, None, Some((Ink::Accent, 3.0)));
@@ -213,7 +222,7 @@ impl IllustrationDrawing<'_> {
             self.below
                 .hit_disc(head, 6.0, Target::Message(transit.message, transit.to));
         }
-        for (batches, width, alpha) in [(faint, HAIRLINE, 0.9), (bold, 2.5, 1.0)] {
+        for (batches, width, alpha) in [(faint_lines, HAIRLINE, 0.9), (bold_lines, 2.5, 1.0)] {
             for (ink, segs) in batches.0 {
                 self.below.path(segs, None, Some((ink, width))).faded(alpha);
             }
@@ -225,18 +234,20 @@ impl IllustrationDrawing<'_> {
         const SPACE: f32 = 22.0;
         let (w, h) = self.layout.size;
         let mut fitted = Vec::new();
-        let mut total = 0.0;
+        let mut total_width = 0.0;
         for (hue, text) in entries.iter().filter(|entry| self.shows(&entry.1)) {
-            if let Some(text) = Pen::NOTE.fit(text, w - total - SPACE - 8.0) {
-                total += text.width + SPACE;
+            if let Some(text) = Pen::NOTE.fit(text, w - total_width - SPACE - 8.0) {
+                total_width += text.width + SPACE;
                 fitted.push((*hue, text));
             }
         }
-        let left = (self.layout.middle.x - total / 2.0).min(w - total).max(6.0);
+        let left = (self.layout.middle.x - total_width / 2.0)
+            .min(w - total_width)
+            .max(6.0);
         let mut next = at(left, h - KEY_HEIGHT / 2.0 - 2.0);
         if self.reserve(Rect::from_center(
-            next.offset(total / 2.0, 0.0),
-            (total - 4.0, 12.0),
+            next.offset(total_width / 2.0, 0.0),
+            (total_width - 4.0, 12.0),
         )) {
             for (hue, text) in fitted {
                 dot(self.above, next.offset(7.0, 0.0), hue);

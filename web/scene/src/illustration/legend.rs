@@ -219,6 +219,7 @@ pub(super) fn entries(picture: &Illustration, present: &Present) -> Vec<Entry> {
         radii: (24.0, 24.0),
         ..layout_of(&[-27.0, 27.0].map(|x| (MIDDLE.offset(x, 0.0), 8.0)))
     };
+    // The samples show every mark, even in a run that conceals the observer's knowledge.
     let mut present = present.clone();
     present.board.is_concealed = false;
     let sample = |(description, draw): &Sample| {

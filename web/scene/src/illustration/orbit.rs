@@ -62,9 +62,12 @@ impl Orbit {
             }
             Placement::Ring(nodes) | Placement::CardRing(nodes) => {
                 // Two nodes go side by side.
-                let first = if nodes.len() == 2 { -0.25 } else { 0.0 };
+                let first_angle = if nodes.len() == 2 { -0.25 } else { 0.0 };
                 for (index, node) in nodes.iter().enumerate() {
-                    positions.push(position(*node, first + index as f32 / nodes.len() as f32));
+                    positions.push(position(
+                        *node,
+                        first_angle + index as f32 / nodes.len() as f32,
+                    ));
                 }
             }
             _ => {}
@@ -87,6 +90,8 @@ impl Orbit {
     /// Returns the angle at which `angle` is drawn. The angle moves with the two nodes around it,
     /// so that it stays between them.
     pub(super) fn shown(&self, angle: f32) -> f32 {
+        // Find the pair of neighbours between which the angle lies, and interpolate between their
+        // drawn angles.
         let next = self.positions.iter().cycle().skip(1);
         for (from, to) in self.positions.iter().zip(next) {
             let fraction = clockwise(from.wanted, angle) / clockwise(from.wanted, to.wanted);
@@ -104,17 +109,18 @@ fn spread(positions: &mut Vec<OrbitPosition>, gap: f32) {
     // Cut the circle open in the middle of its widest gap, so that the nodes can be spread along a
     // line.
     let count = positions.len();
-    let mut first = 0;
-    let mut widest = 0.0;
+    let mut first_after_cut = 0;
+    let mut widest_gap = 0.0;
     let mut cut = 0.0;
     for (index, position) in positions.iter().enumerate() {
-        let before = positions[(index + count - 1) % count].wanted;
-        let width = clockwise(before, position.wanted);
-        if width > widest {
-            (first, widest, cut) = (index, width, position.wanted - width / 2.0);
+        let previous_angle = positions[(index + count - 1) % count].wanted;
+        let gap_before = clockwise(previous_angle, position.wanted);
+        if gap_before > widest_gap {
+            (first_after_cut, widest_gap, cut) =
+                (index, gap_before, position.wanted - gap_before / 2.0);
         }
     }
-    *positions = [&positions[first..], &positions[..first]].concat();
+    *positions = [&positions[first_after_cut..], &positions[..first_after_cut]].concat();
     // Pushing forwards and pushing backwards both keep the gap, and so does their mean.
     let mut forwards = f32::MIN;
     let mut backwards = f32::MAX;
@@ -124,8 +130,15 @@ fn spread(positions: &mut Vec<OrbitPosition>, gap: f32) {
     }
     for (index, position) in positions.iter_mut().enumerate().rev() {
         backwards = clockwise(cut, position.wanted).min(backwards - gap);
-        let least = (index as f32 + 0.5) * gap;
-        let most = least + 1.0 - count as f32 * gap;
-        position.shown = cut + position.shown.midpoint(backwards).max(least).min(most);
+        // Leave room for the nodes before and after this one, so that the line still fits in one
+        // turn.
+        let min_offset = (index as f32 + 0.5) * gap;
+        let max_offset = min_offset + 1.0 - count as f32 * gap;
+        position.shown = cut
+            + position
+                .shown
+                .midpoint(backwards)
+                .max(min_offset)
+                .min(max_offset);
     }
 }

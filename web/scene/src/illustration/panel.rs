@@ -37,12 +37,12 @@ impl IllustrationDrawing<'_> {
                 let area = Rect::from_center(area.center(), (area.w, area.h.min(RESOURCE_SIZE.1)));
                 let frame = rect(area.x, area.y, RESOURCE_SIZE.0, area.h.min(44.0));
                 self.resource(frame, title, holders);
-                let left = if is_strip {
+                let queue_start = if is_strip {
                     at(frame.right() + 8.0, area.center().y)
                 } else {
                     at(area.x, area.bottom() - 9.0)
                 };
-                self.queue(left, area.right() - left.x, waiting);
+                self.queue(queue_start, area.right() - queue_start.x, waiting);
                 self.taken.push(area);
             }
             Panel::Table {
@@ -98,10 +98,11 @@ impl IllustrationDrawing<'_> {
         let waiting = Vec::from_iter(waiting.iter().map(|name| Text::from(name.as_str())));
         let label = Pen::NOTE.measure(&Text::default(), t!("waiting"));
         let indent = label.width + 3.0;
-        let mut forms = (0..=MAX_WAITING)
+        let mut tag_lists = (0..=MAX_WAITING)
             .rev()
             .map(|count| first_tags(&waiting, count));
-        if let Some(tags) = forms.find(|form| !form.is_empty() && indent + tags_width(form) <= room)
+        if let Some(tags) =
+            tag_lists.find(|form| !form.is_empty() && indent + tags_width(form) <= room)
         {
             label.draw(self.above, left, Align::Start);
             self.tags(left.offset(indent, 0.0), &tags);
@@ -120,13 +121,15 @@ impl IllustrationDrawing<'_> {
     ) {
         // The title and the headings take a line each, and so does the count of hidden rows.
         let capacity = (((area.h - 8.0) / ROW_HEIGHT) as usize).max(4) - 2;
-        let count = if rows.len() > capacity {
+        let shown_rows = if rows.len() > capacity {
             capacity - 1
         } else {
             rows.len()
         };
-        let hidden = rows.len() - count;
-        let first = highlighted.map_or(hidden, |row| row.saturating_sub(count / 2).min(hidden));
+        let hidden_rows = rows.len() - shown_rows;
+        let first_shown = highlighted.map_or(hidden_rows, |row| {
+            row.saturating_sub(shown_rows / 2).min(hidden_rows)
+        });
         let height = (rows.len().min(capacity) + 2) as f32 * ROW_HEIGHT + 8.0;
         let frame = Rect::from_center(area.center(), (area.w, height));
         self.above
@@ -153,26 +156,29 @@ impl IllustrationDrawing<'_> {
         // The first column takes its short form in all rows or in none.
         let pen = Pen::new(SMALL, false, Ink::Ink);
         let is_wide = |text: &Text| pen.measure(text, &text.full).width > COLUMNS[0].1 * frame.w;
-        let shortens = rows.iter().any(|row| is_wide(&row[0]));
-        for (index, row) in rows[first..first + count].iter().enumerate() {
+        let uses_short_forms = rows.iter().any(|row| is_wide(&row[0]));
+        for (index, row) in rows[first_shown..first_shown + shown_rows]
+            .iter()
+            .enumerate()
+        {
             let centre = line(index + 2);
-            let is_lit = highlighted == Some(first + index);
-            if is_lit {
+            let is_highlighted = highlighted == Some(first_shown + index);
+            if is_highlighted {
                 let band = Rect::from_center(centre, (frame.w - 4.0, ROW_HEIGHT));
                 self.above
                     .rounded_rect(band, 4.0, Some(Ink::Wash), Some((Ink::Accent, 1.5)));
             }
             let mut row = row.clone();
-            if shortens && !row[0].short.is_empty() {
+            if uses_short_forms && !row[0].short.is_empty() {
                 row[0].full = row[0].short.clone();
             }
             self.row(pen, &row, centre, frame.w);
         }
-        if hidden > 0 {
+        if hidden_rows > 0 {
             self.write(
                 Pen::NOTE,
-                &format!("+{hidden}").into(),
-                line(count + 2),
+                &format!("+{hidden_rows}").into(),
+                line(shown_rows + 2),
                 frame.w,
             );
         }

@@ -34,28 +34,30 @@ pub(super) fn place(picture: &Illustration, board: &Board, layout: &mut Layout) 
     let top = f32::from(u8::from(layout.has_headline)) * headline::HEIGHT;
     let w = layout.size.0.max(200.0);
     let h = layout.size.1.max(140.0);
-    let key = if board.is_field() {
+    let key_height = if board.is_field() {
         field::KEY_HEIGHT
     } else {
         0.0
     };
-    let area = rect(0.0, top, w, h - top - key).inflate(-MARGIN);
-    let (rest, aside) = split(area, picture.panel.as_ref());
+    let area = rect(0.0, top, w, h - top - key_height).inflate(-MARGIN);
+    let (node_area, panel_area) = split(area, picture.panel.as_ref());
     let placement = &picture.placement;
     let has_tree = matches!(picture.panel, Some(Panel::Tree(_)));
+    // Below a tree, try a row of cards. Failing that, the nodes are placed like those of a field.
     if has_tree && card_sizes(board).any(|sizes| card_row(board, &sizes, area, layout)) {
         return;
     }
     if has_tree || board.is_field() {
-        layout.panel = Some(aside);
-        return field::place(rest, layout);
+        layout.panel = Some(panel_area);
+        return field::place(node_area, layout);
     }
     let is_ring = matches!(placement, Placement::CardRing(_));
     let has_resource = matches!(picture.panel, Some(Panel::Resource { .. }));
     if is_ring || matches!(placement, Placement::CardGrid(..)) {
+        // At each size, try a resource in the middle of the ring before a panel at the side.
         for sizes in card_sizes(board) {
             let mut fits = |area, panel| cards(placement, board, &sizes, area, panel, layout);
-            if is_ring && has_resource && fits(area, None) || fits(rest, Some(aside)) {
+            if is_ring && has_resource && fits(area, None) || fits(node_area, Some(panel_area)) {
                 return;
             }
         }
@@ -74,8 +76,8 @@ pub(super) fn place(picture: &Illustration, board: &Board, layout: &mut Layout) 
             return;
         }
     }
-    layout.panel = Some(aside);
-    discs(placement, rest, layout);
+    layout.panel = Some(panel_area);
+    discs(placement, node_area, layout);
 }
 
 /// Returns whether cards may be used. A figure gets cards only if they also fit its largest run, so
@@ -96,7 +98,7 @@ fn suits_cards(staging: &Staging, layout: &Layout) -> bool {
 /// panel goes at the right, except that a resource on a narrow stage goes in a strip at the bottom.
 fn split(area: Rect, panel: Option<&Panel>) -> (Rect, Rect) {
     let Rect { x, y, w, h } = area;
-    let (width, max_aspect) = match panel {
+    let (panel_width, max_aspect) = match panel {
         None => return (area, Rect::default()),
         Some(Panel::Table { .. }) => ((w * 0.24).clamp(88.0, 150.0), 1.6),
         Some(Panel::Plot(_)) => ((w * 0.34).clamp(104.0, 300.0), 1.8),
@@ -108,28 +110,30 @@ fn split(area: Rect, panel: Option<&Panel>) -> (Rect, Rect) {
         }
     };
     let gap = w * 0.02;
-    let nodes = (w - width - gap).min(h * max_aspect);
-    let left = x + (w - nodes - gap - width) / 2.0;
+    // The nodes' area is at most `max_aspect` times as wide as it is high, and both parts are
+    // centred together.
+    let nodes_width = (w - panel_width - gap).min(h * max_aspect);
+    let left = x + (w - nodes_width - gap - panel_width) / 2.0;
     (
-        rect(left, y, nodes, h),
-        rect(left + nodes + gap, y, width, h),
+        rect(left, y, nodes_width, h),
+        rect(left + nodes_width + gap, y, panel_width, h),
     )
 }
 
 /// Returns the sets of card sizes to try, the largest first. The cards first become narrower, and
 /// then lose up to two lines.
 fn card_sizes(board: &Board) -> impl Iterator<Item = Vec<(f32, f32)>> {
-    let variants =
-        (0..3).flat_map(|hidden| [1.1, 1.0, 0.88, 0.76, 0.66].map(|scale| (hidden, scale)));
+    let variants = (0..3)
+        .flat_map(|dropped_lines| [1.1, 1.0, 0.88, 0.76, 0.66].map(|scale| (dropped_lines, scale)));
     let variants = variants.filter(|_| !board.cards.is_empty());
-    variants.map(|(hidden, scale)| {
+    variants.map(|(dropped_lines, scale)| {
         let mut sizes = Vec::new();
         for (index, slot) in board.arrangement.slots().enumerate() {
             let heights = height_steps(&board.cards[index].rows[..board.summary_rows[index]]);
             let width = (f32::from(slot.width) * scale).max(MIN_CARD_WIDTH);
             sizes.push((
                 width.floor(),
-                heights[(heights.len() - 1).saturating_sub(hidden)],
+                heights[(heights.len() - 1).saturating_sub(dropped_lines)],
             ));
         }
         sizes
@@ -154,9 +158,9 @@ fn cards(
         ((inner.w - w) / 2.0).min(280.0),
         ((inner.h - h) / 2.0).min(170.0),
     );
-    let mut gap = CARD_GAP;
+    let mut min_gap = CARD_GAP;
     if let Placement::CardGrid(nodes, columns) = placement {
-        gap = GRID_GAP;
+        min_gap = GRID_GAP;
         grid(nodes, *columns, 0.0, layout);
     }
     let positions = Orbit::of(placement, layout).positions;
@@ -167,13 +171,14 @@ fn cards(
             .iter()
             .map(|position| on_circle(position.shown, 1.0)),
     );
-    let (right, bottom) = directions.iter().fold((0.1, 0.1), larger);
+    let (max_x, max_y) = directions.iter().fold((0.1, 0.1), larger);
     for (position, (x, y)) in positions.iter().zip(directions) {
-        let across = x.signum() * (x.abs() / right * 1.25).min(1.0);
-        let down = if y > 0.0 { y / bottom } else { y };
+        let across = x.signum() * (x.abs() / max_x * 1.25).min(1.0);
+        let down = if y > 0.0 { y / max_y } else { y };
         let centre = (layout.middle).offset(across * layout.radii.0, down * layout.radii.1);
         put(layout, position.node, centre, 0.0, (x, y));
     }
+    // Give each slot its card, centred on the place of the slot's first node.
     layout.cards.clear();
     for (slot, (members, size)) in board.arrangement.slots().zip(sizes).enumerate() {
         let mut place = layout.nodes[members.nodes[0].index()];
@@ -194,9 +199,12 @@ fn cards(
     let centre = Rect::from_center(layout.middle, RESOURCE_SIZE);
     layout.panel = panel.or(Some(centre));
     layout.cards.extend(panel.is_none().then_some(centre));
+    // The cards fit if all lie inside the area and keep the gap between them. A panel in the middle
+    // counts as a card.
     layout.cards.iter().enumerate().all(|(index, card)| {
         let mut earlier = layout.cards[..index].iter();
-        card.clamp_to(area.inflate(1.0)) == *card && earlier.all(|other| other.gap(*card) >= gap)
+        card.clamp_to(area.inflate(1.0)) == *card
+            && earlier.all(|other| other.gap(*card) >= min_gap)
     })
 }
 
@@ -242,22 +250,23 @@ fn discs(placement: &Placement, area: Rect, layout: &mut Layout) {
     let area = side_column(placement, area, 2.0 * MAX_RADIUS, MAX_RADIUS, layout);
     let half_w = area.w / 2.0;
     let half_h = area.h / 2.0;
-    let largest = (half_h * 0.17).clamp(13.0, MAX_RADIUS);
+    let max_radius = (half_h * 0.17).clamp(13.0, MAX_RADIUS);
     // The margins hold crowns, captions and tags.
-    let ry = (half_h - largest - 12.0).max(20.0);
-    let rx = (half_w - largest - (area.w * 0.14).min(60.0)).max(20.0);
+    let ry = (half_h - max_radius - 12.0).max(20.0);
+    let rx = (half_w - max_radius - (area.w * 0.14).min(60.0)).max(20.0);
     layout.middle = area.center();
+    // Limit how flat or how tall the ellipse may become.
     layout.radii = (rx.min(ry * 2.0), ry.min(rx * 1.3));
     let radius = match placement {
-        Placement::CardGrid(nodes, columns) => return grid(nodes, *columns, largest, layout),
+        Placement::CardGrid(nodes, columns) => return grid(nodes, *columns, max_radius, layout),
         Placement::Angles(nodes) => {
-            let circle = (half_h - 24.0).min(half_w - 34.0).max(20.0);
-            layout.radii = (circle, circle);
-            (TAU * circle * min_angle(nodes.len(), circle) * 0.4).min(15.0)
+            let circle_radius = (half_h - 24.0).min(half_w - 34.0).max(20.0);
+            layout.radii = (circle_radius, circle_radius);
+            (TAU * circle_radius * min_angle(nodes.len(), circle_radius) * 0.4).min(15.0)
         }
         _ => {
             let circumference = TAU * layout.radii.0.min(layout.radii.1);
-            (circumference / layout.nodes.len() as f32 * 0.36).min(largest)
+            (circumference / layout.nodes.len() as f32 * 0.36).min(max_radius)
         }
     };
     let orbit = Orbit::of(placement, layout);
@@ -301,23 +310,23 @@ fn side_column(
         let centre = at(area.x + width / 2.0, area.y + pitch * (index as f32 + 0.5));
         put(layout, node, centre, radius.min(pitch * 0.36), (0.0, 1.0));
     }
-    let used = width + CARD_GAP + 1.0;
-    rect(area.x + used, area.y, area.w - used, area.h)
+    let column_width = width + CARD_GAP + 1.0;
+    rect(area.x + column_width, area.y, area.w - column_width, area.h)
 }
 
 /// Spreads nodes in rows over the rectangle that the layout's radii span.
 fn grid(nodes: &[NodeId], columns: usize, max_radius: f32, layout: &mut Layout) {
     let columns = columns.max(1);
-    let steps = (
+    let gap_counts = (
         columns as f32 - 1.0,
         nodes.len().div_ceil(columns) as f32 - 1.0,
     );
-    let across = (2.0 * layout.radii.0 / steps.0.max(1.0)).min(300.0);
-    let down = (2.0 * layout.radii.1 / steps.1.max(1.0)).min(190.0);
-    let radius = (across.min(down) * 0.34).min(max_radius);
+    let pitch_x = (2.0 * layout.radii.0 / gap_counts.0.max(1.0)).min(300.0);
+    let pitch_y = (2.0 * layout.radii.1 / gap_counts.1.max(1.0)).min(190.0);
+    let radius = (pitch_x.min(pitch_y) * 0.34).min(max_radius);
     for (index, node) in nodes.iter().enumerate() {
-        let x = ((index % columns) as f32 - steps.0 / 2.0) * across;
-        let y = ((index / columns) as f32 - steps.1 / 2.0) * down;
+        let x = ((index % columns) as f32 - gap_counts.0 / 2.0) * pitch_x;
+        let y = ((index / columns) as f32 - gap_counts.1 / 2.0) * pitch_y;
         put(
             layout,
             *node,

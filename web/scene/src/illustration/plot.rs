@@ -66,14 +66,14 @@ impl IllustrationDrawing<'_> {
             self.axis_label(start.offset(-5.0, 0.0), &value.to_string(), Align::End);
         }
         // Label the x axis at the smallest round interval that keeps the labels apart.
-        let is_sparse = |every: &u32| *every as f32 * frame.w >= TICK_SPACING * steps as f32;
-        let every = [1, 2, 5, 10, 20, 50, 100]
+        let is_sparse = |interval: &u32| *interval as f32 * frame.w >= TICK_SPACING * steps as f32;
+        let interval = [1, 2, 5, 10, 20, 50, 100]
             .into_iter()
             .find(is_sparse)
             .unwrap_or(200);
         for (step, x) in (0..=steps)
             .zip(plot.first_x..)
-            .filter(|tick| tick.1 % every == 0)
+            .filter(|tick| tick.1 % interval == 0)
         {
             let foot = point(step, 0.0);
             self.below.line(foot, foot.offset(0.0, 3.0), Ink::Edge, 1.0);
@@ -104,11 +104,12 @@ impl IllustrationDrawing<'_> {
         }
         let entries = [(t!("this run"), Some(plot.hue)), (t!("predicted"), None)];
         let entries = entries.map(|(name, hue)| (Pen::NOTE.measure(&Text::default(), name), hue));
-        let total = entries[0].0.width + entries[1].0.width + 2.0 * SAMPLE + 12.0;
+        let total_width = entries[0].0.width + entries[1].0.width + 2.0 * SAMPLE + 12.0;
+        // Starting beyond the right edge makes the first entry begin a new line.
         let mut x = f32::MAX;
         for (name, hue) in entries {
             if x + SAMPLE + name.width > area.right() {
-                (x, y) = (area.x + (area.w - total).max(0.0) / 2.0, y + LINE);
+                (x, y) = (area.x + (area.w - total_width).max(0.0) / 2.0, y + LINE);
             }
             curve(self.above, &[at(x, y), at(x + SAMPLE - 8.0, y)], hue);
             let anchor = at(x + SAMPLE, y);

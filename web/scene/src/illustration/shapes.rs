@@ -145,14 +145,14 @@ impl IllustrationDrawing<'_> {
         let angle = self.orbit.shown(angle);
         let rim = self.orbit.point(angle, 0.0);
         let (x, y) = on_circle(angle, 1.0);
-        let covering = self
+        let node_at_rim = self
             .layout
             .nodes
             .iter()
             .find(|node| node.at.distance(rim) < node.radius);
         let base = self
             .orbit
-            .point(angle, covering.map_or(0.0, |node| node.radius) + 12.0);
+            .point(angle, node_at_rim.map_or(0.0, |node| node.radius) + 12.0);
         let ink = ink_of(text.tone).unwrap_or(Ink::Accent);
         self.above.polygon(
             base,
@@ -205,9 +205,9 @@ impl IllustrationDrawing<'_> {
         let place = self
             .node(node)
             .filter(|_| age < 1.0 && self.is_annotated(node))?;
-        let half = width(text, 12.0, false) / 2.0 + 2.0;
+        let half_width = width(text, 12.0, false) / 2.0 + 2.0;
         let (x, y) = place.outward;
-        let area = self.beside(place.bounds(), (-x, -y), (2.0 * half + 6.0, 18.0))?;
+        let area = self.beside(place.bounds(), (-x, -y), (2.0 * half_width + 6.0, 18.0))?;
         let centre = area.center();
         let scene = &mut *self.above;
         scene
@@ -216,8 +216,8 @@ impl IllustrationDrawing<'_> {
         let ink = if age < 0.5 { Ink::Ink } else { Ink::Muted };
         scene.plain_text(centre, text, 12.0, false, ink);
         scene.line(
-            centre.offset(-half, 0.0),
-            centre.offset(half, 0.0),
+            centre.offset(-half_width, 0.0),
+            centre.offset(half_width, 0.0),
             Ink::Bad,
             1.0,
         );

@@ -41,17 +41,17 @@ pub(super) fn block(scene: &mut Scene, area: Rect, block: &TreeBlock) {
     let centre = area.center();
     let is_faded = matches!(block.branch, BranchKind::Stale | BranchKind::Dropped);
     let is_solid = block.solid && !is_faded && block.branch != BranchKind::Hidden;
-    let (inside, ink) = match () {
+    let (background, ink) = match () {
         () if is_faded => (Ink::Paper, Ink::Muted),
         () if is_solid => (fill, Ink::OnKind(hue)),
         () => (Ink::Node, Ink::Ink),
     };
-    let line = if block.branch == BranchKind::Main {
+    let line_width = if block.branch == BranchKind::Main {
         2.5
     } else {
         1.75
     };
-    let outline = scene.rounded_rect(area, 4.0, Some(inside), Some((fill, line)));
+    let outline = scene.rounded_rect(area, 4.0, Some(background), Some((fill, line_width)));
     if is_faded {
         outline.faded(0.5);
     } else if block.branch == BranchKind::Hidden {
@@ -69,8 +69,8 @@ pub(super) fn block(scene: &mut Scene, area: Rect, block: &TreeBlock) {
             .faded(0.8);
     }
     let zoom = (area.h / BLOCK_HEIGHT).max(1.0);
-    let up = if block.count.is_empty() { 0.5 } else { -6.0 };
-    let [name, count] = [up, 7.0].map(|y| centre.offset(0.0, y * zoom));
+    let name_offset = if block.count.is_empty() { 0.5 } else { -6.0 };
+    let [name, count] = [name_offset, 7.0].map(|y| centre.offset(0.0, y * zoom));
     scene.plain_text(name, &block.name, (12.0 * zoom).floor(), !is_faded, ink);
     if !block.count.is_empty() {
         scene.plain_text(count, &block.count, (SMALL * zoom).floor(), false, ink);
@@ -92,17 +92,17 @@ pub(super) fn marker(scene: &mut Scene, area: Rect, name: &str, hue: Option<Hue>
 /// Draws the arrow from a block to its parent. The arrow changes rows in the gap next to the
 /// parent.
 fn parent_arrow(scene: &mut Scene, tail: Point, tip: Point, gap: f32, branch: BranchKind) {
-    let (ink, line) = match branch {
+    let (ink, line_width) = match branch {
         BranchKind::Main => (Ink::Ink, 2.5),
         BranchKind::Fork => (Ink::Muted, 1.5),
         BranchKind::Hidden => (Ink::Observer, 1.5),
         _ => (Ink::Faint, 1.0),
     };
     let base = tip.offset(7.0, 0.0);
-    let turn = tip.x + gap / 2.0 + 3.0;
+    let turn_x = tip.x + gap / 2.0 + 3.0;
     let mut segs = vec![Seg::Move(tail)];
-    segs.extend([at(turn, tail.y), at(turn, tip.y), base].map(Seg::Line));
-    let shaft = scene.path(segs, None, Some((ink, line)));
+    segs.extend([at(turn_x, tail.y), at(turn_x, tip.y), base].map(Seg::Line));
+    let shaft = scene.path(segs, None, Some((ink, line_width)));
     if branch == BranchKind::Hidden {
         shaft.dashed();
     }
@@ -125,40 +125,52 @@ impl IllustrationDrawing<'_> {
         let text_width = |block: &TreeBlock| {
             width(&block.name, 12.0, true).max(width(&block.count, SMALL, false))
         };
-        let (least, gap) = if area.w > 540.0 {
+        // Size the boxes for the widest text, and choose the heights and rows that fit.
+        let (min_text_width, gap) = if area.w > 540.0 {
             (44.0, 26.0)
         } else {
             (26.0, 16.0)
         };
-        let box_width = blocks.iter().map(text_width).fold(least, f32::max).ceil() + 8.0;
+        let box_width = blocks
+            .iter()
+            .map(text_width)
+            .fold(min_text_width, f32::max)
+            .ceil()
+            + 8.0;
         let columns = ((area.w - MARKER_ROOM) / (box_width + gap)) as usize;
         let heights = grid::heights(&blocks, columns.clamp(1, BlockTree::HEIGHTS as usize));
         let body = rect(area.x, area.y + 12.0, area.w, area.h - 12.0);
         let rows = grid::rows(&blocks, &heights, (body.h / (BLOCK_HEIGHT + 4.0)) as i16);
         // If there is room, keep a spare row on each side, so that the main chain does not move
         // when the first fork appears.
-        let spare = i16::from(body.h >= 3.0 * (BLOCK_HEIGHT + LINE + 4.0));
-        let top = rows.iter().flatten().fold(-spare, |top, row| top.min(*row));
-        let bottom = rows
+        let spare_rows = i16::from(body.h >= 3.0 * (BLOCK_HEIGHT + LINE + 4.0));
+        let top_row = rows
             .iter()
             .flatten()
-            .fold(spare, |bottom, row| bottom.max(*row));
-        let pitch = (body.h / f32::from(bottom - top + 1)).min(70.0 * MAX_ZOOM);
-        let across = (area.w - MARKER_ROOM) / (heights.len() as f32 * (box_width + gap));
-        let zoom = across
-            .min((pitch - LINE) / BLOCK_HEIGHT)
+            .fold(-spare_rows, |top_row, row| top_row.min(*row));
+        let bottom_row = rows
+            .iter()
+            .flatten()
+            .fold(spare_rows, |bottom_row, row| bottom_row.max(*row));
+        let row_pitch = (body.h / f32::from(bottom_row - top_row + 1)).min(70.0 * MAX_ZOOM);
+        // Enlarge the blocks as far as both the width and the row height allow.
+        let zoom_to_fill = (area.w - MARKER_ROOM) / (heights.len() as f32 * (box_width + gap));
+        let zoom = zoom_to_fill
+            .min((row_pitch - LINE) / BLOCK_HEIGHT)
             .clamp(1.0, MAX_ZOOM);
         let size = (box_width * zoom, BLOCK_HEIGHT * zoom);
         let gap = gap * zoom;
         let x = |column: usize| area.x + gap + size.0 / 2.0 + column as f32 * (size.0 + gap);
         self.height_axis(&heights, &|column| at(x(column), area.y + 4.0));
+        // A block has a box only if it has both a column and a row.
         let mut boxes = Vec::new();
         let mut omitted = 0;
         for (block, row) in blocks.iter().zip(rows) {
             let column = heights.binary_search(&block.height).ok();
             omitted += usize::from(column.is_some() && row.is_none());
             boxes.push(column.zip(row).map(|(column, row)| {
-                let y = body.center().y + f32::from(2 * row - top - bottom) / 2.0 * pitch;
+                let y =
+                    body.center().y + f32::from(2 * row - top_row - bottom_row) / 2.0 * row_pitch;
                 Rect::from_center(at(x(column), y.round()), size)
             }));
         }
@@ -188,19 +200,19 @@ impl IllustrationDrawing<'_> {
             note.draw(self.above, at(area.right(), y), Align::End);
         }
         // A narrow stage has the key in a line of its own, below the miners and the blocks.
-        let line = rect(4.0, area.bottom() - 8.0, self.layout.size.0 - 8.0, 12.0);
+        let bottom_line = rect(4.0, area.bottom() - 8.0, self.layout.size.0 - 8.0, 12.0);
         let mut rest = rect(area.x, area.y + LINE, area.w, area.h - LINE);
         if area.w < NARROW
             && self
                 .layout
                 .nodes
                 .iter()
-                .all(|node| node.card.is_none() && node.bounds().bottom() < line.y)
+                .all(|node| node.card.is_none() && node.bounds().bottom() < bottom_line.y)
             && rest.h >= MIN_HEIGHT
-            && let Some(key) = Pen::NOTE.fit(&tree.key, line.w)
+            && let Some(key) = Pen::NOTE.fit(&tree.key, bottom_line.w)
         {
-            key.draw(self.above, line.center(), Align::Middle);
-            self.taken.push(line);
+            key.draw(self.above, bottom_line.center(), Align::Middle);
+            self.taken.push(bottom_line);
             rest.h -= 8.0;
         } else if let Some(key) = Pen::NOTE.fit(&tree.key, room) {
             key.draw(self.above, at(area.x + 2.0, y), Align::Start);
@@ -213,14 +225,16 @@ impl IllustrationDrawing<'_> {
     /// nearest public ancestor.
     fn known_blocks(&self, tree: &BlockTree) -> Vec<TreeBlock> {
         let mut known = Vec::<TreeBlock>::new();
-        let mut indices = Vec::<Option<usize>>::new();
+        // Maps each block of the tree to its index in `known`. A hidden block maps to its nearest
+        // public ancestor.
+        let mut new_indices = Vec::<Option<usize>>::new();
         for block in &tree.blocks {
-            let parent = block.parent.and_then(|parent| *indices.get(parent)?);
+            let parent = block.parent.and_then(|parent| *new_indices.get(parent)?);
             if block.branch == BranchKind::Hidden && !self.observes() {
                 if let Some(parent) = parent {
                     known[parent].markers.extend(&block.markers);
                 }
-                indices.push(parent);
+                new_indices.push(parent);
                 continue;
             }
             let mut block = block.clone();
@@ -228,7 +242,7 @@ impl IllustrationDrawing<'_> {
             if !self.shows(&block.note) {
                 block.note = Text::default();
             }
-            indices.push(Some(known.len()));
+            new_indices.push(Some(known.len()));
             known.push(block);
         }
         known
@@ -275,6 +289,7 @@ impl IllustrationDrawing<'_> {
             block(self.above, area, child);
             self.taken.push(area);
         }
+        // Markers choose their places before notes, and later blocks before earlier ones.
         for (block, area) in shown().rev().filter(|entry| !entry.0.markers.is_empty()) {
             self.markers(area, &block.markers);
         }
@@ -316,12 +331,13 @@ impl IllustrationDrawing<'_> {
                 .take(6)
                 .map(|marker| short_name(&membership.short(marker.0))),
         );
-        let least = if markers.len() > 9 { 23.0 } else { 16.0 };
+        let min_name_width = if markers.len() > 9 { 23.0 } else { 16.0 };
         let pitch = names
             .iter()
             .map(|name| width(name, SMALL, true))
-            .fold(least, f32::max)
+            .fold(min_name_width, f32::max)
             + 8.0;
+        // The grids to try, as columns and lines, the largest first.
         let mut grids = [(2, 3), (2, 2), (4, 1), (1, 2), (2, 1), (1, 1)].into_iter();
         let (area, columns, count) = grids.find_map(|(columns, lines): (usize, usize)| {
             let count = markers.len().min(columns * lines);

@@ -44,22 +44,23 @@ fn detour(layout: &Layout, sender: NodePlace, recipient: NodePlace) -> f32 {
     let length = sender.at.distance(recipient.at).max(1.0);
     let forward_x = (recipient.at.x - sender.at.x) / length;
     let forward_y = (recipient.at.y - sender.at.y) / length;
-    let mut largest = 0.0_f32;
+    let mut largest_bend = 0.0_f32;
     for other in &layout.nodes {
+        // Express the node's position as a fraction along the link and a distance to its right.
         let x = other.at.x - sender.at.x;
         let y = other.at.y - sender.at.y;
         let along = (x * forward_x + y * forward_y) / length;
         let to_the_right = y * forward_x - x * forward_y;
-        let missing = other.radius + CLEARANCE - to_the_right.abs();
-        if missing > 0.0 && (0.1..0.9).contains(&along) {
+        let intrusion = other.radius + CLEARANCE - to_the_right.abs();
+        if intrusion > 0.0 && (0.1..0.9).contains(&along) {
             // At this point along its length, a quadratic curve has moved sideways by this share of
             // its control point's offset.
             let share = 2.0 * along * (1.0 - along);
-            let bend = (missing / share / length).min(MAX_BEND);
-            if bend > largest.abs() {
-                largest = -bend.copysign(to_the_right);
+            let bend = (intrusion / share / length).min(MAX_BEND);
+            if bend > largest_bend.abs() {
+                largest_bend = -bend.copysign(to_the_right);
             }
         }
     }
-    largest
+    largest_bend
 }

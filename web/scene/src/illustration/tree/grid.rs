@@ -10,19 +10,21 @@ use quorumscope_engine::drawing::illustration::{BranchKind, TreeBlock};
 /// Returns the heights to show, in ascending order. The newest heights are preferred, but up to
 /// half of the columns go to older blocks that have a marker or a note.
 pub(super) fn heights(blocks: &[TreeBlock], columns: usize) -> Vec<u32> {
-    let mut all: Vec<(u32, bool)> = Vec::new();
+    let mut pinned_by_height: Vec<(u32, bool)> = Vec::new();
     for block in blocks {
         let is_pinned = !block.markers.is_empty() || !block.note.is_empty();
-        match all.binary_search_by_key(&block.height, |entry| entry.0) {
-            Ok(index) => all[index].1 |= is_pinned,
-            Err(index) => all.insert(index, (block.height, is_pinned)),
+        match pinned_by_height.binary_search_by_key(&block.height, |entry| entry.0) {
+            Ok(index) => pinned_by_height[index].1 |= is_pinned,
+            Err(index) => pinned_by_height.insert(index, (block.height, is_pinned)),
         }
     }
-    while all.len() > columns {
-        let older = &all[..all.len() - columns.div_ceil(2)];
-        all.remove(older.iter().position(|entry| !entry.1).unwrap_or(0));
+    // Keep the newest half of the columns. Of the older heights, drop the oldest unpinned one, or
+    // else simply the oldest.
+    while pinned_by_height.len() > columns {
+        let older = &pinned_by_height[..pinned_by_height.len() - columns.div_ceil(2)];
+        pinned_by_height.remove(older.iter().position(|entry| !entry.1).unwrap_or(0));
     }
-    all.iter().map(|entry| entry.0).collect()
+    pinned_by_height.iter().map(|entry| entry.0).collect()
 }
 
 /// Consecutive blocks beside the main chain, which share a row.
@@ -72,21 +74,21 @@ pub(super) fn rows(blocks: &[TreeBlock], heights: &[u32], max_rows: i16) -> Vec<
     });
     // Older chains keep their rows, unless that leaves a chain out. In that case, hidden chains and
     // live forks are placed first.
-    let mut found = pack(&chains, max_rows);
-    if found.contains(&None) {
+    let mut chain_rows = pack(&chains, max_rows);
+    if chain_rows.contains(&None) {
         insertion_sort_by_key(&mut chains, |chain| match chain.branch {
             BranchKind::Hidden => 0,
             BranchKind::Fork => 1,
             _ => 2,
         });
-        found = pack(&chains, max_rows);
+        chain_rows = pack(&chains, max_rows);
     }
     let mut rows = Vec::from_iter(
         blocks
             .iter()
             .map(|block| (block.branch == BranchKind::Main).then_some(0)),
     );
-    for (chain, row) in chains.iter().zip(found) {
+    for (chain, row) in chains.iter().zip(chain_rows) {
         for block in &chain.blocks {
             rows[*block] = row;
         }
@@ -108,7 +110,7 @@ fn pack(chains: &[Chain], max_rows: i16) -> Vec<Option<i16>> {
             .find(|&row| {
                 let mut placed = chains.iter().zip(&rows);
                 row.max(bottom) - row.min(top) < max_rows
-                    && !placed.any(|(other, its)| *its == Some(row) && is_near(other))
+                    && !placed.any(|(other, other_row)| *other_row == Some(row) && is_near(other))
             });
         (top, bottom) = (row.unwrap_or(0).min(top), row.unwrap_or(0).max(bottom));
         rows.push(row);
