@@ -139,6 +139,7 @@ impl Layout {
         if let Some(table) = node_panel::vote_table(present) {
             return table.layout(present, size);
         }
+        // The panel takes its room first, and `size` shrinks to what remains for the nodes.
         let panel = node_panel::own(present, None);
         let place = panel.and_then(|panel| panel.place(size, top, present.servers()));
         let size = place.map_or(size, |place| place.nodes);
@@ -238,12 +239,14 @@ impl Layout {
     #[must_use]
     pub fn node_at(&self, point: Point) -> Option<NodeId> {
         let places = (0..).map(NodeId).zip(&self.nodes);
-        let near = places.filter(|(_, place)| match place.card {
+        let within_reach = places.filter(|(_, place)| match place.card {
             Some(card) => card.rect.contains(point),
             None if self.has_pins() => place.at.distance(point) < place.radius + GRIP,
             None => place.at.distance(point) <= place.radius.max(GRIP),
         });
-        near.min_by_key(|(_, place)| place.at.distance(point).to_bits())
+        // Floats have no total order, but non-negative ones sort like their bits.
+        within_reach
+            .min_by_key(|(_, place)| place.at.distance(point).to_bits())
             .map(|nearest| nearest.0)
     }
 }

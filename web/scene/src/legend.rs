@@ -143,11 +143,11 @@ impl LegendStrip {
 /// system has only cards.
 #[must_use]
 pub fn illustration(present: &Present) -> Vec<Entry> {
-    let own =
-        super::picture::current_picture(present).map_or_else(Vec::new, |own| own.legend(present));
+    let picture_entries = super::picture::current_picture(present)
+        .map_or_else(Vec::new, |picture| picture.legend(present));
     match super::node_panel::own(present, None) {
-        Some(panel) if own.is_empty() => panel.legend(),
-        _ => own,
+        Some(panel) if picture_entries.is_empty() => panel.legend(),
+        _ => picture_entries,
     }
 }
 
@@ -160,9 +160,9 @@ pub fn nodes(present: &Present) -> Vec<Entry> {
     let spec = present.spec;
     let one = present.membership.serving().0;
     let has_rings = present.board.has_rings();
-    let values = VALUE_STATES.iter().filter(|_| !has_rings);
-    let states = values.chain(&COMMON_STATES);
-    let mut all: Vec<(String, NodeSetup)> =
+    let value_states = VALUE_STATES.iter().filter(|_| !has_rings);
+    let states = value_states.chain(&COMMON_STATES);
+    let mut samples: Vec<(String, NodeSetup)> =
         Vec::from_iter(states.map(|(description, setup)| (t(description).into(), *setup)));
     if let Some(leader) = spec.words.leads {
         // Only in quorum-based systems does a round correspond to one leader's term.
@@ -170,14 +170,14 @@ pub fn nodes(present: &Present) -> Vec<Entry> {
             Some(round) => t!("the {leader} of the {round}", leader, round),
             None => t!("the {leader}", leader),
         };
-        all.push((description, |node| node.status.leads = true));
+        samples.push((description, |node| node.status.leads = true));
     }
     if !spec.behaviours.is_empty() {
         let description = match spec.why_no_false_messages {
             "" => t!("a Byzantine {one}: it may behave arbitrarily", one),
             _ => t!("a faulty {one}: it misbehaves, but forges nothing", one),
         };
-        all.push((description, |node| node.status.byzantine = true));
+        samples.push((description, |node| node.status.byzantine = true));
     }
     let radius = if has_rings { rings::RADIUS } else { RADIUS };
     let sample = SmallNode {
@@ -194,7 +194,7 @@ pub fn nodes(present: &Present) -> Vec<Entry> {
         entry(scene, description)
     };
     let mut entries = rings::entries(present, &sample);
-    entries.extend(all.into_iter().map(draw));
+    entries.extend(samples.into_iter().map(draw));
     entries
 }
 
@@ -223,7 +223,7 @@ const COMMON_STATES: [(&str, NodeSetup); 5] = [
     ),
     (text!("crashed"), |node| node.status.down = true),
     (text!("silenced: cannot send"), |node| {
-        node.status.silent = true
+        node.status.silent = true;
     }),
     (text!("paused"), |node| node.status.paused = true),
     (text!("selected"), |node| node.status.selected = true),
@@ -264,12 +264,14 @@ pub fn links_and_messages(present: &Present) -> Vec<Entry> {
     });
     let messages = MESSAGE_STATES
         .map(|(description, setup)| entry(message_sample(present, setup), t(description)));
-    let mut line = Scene::default();
+    let mut partition_scene = Scene::default();
     let ends = [at(SIZE.0 * 0.4, 6.0), at(SIZE.0 * 0.6, SIZE.1 - 6.0)];
-    partition::draw_line(&mut line, &[ends]);
+    partition::draw_line(&mut partition_scene, &[ends]);
     let description = t!("a network partition; a click on the line heals it");
-    let all = messages.into_iter().chain(faults);
-    all.chain([entry(line, description)]).collect()
+    let entries = messages.into_iter().chain(faults);
+    entries
+        .chain([entry(partition_scene, description)])
+        .collect()
 }
 
 const LINK_FAULTS: [(LinkFaultKind, &str); 5] = [
@@ -354,8 +356,8 @@ fn two_nodes(present: &Present) -> Layout {
 
 /// Draws one message halfway between two nodes, in the state that `setup` gives it.
 fn message_sample(present: &Present, setup: MessageSetup) -> Scene {
-    let half = Span(10_000);
-    let now = Time::ZERO + half;
+    let half_flight = Span(10_000);
+    let now = Time::ZERO + half_flight;
     let mut present = Present {
         now,
         flights: Vec::new(),
@@ -374,7 +376,7 @@ fn message_sample(present: &Present, setup: MessageSetup) -> Scene {
         sent: Time::ZERO,
         forged: false,
     };
-    let arrives_at = now + half;
+    let arrives_at = now + half_flight;
     setup(
         &mut present,
         InFlight {

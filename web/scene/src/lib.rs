@@ -199,6 +199,8 @@ impl HitRegion {
             let inside = rect(self.at.x, self.at.y, dx, dy).contains(point);
             return if inside { 0.0 } else { f32::MAX };
         }
+        // Project the point onto the line, and clamp it to the ends. The lower bound avoids a
+        // division by zero for a disc, whose line has no length.
         let along = (point.x - self.at.x) * dx + (point.y - self.at.y) * dy;
         let fraction = (along / (dx * dx + dy * dy).max(1e-6)).clamp(0.0, 1.0);
         self.at.lerp(self.to, fraction).distance(point)
@@ -223,22 +225,25 @@ impl Scene {
     /// goes to the topmost.
     #[must_use]
     pub fn hits(&self, point: Point) -> Vec<Target> {
-        let mut near: Vec<(bool, f32, Target)> = self
+        // The regions are reversed, so that the stable sort leaves the topmost first in a tie.
+        let mut candidates: Vec<(bool, f32, Target)> = self
             .hit_regions
             .iter()
             .rev()
             .map(|region| (region.is_line(), region.distance(point), region))
             .filter(|(_, distance, region)| *distance <= region.radius)
-            .map(|(line, distance, region)| (line, distance, region.target))
+            .map(|(is_line, distance, region)| (is_line, distance, region.target))
             .collect();
-        insertion_sort_by_key(&mut near, |(line, distance, _)| (*line, *distance));
-        let mut all: Vec<Target> = Vec::with_capacity(near.len());
-        for (.., target) in near {
-            if !all.contains(&target) {
-                all.push(target);
+        insertion_sort_by_key(&mut candidates, |(is_line, distance, _)| {
+            (*is_line, *distance)
+        });
+        let mut targets: Vec<Target> = Vec::with_capacity(candidates.len());
+        for (.., target) in candidates {
+            if !targets.contains(&target) {
+                targets.push(target);
             }
         }
-        all
+        targets
     }
 
     /// Adds a circular hit region.
@@ -318,11 +323,17 @@ impl Scene {
         let top = inner.y;
         let right = inner.right();
         let bottom = inner.bottom();
-        let middles = [(right, bottom), (left, bottom), (left, top), (right, top)];
+        // Each corner is a quarter circle, clockwise from the bottom right.
+        let arc_centres = [(right, bottom), (left, bottom), (left, top), (right, top)];
         let mut segs = Vec::with_capacity(5);
-        for (quarter, (x, y)) in (0u8..).zip(middles) {
-            let from = TAU / 4.0 * f32::from(quarter);
-            segs.push(Seg::Arc(at(x, y), radius, from, from + TAU / 4.0));
+        for (quarter, (x, y)) in (0u8..).zip(arc_centres) {
+            let start_angle = TAU / 4.0 * f32::from(quarter);
+            segs.push(Seg::Arc(
+                at(x, y),
+                radius,
+                start_angle,
+                start_angle + TAU / 4.0,
+            ));
         }
         segs.push(Seg::Close);
         self.path(segs, fill, stroke)

@@ -63,16 +63,17 @@ pub(super) fn draw(
         let is_background = view.is_figure
             && view.is_resting
             && faults.len() > MAX_BESIDE_CONFLICT
-            && (present.board.conflict.as_ref()).is_some_and(|own| !own.facts.is_empty());
-        let mut named = Vec::new();
+            && (present.board.conflict.as_ref()).is_some_and(|conflict| !conflict.facts.is_empty());
+        let mut labelled_faults = Vec::new();
         for &(from, to, fault) in faults.iter().filter(|_| !is_background) {
-            let alike = faults.iter().filter(|other| other.2 == fault).count();
-            let is_one_of_many = alike > MAX_NAMED_ALIKE;
+            let same_fault_count = faults.iter().filter(|other| other.2 == fault).count();
+            let is_one_of_many = same_fault_count > MAX_NAMED_ALIKE;
             let lane = Lane::between(layout, from, to);
-            if let Some(lane) = lane.filter(|_| is_one_of_many && named.contains(&fault)) {
+            if let Some(lane) = lane.filter(|_| is_one_of_many && labelled_faults.contains(&fault))
+            {
                 draw_unnamed_fault(scene, lane, fault, Target::Link(from, to));
             } else if draw_fault(scene, layout, from, to, fault, taken) {
-                named.push(fault);
+                labelled_faults.push(fault);
             }
         }
         for (from, to) in &present.one_way {
@@ -88,17 +89,19 @@ fn pairs(present: &Present, layout: &Layout) -> Vec<(NodeId, NodeId)> {
         let slots = tier.iter().flat_map(|group| &group.slots);
         // A card needs only one link, for its first node. Small nodes share no card, so each has
         // its own.
-        let each = if layout.cards.is_empty() {
+        let nodes_per_slot = if layout.cards.is_empty() {
             usize::MAX
         } else {
             1
         };
         slots
-            .flat_map(|slot| slot.nodes.iter().copied().take(each))
+            .flat_map(|slot| slot.nodes.iter().copied().take(nodes_per_slot))
             .collect()
     };
     let mut pairs = Vec::new();
-    let mesh = match (links, flow) {
+    // Declared links are used as they are. Otherwise a ring is a full mesh, and each tier is linked
+    // to the next.
+    let mesh_nodes = match (links, flow) {
         (Some(links), _) if layout.cards.is_empty() && links.len() > MAX_BETWEEN_TIERS => {
             Vec::new()
         }
@@ -117,12 +120,12 @@ fn pairs(present: &Present, layout: &Layout) -> Vec<(NodeId, NodeId)> {
             Vec::new()
         }
     };
-    for (index, to) in mesh
+    for (index, to) in mesh_nodes
         .iter()
         .enumerate()
-        .filter(|_| mesh.len() <= MAX_MESH_NODES)
+        .filter(|_| mesh_nodes.len() <= MAX_MESH_NODES)
     {
-        pairs.extend(mesh[..index].iter().map(|from| (*from, *to)));
+        pairs.extend(mesh_nodes[..index].iter().map(|from| (*from, *to)));
     }
     pairs
 }
@@ -255,21 +258,22 @@ fn are_linked(present: &Present, from: NodeId, to: NodeId) -> bool {
             slots.any(|slot| slot.nodes.contains(&node))
         })
     };
-    let Some((near, far)) = tier_of(client).zip(tier_of(server)) else {
+    let Some((client_tier, server_tier)) = tier_of(client).zip(tier_of(server)) else {
         return true;
     };
     let peers = links.iter().flatten().filter_map(|link| match link.ends {
         (end, peer) | (peer, end) if end == client => Some(peer),
         _ => None,
     });
-    let peers = Vec::from_iter(peers.filter(|peer| tier_of(*peer) == Some(far)));
-    peers.contains(&server) || peers.is_empty() && near.abs_diff(far) <= 1
+    let peers = Vec::from_iter(peers.filter(|peer| tier_of(*peer) == Some(server_tier)));
+    peers.contains(&server) || peers.is_empty() && client_tier.abs_diff(server_tier) <= 1
 }
 
 /// Returns each faulty link with its worst fault, excluding faults of the whole network.
 fn link_faults(present: &Present) -> Vec<(NodeId, NodeId, LinkFaultKind)> {
-    let mut found: Vec<(NodeId, NodeId, LinkFaultKind)> = Vec::new();
-    let few = present.servers() <= MAX_DRAWN_SERVERS;
+    let mut faults: Vec<(NodeId, NodeId, LinkFaultKind)> = Vec::new();
+    let is_small_cluster = present.servers() <= MAX_DRAWN_SERVERS;
+    // An end that a rule leaves open stands for every node.
     let all = |end: Option<NodeId>| -> Vec<NodeId> {
         end.map_or_else(
             || present.actors.iter().map(|actor| actor.id).collect(),
@@ -278,28 +282,29 @@ fn link_faults(present: &Present) -> Vec<(NodeId, NodeId, LinkFaultKind)> {
     };
     let is_targeted = |rule: &&Impairment| rule.from.is_some() || rule.to.is_some();
     for rule in present.impairments.iter().filter(is_targeted) {
-        let is_of_node = rule.from.is_none() || rule.to.is_none();
+        let is_on_all_links = rule.from.is_none() || rule.to.is_none();
         // In a large cluster, a fault on all links of one node would add too many arrows.
-        if !few && is_of_node {
+        if !is_small_cluster && is_on_all_links {
             continue;
         }
         for from in all(rule.from) {
             for to in all(rule.to) {
-                if is_of_node && !are_linked(present, from, to) {
+                if is_on_all_links && !are_linked(present, from, to) {
                     continue;
                 }
-                let known = found.iter().position(|(a, b, _)| (*a, *b) == (from, to));
-                match known {
-                    Some(known) => found[known].2 = found[known].2.min(rule.kind),
-                    None if from != to && found.len() < MAX_FAULTS => {
-                        found.push((from, to, rule.kind));
+                // Faults are ordered with the worst first, so `min` keeps the worst.
+                let existing = faults.iter().position(|(a, b, _)| (*a, *b) == (from, to));
+                match existing {
+                    Some(existing) => faults[existing].2 = faults[existing].2.min(rule.kind),
+                    None if from != to && faults.len() < MAX_FAULTS => {
+                        faults.push((from, to, rule.kind));
                     }
                     None => {}
                 }
             }
         }
     }
-    found
+    faults
 }
 
 /// Returns the colour and the label of a link's fault.
@@ -354,10 +359,10 @@ pub(super) fn draw_fault(
     }
     let place = |anchor| bounds(anchor, label, SMALL, false, Align::Middle).inflate(3.0);
     let anchors = FAULT_LABEL_AT.map(|fraction| lane.at(fraction));
-    let free = (anchors.into_iter()).find(|anchor| is_free(place(*anchor), layout, taken));
-    let anchor = free.unwrap_or(anchors[0]);
-    let is_named = free.is_some() && layout.nodes[to.index()].radius >= MIN_NAMED_RADIUS;
-    if is_named {
+    let free_anchor = (anchors.into_iter()).find(|anchor| is_free(place(*anchor), layout, taken));
+    let anchor = free_anchor.unwrap_or(anchors[0]);
+    let has_label = free_anchor.is_some() && layout.nodes[to.index()].radius >= MIN_NAMED_RADIUS;
+    if has_label {
         taken.push(place(anchor));
         scene.text(anchor, label, SMALL, ink, Align::Middle);
     }
@@ -368,7 +373,7 @@ pub(super) fn draw_fault(
         Target::Link(from, to),
     );
     scene.hit_disc(anchor, 10.0, Target::Link(from, to));
-    is_named
+    has_label
 }
 
 /// Draws the selected link as a broad band, with an arrow for its direction.
@@ -388,6 +393,7 @@ pub(super) fn draw_drag(scene: &mut Scene, from: Point, to: Point, layout: &Layo
     let end = target.map_or(to, |place| place.at);
     scene.line(from, end, Ink::Accent, 3.0);
     if let Some(place) = target {
+        // An unlimited corner radius makes the outline a circle.
         let corner = place.card.map_or(f32::MAX, |_| 12.0);
         let outline = Some((Ink::Accent, 3.0));
         scene.rounded_rect(place.bounds().inflate(5.0), corner, None, outline);

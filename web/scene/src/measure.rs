@@ -38,11 +38,11 @@ thread_local! {
 /// Records the page's typeface. `advance` returns a character's width in font sizes, given the
 /// character and whether it is bold.
 pub fn set_typeface(advance: &dyn Fn(char, bool) -> f32) {
-    let both = |letter: char| {
-        if letter.is_control() {
+    let both = |character: char| {
+        if character.is_control() {
             [0.0; 2]
         } else {
-            [advance(letter, false), advance(letter, true)]
+            [advance(character, false), advance(character, true)]
         }
     };
     TYPEFACE.set(('\0'..='ÿ').map(both).collect());
@@ -77,7 +77,7 @@ pub fn width(text: &str, size: f32, bold: bool) -> f32 {
     }
     let real: f32 = TYPEFACE.with_borrow(|advances| {
         let advance = |letter: char| match advances.get(letter as usize) {
-            Some(both) => both[usize::from(bold)],
+            Some(regular_and_bold) => regular_and_bold[usize::from(bold)],
             None => estimate(letter.encode_utf8(&mut [0; 4]), 1.0, bold),
         };
         text.chars().map(advance).sum()
@@ -114,8 +114,8 @@ pub fn abridged(name: &str, size: f32, bold: bool, room: f32) -> Option<String> 
     const MIN_CHARS: usize = 3;
     // Limit the lengths to try, since a word may have thousands of letters. No letter is narrower
     // than a quarter of the font size.
-    let most = (4.0 * room / size) as usize;
-    let shortened = (MIN_CHARS..name.chars().count().min(most.saturating_add(1)))
+    let max_chars = (4.0 * room / size) as usize;
+    let shortened = (MIN_CHARS..name.chars().count().min(max_chars.saturating_add(1)))
         .rev()
         .map(|kept| elided(name, kept + 1));
     let mut forms = std::iter::once(name.to_owned()).chain(shortened);

@@ -55,20 +55,23 @@ pub(super) fn draw_all(
     let places = present.actors.iter().zip(&layout.nodes);
     let mut nodes =
         Vec::from_iter(places.map(|(actor, place)| SmallNode::of(present, actor, *place, view)));
-    let all_rings = present.board.rings.about(view.spotlight, present);
+    let rings_by_node = present.board.rings.about(view.spotlight, present);
     let rings_of_inputs = present.board.rings.rings_of_inputs();
-    for ((node, actor), rings) in nodes.iter_mut().zip(&present.actors).zip(all_rings) {
+    for ((node, actor), rings) in nodes.iter_mut().zip(&present.actors).zip(rings_by_node) {
         node.add_votes(actor.id, rings, rings_of_inputs, present, view);
     }
     // The nodes of a role all keep the role's letter in their names, or all lose it. The last node
     // has the longest number, so it decides.
     for (_, range) in present.membership.role_ranges() {
-        let role = &mut nodes[usize::from(range.start)..usize::from(range.end)];
+        let role_nodes = &mut nodes[usize::from(range.start)..usize::from(range.end)];
         let is_cut = |node: &SmallNode<'_>| {
             fit_name(&node.name, node.name_radius()).is_some_and(|fit| fit.0 != node.name)
         };
-        if role.last().is_some_and(is_cut) {
-            for node in role.iter_mut().filter(|node| node.status.name.is_none()) {
+        if role_nodes.last().is_some_and(is_cut) {
+            for node in role_nodes
+                .iter_mut()
+                .filter(|node| node.status.name.is_none())
+            {
                 node.name.retain(|letter| letter.is_ascii_digit());
             }
         }
@@ -84,7 +87,7 @@ pub(super) fn draw_all(
     let followed = voter::followed_server(present, view).filter(|_| layout.has_rings);
     // A node with room for a note draws that. All other nodes get short labels, which similar nodes
     // share.
-    let mut labelled = Vec::new();
+    let mut labelled_nodes = Vec::new();
     for (mut node, actor) in nodes.into_iter().zip(&present.actors) {
         if layout.note(actor.id).is_some() {
             node.draw_note(scene, layout, actor, present, view, taken);
@@ -106,7 +109,7 @@ pub(super) fn draw_all(
                 node.main_value.text = rings.line();
             }
         }
-        labelled.push(node);
+        labelled_nodes.push(node);
     }
     // Keep labels off the line of a partition, across which they would seem to belong to the other
     // side. The line counts as taken only while the labels are placed.
@@ -114,9 +117,9 @@ pub(super) fn draw_all(
     if let Some(painter) = super::conflict::painter().filter(|_| view.viewpoint.is_none()) {
         taken.append(&mut painter.line_areas(present, layout));
     }
-    let line = start..taken.len();
-    labels::draw(scene, &labelled, layout, taken);
-    taken.drain(line);
+    let partition_range = start..taken.len();
+    labels::draw(scene, &labelled_nodes, layout, taken);
+    taken.drain(partition_range);
 }
 
 impl<'a> SmallNode<'a> {
@@ -136,8 +139,8 @@ impl<'a> SmallNode<'a> {
         match view.viewpoint {
             Some((viewpoint, _)) if viewpoint == node => main_value.conceal(),
             Some((_, received)) => {
-                let last = last_received(node, present, received, view.now).pop();
-                main_value = MainValue::plain(last.unwrap_or_default());
+                let last_message = last_received(node, present, received, view.now).pop();
+                main_value = MainValue::plain(last_message.unwrap_or_default());
             }
             None if status.down || status.byzantine => main_value = MainValue::default(),
             None => {}
@@ -148,13 +151,19 @@ impl<'a> SmallNode<'a> {
             .filter(|conflict| !conflict.is_fixed && main_value.hue.is_some() && !board.has_rings())
         {
             let text = &main_value.text;
-            let own = conflict
+            let value_look = conflict
                 .look_named(&text.short)
                 .or(conflict.look_named(&text.full));
-            let held = conflict.parts.get(node.index()).and_then(|part| part.holds);
-            let look = status.fact.map(|fact| fact.look).or(own.and(held)).or(own);
+            let held_look = conflict.parts.get(node.index()).and_then(|part| part.holds);
+            // The node's fact decides first. Otherwise, if its text names a rival value, the value
+            // that it holds takes priority.
+            let look = status
+                .fact
+                .map(|fact| fact.look)
+                .or(value_look.and(held_look))
+                .or(value_look);
             if let Some(name) = look
-                .filter(|_| look != own)
+                .filter(|_| look != value_look)
                 .and_then(|look| conflict.name_of(look))
             {
                 (main_value.text, main_value.level) = (name.clone(), 1.0);
@@ -181,12 +190,17 @@ impl<'a> SmallNode<'a> {
         let is_faulty = status.down || status.byzantine;
         let voter = self.voter.as_ref().filter(|_| !is_faulty);
         let reach = voter.map_or(self.body_radius(), |voter| self.reach(voter));
-        let halo = 4.0 + if voter.is_some() { reach } else { reach * 1.2 };
+        let halo_radius = 4.0 + if voter.is_some() { reach } else { reach * 1.2 };
         if status.selected {
-            scene.disc(middle, halo, Some(Ink::Wash), Some((Ink::Accent, 2.0)));
+            scene.disc(
+                middle,
+                halo_radius,
+                Some(Ink::Wash),
+                Some((Ink::Accent, 2.0)),
+            );
         } else if status.involved {
             scene
-                .disc(middle, halo, None, Some((Ink::Accent, 1.5)))
+                .disc(middle, halo_radius, None, Some((Ink::Accent, 1.5)))
                 .dashed();
         }
         let ink = match voter {
@@ -206,18 +220,22 @@ impl<'a> SmallNode<'a> {
         let corner = middle.offset(shift, -shift);
         if status.paused {
             pause_sign(scene, corner, sign_radius.max(4.0));
-        } else if let Some(left) = status.timeout {
-            timer::pie(scene, corner, sign_radius, left);
+        } else if let Some(fraction_left) = status.timeout {
+            timer::pie(scene, corner, sign_radius, fraction_left);
         }
         if status.leads {
-            let largest = if self.voter.is_some() { 1.0 } else { 0.8 };
-            let scale = (self.place.radius / 18.0).clamp(0.55, largest);
-            let top = if status.byzantine && self.voter.is_some() {
+            let max_scale = if self.voter.is_some() { 1.0 } else { 0.8 };
+            let scale = (self.place.radius / 18.0).clamp(0.55, max_scale);
+            let top_offset = if status.byzantine && self.voter.is_some() {
                 reach * 1.1
             } else {
                 reach
             };
-            crown(scene, middle.offset(0.0, -top - 2.0 - 5.0 * scale), scale);
+            crown(
+                scene,
+                middle.offset(0.0, -top_offset - 2.0 - 5.0 * scale),
+                scale,
+            );
             area.y -= 16.0 * scale;
             area.h += 16.0 * scale;
         }
@@ -261,11 +279,11 @@ impl<'a> SmallNode<'a> {
         let Some(voter) = &self.voter else {
             return self.place.radius;
         };
-        let correct = voter.body_radius(self.place, self.is_client);
+        let normal_radius = voter.body_radius(self.place, self.is_client);
         if self.status.down || self.status.byzantine {
-            correct.max(self.place.radius * 0.82)
+            normal_radius.max(self.place.radius * 0.82)
         } else {
-            correct
+            normal_radius
         }
     }
 
@@ -290,15 +308,15 @@ impl<'a> SmallNode<'a> {
     fn shape(&self, line: f32) -> (Rect, f32) {
         // Two conflicting values differ in shape as well as colour: blue is a square, and orange is
         // a circle.
-        let (half, roundness) = match self.main_value.hue.filter(|_| !self.is_round) {
+        let (half_side, roundness) = match self.main_value.hue.filter(|_| !self.is_round) {
             None if self.is_client => (0.95, 0.3),
             None | Some(Hue::ORANGE) => (1.0, 1.0),
             Some(Hue::BLUE) => (0.92, 0.2),
             Some(_) => (0.95, 0.55),
         };
-        let half = half * self.place.radius - line / 2.0;
-        let bounds = Rect::from_center(self.place.at, (2.0 * half, 2.0 * half));
-        (bounds, half * roundness)
+        let half_side = half_side * self.place.radius - line / 2.0;
+        let bounds = Rect::from_center(self.place.at, (2.0 * half_side, 2.0 * half_side));
+        (bounds, half_side * roundness)
     }
 
     /// Draws the outline and the fill of a node that has no rings or is faulty, and returns the
@@ -307,7 +325,7 @@ impl<'a> SmallNode<'a> {
         let status = &self.status;
         let middle = self.place.at;
         let radius = self.body_radius();
-        let line = (radius / 5.0).clamp(1.0, 2.5);
+        let line_width = (radius / 5.0).clamp(1.0, 2.5);
         if status.down {
             let edge = Some((Ink::Bad, (radius / 12.0).clamp(1.0, 2.0)));
             scene
@@ -333,22 +351,22 @@ impl<'a> SmallNode<'a> {
             return Ink::OnTraitor;
         }
         let MainValue { hue, level, .. } = self.main_value;
-        let (bounds, corner) = self.shape(line);
-        let own = hue.map(|hue| Ink::Kind(colour(hue.0)));
-        let plain = if self.is_client {
+        let (bounds, corner) = self.shape(line_width);
+        let value_ink = hue.map(|hue| Ink::Kind(colour(hue.0)));
+        let plain_fill = if self.is_client {
             Ink::Client
         } else {
             Ink::Node
         };
-        let fill = own.filter(|_| level >= 1.0).unwrap_or(plain);
-        let edge = own.map_or((Ink::Edge, line.min(1.25)), |ink| (ink, line));
+        let fill = value_ink.filter(|_| level >= 1.0).unwrap_or(plain_fill);
+        let edge = value_ink.map_or((Ink::Edge, line_width.min(1.25)), |ink| (ink, line_width));
         // A light colour alone has too little contrast with the background.
         if matches!(hue, Some(Hue::YELLOW | Hue::SKY | Hue::ORANGE)) && !status.silent {
             scene.rounded_rect(
-                bounds.inflate(line / 2.0),
-                corner + line / 2.0,
+                bounds.inflate(line_width / 2.0),
+                corner + line_width / 2.0,
                 None,
-                Some((Ink::Edge, line / 2.0)),
+                Some((Ink::Edge, line_width / 2.0)),
             );
         }
         let outline = scene.rounded_rect(bounds, corner, Some(fill), Some(edge));
@@ -358,10 +376,10 @@ impl<'a> SmallNode<'a> {
         match fill {
             Ink::Kind(hue) => return Ink::OnKind(hue),
             // Fill the node up to its level with a tint, on which the name stays legible.
-            _ if own.is_some() && level > 0.0 => {
+            _ if value_ink.is_some() && level > 0.0 => {
                 let strength = if radius < MIN_NAMED_RADIUS { 0.8 } else { 0.45 };
                 scene
-                    .path(lower_part(bounds, corner, level), own, None)
+                    .path(lower_part(bounds, corner, level), value_ink, None)
                     .faded(strength);
             }
             _ => {}
@@ -386,6 +404,7 @@ fn lower_part(bounds: Rect, corner: f32, level: f32) -> Vec<Seg> {
     // Sample the right side from bottom to top, as pairs of an outward offset and a height. The
     // left side is its mirror image.
     let mut side = Vec::new();
+    // Steps 0 to 6 follow the lower corner, and steps 7 to 12 the upper one.
     for step in 0..=12_u8 {
         let (x, y) = on_circle(0.5 - f32::from(step.min(6)) / 24.0, corner);
         side.push(if step <= 6 {
@@ -395,6 +414,7 @@ fn lower_part(bounds: Rect, corner: f32, level: f32) -> Vec<Seg> {
             (x, bounds.h - corner - y)
         });
     }
+    // Keep the points below the level and the next one, which `y` clamps to the level.
     side.truncate(side.partition_point(|point| point.1 < height) + 1);
     let y = |up: f32| bounds.bottom() - up.min(height);
     let mut segs = vec![Seg::Move(at(inner.x, bounds.bottom()))];
@@ -419,9 +439,9 @@ pub(super) fn fit_name(name: &str, radius: f32) -> Option<(String, f32)> {
         let fits = !name.is_empty() && width(name, SMALL, true) <= room;
         fits.then(|| (name.to_owned(), size.floor().max(SMALL)))
     };
-    let found = fit(name).or_else(|| fit(name.trim_start_matches(char::is_alphabetic)));
-    let found = found.or_else(|| Some((abridged(name, SMALL, true, room)?, SMALL)));
-    found.filter(|fitted| radius >= MIN_NAMED_RADIUS && !fitted.0.is_empty())
+    let fitted_name = fit(name).or_else(|| fit(name.trim_start_matches(char::is_alphabetic)));
+    let fitted_name = fitted_name.or_else(|| Some((abridged(name, SMALL, true, room)?, SMALL)));
+    fitted_name.filter(|fitted| radius >= MIN_NAMED_RADIUS && !fitted.0.is_empty())
 }
 
 /// Draws the two bars of a paused node, on a disc.

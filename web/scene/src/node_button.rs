@@ -21,9 +21,10 @@ pub fn open_card(node: NodeId, present: &Present, layout: &Layout) -> Option<Rec
         .arrangement
         .slots()
         .find(|slot| slot.nodes.contains(&node))?;
-    let tells =
+    let has_sent_values =
         (board.conflict.as_ref()).is_some_and(|conflict| !conflict.sent_values(node).is_empty());
-    let height = height_steps(&board.card(node)?.rows).pop()? + f32::from(tells) * TELLS_HEIGHT;
+    let height =
+        height_steps(&board.card(node)?.rows).pop()? + f32::from(has_sent_values) * TELLS_HEIGHT;
     let place = *layout.nodes.get(node.index())?;
     Some(open_place(place, (slot.width.into(), height), layout))
 }
@@ -45,19 +46,19 @@ pub fn place(
         // Keep further away from a small dot, because a tap near the dot selects it too.
         _ => own.bounds().inflate((16.0 - own.radius).max(4.0)),
     };
-    let start = anchor.x;
-    let end = anchor.right() - width;
+    let left_aligned = anchor.x;
+    let right_aligned = anchor.right() - width;
     let above = anchor.y - height;
     let below = anchor.bottom();
     let left = anchor.x - width;
     let right = anchor.right();
     let corners = [
-        (end, above),
-        (start, above),
+        (right_aligned, above),
+        (left_aligned, above),
         (right, anchor.y),
         (left, anchor.y),
-        (end, below),
-        (start, below),
+        (right_aligned, below),
+        (left_aligned, below),
     ];
     let stage = rect(0.0, 0.0, layout.size.0, layout.size.1).inflate(-2.0);
     let places = corners.map(|(x, y)| rect(x, y, width, height).clamp_to(stage));
@@ -86,10 +87,12 @@ pub fn on_links(
     let mut places = Vec::<Rect>::new();
     for node in to {
         let end = layout.nodes.get(node.index())?.at;
-        let along = (8u8..=20)
+        // Try points from the recipient back to 40% of the link. The one nearest to the recipient
+        // wins a tie.
+        let midpoints = (8u8..=20)
             .rev()
             .map(|step| start.lerp(end, f32::from(step) / 20.0));
-        let free = along
+        let free_places = midpoints
             .map(|middle| Rect::from_center(middle, size).clamp_to(stage))
             .filter(|place| places.iter().all(|other| !other.intersects(*place)));
         let covered = |place: &Rect| {
@@ -99,7 +102,7 @@ pub fn on_links(
                 .map(|node| overlap(*place, node.bounds()));
             covered.sum::<f32>() as u32
         };
-        let best = free.min_by_key(covered)?;
+        let best = free_places.min_by_key(covered)?;
         places.push(best);
     }
     (stage.h > size.1).then_some(places)
@@ -124,12 +127,12 @@ pub fn free_place(
     // Keep further away from dots, which have their labels beside them.
     let margin = if layout.cards.is_empty() { 14.0 } else { 2.0 };
     let labels = links::label_areas(present, layout);
-    let mut free = places.filter(|place| {
+    let mut free_places = places.filter(|place| {
         let nodes = layout
             .nodes
             .iter()
             .map(|node| node.bounds().inflate(margin));
-        let others = layout
+        let obstacles = layout
             .cards
             .iter()
             .copied()
@@ -137,10 +140,12 @@ pub fn free_place(
             .chain(layout.schematic)
             .chain(layout.notes.iter().flatten().map(|note| note.area))
             .chain(labels.iter().map(|label| label.inflate(4.0)));
-        !nodes.chain(others).any(|node| node.intersects(*place))
+        !nodes.chain(obstacles).any(|node| node.intersects(*place))
     });
-    let aside = free.clone().find(|place| !is_on_a_path(*place, layout));
-    aside.or_else(|| free.next().filter(|_| !is_busy))
+    let off_the_paths = free_places
+        .clone()
+        .find(|place| !is_on_a_path(*place, layout));
+    off_the_paths.or_else(|| free_places.next().filter(|_| !is_busy))
 }
 
 /// Returns whether a straight line between two nodes leads through or near an area. If there are
@@ -172,8 +177,8 @@ fn union(a: Rect, b: Rect) -> Rect {
 
 /// Returns the area that two rectangles share, in square pixels.
 fn overlap(a: Rect, b: Rect) -> f32 {
-    let across = a.right().min(b.right()) - a.x.max(b.x);
-    across.max(0.0) * (a.bottom().min(b.bottom()) - a.y.max(b.y)).max(0.0)
+    let shared_width = a.right().min(b.right()) - a.x.max(b.x);
+    shared_width.max(0.0) * (a.bottom().min(b.bottom()) - a.y.max(b.y)).max(0.0)
 }
 
 #[cfg(test)]

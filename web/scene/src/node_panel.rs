@@ -65,17 +65,17 @@ impl StageDivision {
     /// room.
     fn beside(stage_size: (f32, f32), top: f32, servers: usize, height: f32) -> Option<Self> {
         let (stage_width, stage_height) = stage_size;
-        let left = (stage_width * 0.5 - 20.0).floor().max(MIN_NODES.0);
+        let nodes_width = (stage_width * 0.5 - 20.0).floor().max(MIN_NODES.0);
         let y = top + (stage_height - top - height - MARGIN / 2.0) / 2.0;
         let has_width = stage_width >= ROOMY_WIDTH || stage_width >= MIN_WIDTH && servers <= 4;
         let fits = has_width && stage_height - top >= MIN_NODES.1;
         fits.then_some(Self {
-            nodes: (left, stage_height),
+            nodes: (nodes_width, stage_height),
             // Leave a gap, because the nearest node's timer reaches beyond the room of the nodes.
             panel: rect(
-                left + MARGIN / 2.0,
+                nodes_width + MARGIN / 2.0,
                 y,
-                stage_width - left - 1.5 * MARGIN,
+                stage_width - nodes_width - 1.5 * MARGIN,
                 height,
             ),
         })
@@ -84,14 +84,14 @@ impl StageDivision {
     /// Places a panel of this height in a strip below the nodes, if that leaves them enough room.
     fn below(stage_size: (f32, f32), top: f32, servers: usize, height: f32) -> Option<Self> {
         let (stage_width, stage_height) = stage_size;
-        let rest = stage_height - height - MARGIN / 2.0;
-        let least = match servers {
+        let nodes_height = stage_height - height - MARGIN / 2.0;
+        let min_height = match servers {
             0..=4 => MIN_HEIGHTS.0,
             _ => MIN_HEIGHTS.1,
         };
-        (stage_width >= MIN_WIDTH && rest - top >= least).then_some(Self {
-            nodes: (stage_width, rest),
-            panel: rect(MARGIN, rest, stage_width - 2.0 * MARGIN, height),
+        (stage_width >= MIN_WIDTH && nodes_height - top >= min_height).then_some(Self {
+            nodes: (stage_width, nodes_height),
+            panel: rect(MARGIN, nodes_height, stage_width - 2.0 * MARGIN, height),
         })
     }
 }

@@ -64,13 +64,14 @@ impl Border {
     #[must_use]
     pub fn of(present: &Present, layout: &Layout) -> Option<Rc<Self>> {
         let sites = sites(present, layout);
+        // There is no partition unless some site is on a different side from the first.
         sites.iter().find(|site| site.1 != sites[0].1)?;
         CACHE.with_borrow_mut(|cache| {
-            if let Some(known) = cache
+            if let Some(hit) = cache
                 .iter()
                 .find(|cached| cached.sites == sites && cached.layout == *layout)
             {
-                return known.border.clone();
+                return hit.border.clone();
             }
             let border = Self::new(&sites, layout).map(Rc::new);
             let layout = layout.clone();
@@ -106,6 +107,7 @@ impl Border {
             let panel = rect(panel.x, panel.y - above, panel.w + beyond, panel.h + above);
             pieces.retain(|piece| !panel.contains(piece[0]));
         }
+        // Sample at most 160 points of the line as places for the label.
         let on_line = pieces
             .iter()
             .step_by(pieces.len() / 160 + 1)
@@ -114,16 +116,24 @@ impl Border {
         // Try the long label on the line, then the short one, and then both in the corners of the
         // stage. The corners have more room where the line winds between dense nodes.
         let corners = [0.0, stage.right()].map(|x| [top, stage.bottom()].map(|y| at(x, y)));
-        let tries = [
+        let attempts = [
             (&on_line[..], 0),
             (&on_line, 1),
             (corners.as_flattened(), 0),
             (corners.as_flattened(), 1),
         ];
-        let found = tries.map(|(points, size)| label(points, LABELS[size], stage, layout));
-        let mut clear = found.into_iter().flatten().filter(|(_, gap)| *gap > 0.0);
-        let apart = clear.clone().find(|(area, _)| !crowds_panel(*area, layout));
-        let (label, _) = apart.or_else(|| clear.next()).or(found[1])?;
+        let placements = attempts.map(|(points, size)| label(points, LABELS[size], stage, layout));
+        let mut clear_of_nodes = placements
+            .into_iter()
+            .flatten()
+            .filter(|(_, gap)| *gap > 0.0);
+        let clear_of_panel = clear_of_nodes
+            .clone()
+            .find(|(area, _)| !crowds_panel(*area, layout));
+        // If every place touches a node, fall back to the short label on the line.
+        let (label, _) = clear_of_panel
+            .or_else(|| clear_of_nodes.next())
+            .or(placements[1])?;
         Some(Self { pieces, label })
     }
 
@@ -143,13 +153,17 @@ pub(super) fn wall(lane: &Lane, border: &Border) -> Option<f32> {
     let middle = lane.at(0.5);
     let end = lane.at(1.0);
     let radius = start.distance(middle).max(middle.distance(end));
-    let near = border.pieces.iter().map(|piece| piece[0]);
-    let near = Vec::from_iter(near.filter(|start| start.distance(middle) < radius + REACH));
+    // Only the pieces within a circle around the lane need testing.
+    let nearby_starts = border.pieces.iter().map(|piece| piece[0]);
+    let nearby_starts =
+        Vec::from_iter(nearby_starts.filter(|start| start.distance(middle) < radius + REACH));
     let steps = (2.0 * radius / STEP).ceil().max(1.0);
     let mut fractions = (0..=steps as u16).map(|step| f32::from(step) / steps);
     fractions.find(|fraction| {
         let point = lane.at(*fraction);
-        near.iter().any(|start| start.distance(point) < REACH)
+        nearby_starts
+            .iter()
+            .any(|start| start.distance(point) < REACH)
     })
 }
 
@@ -164,11 +178,13 @@ fn sites(present: &Present, layout: &Layout) -> Vec<NodeSite> {
         let slot = (place.card).and_then(|card| present.board.arrangement.slots().nth(card.slot));
         let nodes = slot.iter().flat_map(|slot| &slot.nodes);
         let sides = nodes.filter_map(|node| present.actors[node.index()].status.side);
-        let all = sides
+        // The card gets one column for each side in this bit set. A side's column is the number of
+        // lower bits that are set.
+        let side_bits = sides
             .chain([side])
-            .fold(0_u64, |all, side| all | 1 << (side % 64));
-        area.w /= all.count_ones() as f32;
-        area.x += area.w * (all & ((1 << (side % 64)) - 1)).count_ones() as f32;
+            .fold(0_u64, |side_bits, side| side_bits | 1 << (side % 64));
+        area.w /= side_bits.count_ones() as f32;
+        area.x += area.w * (side_bits & ((1 << (side % 64)) - 1)).count_ones() as f32;
         sites.push((area, side));
         // A node's text belongs to the node's side, and the line must not strike it through.
         sites.extend(layout.note(actor.id).map(|note| (note.area, side)));
@@ -196,26 +212,29 @@ fn pieces_around(sites: &[NodeSite], layout: &Layout, stage: Rect) -> Vec<Piece>
     if !neutral.clone().any(is_crossed) {
         return line;
     }
-    let mut all = sites.to_vec();
+    let mut extended_sites = sites.to_vec();
     for area in neutral {
         // Count the node as part of the nearest side. Non-negative floats have the same order as
         // their bits.
         let nearest = sites
             .iter()
             .min_by_key(|(site, _)| site.gap(area).to_bits());
-        all.extend(nearest.map(|(_, side)| (area, *side)));
+        extended_sites.extend(nearest.map(|(_, side)| (area, *side)));
     }
-    all.dedup();
-    pieces(&all, stage)
+    extended_sites.dedup();
+    pieces(&extended_sites, stage)
 }
 
 /// Returns the straight line with the widest margin between two sides. Returns `None` if there are
 /// more sides, or no straight line separates them.
 fn straight(sites: &[NodeSite], stage: Rect) -> Option<Vec<Piece>> {
     const DIRECTIONS: u8 = 72;
-    let first = sites[0].1;
-    let second = sites.iter().find(|site| site.1 != sites[0].1)?.1;
-    if sites.iter().any(|site| site.1 != first && site.1 != second) {
+    let first_side = sites[0].1;
+    let second_side = sites.iter().find(|site| site.1 != sites[0].1)?.1;
+    if sites
+        .iter()
+        .any(|site| site.1 != first_side && site.1 != second_side)
+    {
         return None;
     }
     let lines = (0..DIRECTIONS).filter_map(|step| {
@@ -226,11 +245,11 @@ fn straight(sites: &[NodeSite], stage: Rect) -> Option<Vec<Piece>> {
         let mut start = f32::MAX;
         for (area, side) in sites {
             let middle = area.center().x * x + area.center().y * y;
-            let half = (area.w * x.abs()).midpoint(area.h * y.abs());
-            if *side == first {
-                end = end.max(middle + half);
+            let half_extent = (area.w * x.abs()).midpoint(area.h * y.abs());
+            if *side == first_side {
+                end = end.max(middle + half_extent);
             } else {
-                start = start.min(middle - half);
+                start = start.min(middle - half_extent);
             }
         }
         // Prefer a horizontal or vertical line, which looks calmer than one that is nearly so.
@@ -242,12 +261,14 @@ fn straight(sites: &[NodeSite], stage: Rect) -> Option<Vec<Piece>> {
         (start - end >= MIN_MARGIN).then(|| ((start - end) * bonus, (x, y), start.midpoint(end)))
     });
     let (_, (x, y), offset) = lines.max_by(|a, b| a.0.total_cmp(&b.0))?;
+    // The line is perpendicular to the best direction, and long enough to cross the stage either
+    // way.
     let point = |step: i16| {
         at(x * offset, y * offset).offset(-y * STEP * f32::from(step), x * STEP * f32::from(step))
     };
-    let count = ((stage.right() + stage.bottom()) / STEP) as i16;
+    let half_count = ((stage.right() + stage.bottom()) / STEP) as i16;
     Some(Vec::from_iter(
-        (-count..count).map(|step| [point(step), point(step + 1)]),
+        (-half_count..half_count).map(|step| [point(step), point(step + 1)]),
     ))
 }
 
@@ -274,23 +295,26 @@ fn traced(sites: &[NodeSite], stage: Rect) -> Vec<Piece> {
         at(stage.x + column as f32 * STEP, stage.y + row as f32 * STEP)
     };
     let nearest = Vec::from_iter((0..columns * rows).map(|index| {
-        let all = sites
+        let distances = sites
             .iter()
             .map(|site| (distance(point(index), site.0), *site));
-        all.min_by(|a, b| a.0.total_cmp(&b.0))
+        distances
+            .min_by(|a, b| a.0.total_cmp(&b.0))
             .map_or(sites[0], |closest| closest.1)
     }));
     // Finds where the border crosses between two neighbouring grid points: at the spot that is
     // equally far from their nearest sites, if those are on different sides.
     let crossing = |from: usize, to: usize| {
-        let here = nearest[from];
-        let there = nearest[to];
-        (here.1 != there.1).then(|| {
-            let lead =
-                |index| (distance(point(index), there.0) - distance(point(index), here.0)).abs();
+        let from_site = nearest[from];
+        let to_site = nearest[to];
+        (from_site.1 != to_site.1).then(|| {
+            let lead = |index| {
+                (distance(point(index), to_site.0) - distance(point(index), from_site.0)).abs()
+            };
             point(from).lerp(point(to), lead(from) / (lead(from) + lead(to)).max(1e-3))
         })
     };
+    // Walk around each square of the grid. The first corner is repeated to close the loop.
     let mut pieces = Vec::new();
     for index in (0..columns * (rows - 1)).filter(|index| index % columns + 1 < columns) {
         let corners = [
@@ -300,17 +324,17 @@ fn traced(sites: &[NodeSite], stage: Rect) -> Vec<Piece> {
             index + columns,
             index,
         ];
-        let found = Vec::from_iter(
+        let crossings = Vec::from_iter(
             corners
                 .windows(2)
                 .filter_map(|pair| crossing(pair[0], pair[1])),
         );
         // Two crossings make one piece. More crossings meet in the middle of the square.
-        match found[..] {
+        match crossings[..] {
             [from, to] => pieces.push([from, to]),
             _ => {
                 let middle = point(index).offset(STEP / 2.0, STEP / 2.0);
-                pieces.extend(found.iter().map(|end| [*end, middle]));
+                pieces.extend(crossings.iter().map(|end| [*end, middle]));
             }
         }
     }
@@ -340,6 +364,7 @@ fn label(points: &[Point], size: (f32, f32), stage: Rect, layout: &Layout) -> Op
         let outward = area.center().distance(layout.middle) / 4.0;
         let score = gap + outward - area.center().distance(*point);
         let penalty = f32::from(crowds_panel(area, layout)) * 1e3;
+        // Being clear of the nodes outweighs keeping away from the panel, which outweighs the rest.
         (score - penalty + f32::from(gap > 0.0) * 1e4, (area, gap))
     });
     Some(places.max_by(|a, b| a.0.total_cmp(&b.0))?.1)

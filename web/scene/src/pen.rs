@@ -81,8 +81,8 @@ impl Pen {
         // Skip the forms that cannot fit without measuring them. A text may have a clause for each
         // of thousands of faults, and measuring all its forms would take quadratic time. A letter
         // has at most four bytes, and is wider than a tenth of the font size.
-        let most_bytes = (40.0 * room / self.size) as usize;
-        let clauses = clauses.skip_while(|content| content.len() > most_bytes);
+        let max_bytes = (40.0 * room / self.size) as usize;
+        let clauses = clauses.skip_while(|content| content.len() > max_bytes);
         let forms = clauses.chain([text.short.as_str()]);
         let forms = forms.filter(|content| !content.is_empty());
         let mut forms = forms.map(|content| self.measure(text, content));
@@ -101,6 +101,8 @@ impl Pen {
                 <= room
         };
         let sizes = [self.size, (self.size - 2.0).max(SMALL), SMALL];
+        // The largest size at which the full form fits comes first. Without one, shorter forms are
+        // tried from the largest size down.
         let mut sizes = sizes.into_iter().find(fits).into_iter().chain(sizes);
         sizes.find_map(|size| Self { size, ..self }.fit(text, room))
     }
@@ -108,8 +110,8 @@ impl Pen {
     /// Truncates a text with an ellipsis to fit in `room` pixels. Returns `None` if fewer than
     /// three characters would be left.
     pub(super) fn elide(self, text: &Text, room: f32) -> Option<FittedText> {
-        let starts = text.full.char_indices().skip(3).map(|(end, _)| end);
-        let forms = starts.map(|end| format!("{}…", text.full[..end].trim_end()));
+        let cut_points = text.full.char_indices().skip(3).map(|(end, _)| end);
+        let forms = cut_points.map(|end| format!("{}…", text.full[..end].trim_end()));
         let forms = forms.map(|content| self.measure(text, &content));
         forms.take_while(|form| form.width <= room).last()
     }

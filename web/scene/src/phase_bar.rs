@@ -92,6 +92,8 @@ impl PhaseBar {
         let has_two_rows = full_width < ONE_ROW_WIDTH;
         let start = corner.offset(PADDING, GAP);
         let mut room = full_width - 2.0 * PADDING;
+        // The verdict is centred on a second row, or else takes its room at the right of the
+        // phases.
         if let Some((text, ink)) = &self.verdict {
             let text = abridged(text, SMALL, true, room - 2.0 * PADDING).unwrap_or_default();
             let w = (width(&text, SMALL, true) * VERDICT_ROOM + 2.0 * PADDING).min(room);
@@ -105,14 +107,14 @@ impl PhaseBar {
             scene.rounded_rect(chip, CHIP, Some(Ink::Raised), Some((*ink, 1.0)));
             scene.bold(chip.center(), text, SMALL, *ink);
         }
-        let shown = self.fitting(room);
-        let spare = if has_two_rows {
-            room - self.row_width(&shown)
+        let shown_phases = self.fitting(room);
+        let spare_width = if has_two_rows {
+            room - self.row_width(&shown_phases)
         } else {
             0.0
         };
-        let mut corner = start.offset(spare / 2.0, 0.0);
-        for (state, title) in shown {
+        let mut corner = start.offset(spare_width / 2.0, 0.0);
+        for (state, title) in shown_phases {
             self.draw_phase(scene, corner, state, title);
             corner.x += self.phase_width(state, title) + GAP;
         }
@@ -128,21 +130,26 @@ impl PhaseBar {
         let top = 6.0;
         let middle = 18.0;
         let bottom = 30.0;
-        let length = |state: &PhaseState, symbol: f32| {
+        let length = |state: &PhaseState, symbol_width: f32| {
             let symbols = state.kinds(self.present.kinds).count() as f32;
-            TIP + GAP + symbols * symbol + width(t(state.phase.title), TEXT, false)
+            TIP + GAP + symbols * symbol_width + width(t(state.phase.title), TEXT, false)
         };
-        let fits = |symbol: f32| {
-            let total: f32 = self.phases.iter().map(|state| length(state, symbol)).sum();
+        let fits = |symbol_width: f32| {
+            let total: f32 = self
+                .phases
+                .iter()
+                .map(|state| length(state, symbol_width))
+                .sum();
             total <= full_width - 2.0 * MARGIN
         };
-        let symbol = if fits(SYMBOL) { SYMBOL } else { 0.0 };
+        let symbol_width = if fits(SYMBOL) { SYMBOL } else { 0.0 };
         let is_shown = |state: &&PhaseState| fits(0.0) || state.progress == PhaseProgress::Current;
         let mut scene = Scene::default();
         let mut left = MARGIN;
         for (index, state) in self.phases.iter().filter(is_shown).enumerate() {
             let (fill, _, ink) = inks(state.progress);
-            let right = left + length(state, symbol) - GAP;
+            let right = left + length(state, symbol_width) - GAP;
+            // Every arrow but the first has a notch for the tip of the previous one.
             let notch = if index == 0 { 0.0 } else { TIP };
             let corners = [
                 at(right, top),
@@ -155,7 +162,10 @@ impl PhaseBar {
             outline.extend(corners.map(Seg::Line));
             scene.path(outline, Some(fill), None);
             let mut x = left + TIP + GAP;
-            for (kind, _) in state.kinds(self.present.kinds).filter(|_| symbol > 0.0) {
+            for (kind, _) in state
+                .kinds(self.present.kinds)
+                .filter(|_| symbol_width > 0.0)
+            {
                 self.draw_symbol(&mut scene, at(x, middle), kind, state);
                 x += SYMBOL;
             }
@@ -170,27 +180,28 @@ impl PhaseBar {
     /// Returns the phases that fit in `room`, with their titles. If room is short, all phases but
     /// the current one lose their titles, and then are dropped.
     fn fitting(&self, room: f32) -> Vec<(&PhaseState, &'static str)> {
-        let mut all = Vec::from_iter(
+        let mut phases = Vec::from_iter(
             self.phases
                 .iter()
                 .map(|phase| (phase, t(phase.phase.title))),
         );
-        if self.row_width(&all) > room {
-            for (_, title) in all
+        if self.row_width(&phases) > room {
+            for (_, title) in phases
                 .iter_mut()
                 .filter(|entry| entry.0.progress != PhaseProgress::Current)
             {
                 *title = "";
             }
         }
-        if self.row_width(&all) > room {
-            all.retain(|(_, title)| !title.is_empty());
+        if self.row_width(&phases) > room {
+            phases.retain(|(_, title)| !title.is_empty());
         }
-        all
+        phases
     }
 
-    fn row_width(&self, all: &[(&PhaseState, &str)]) -> f32 {
-        all.iter()
+    fn row_width(&self, phases: &[(&PhaseState, &str)]) -> f32 {
+        phases
+            .iter()
             .map(|(state, title)| self.phase_width(state, title) + GAP)
             .sum()
     }
@@ -207,9 +218,9 @@ impl PhaseBar {
         let (hue, form) = style(self.present.spec, kind);
         let centre = left.offset(5.5, 0.0);
         let mut radius = 5.5;
-        let first = state.kinds(self.present.kinds).next();
-        let first = first.filter(|(index, _)| *index == kind);
-        if let Some((_, kind)) = first
+        let first_kind = state.kinds(self.present.kinds).next();
+        let first_kind = first_kind.filter(|(index, _)| *index == kind);
+        if let Some((_, kind)) = first_kind
             && self.present.board.rings.has_ring(state.phase)
         {
             let ring = Ring::new(kind, Label::default(), 3);

@@ -110,10 +110,11 @@ pub(crate) fn current_picture(present: &Present) -> Option<&dyn Picture> {
 pub(super) fn place(present: &Present, layout: &mut Layout) -> Option<()> {
     let board = &present.board;
     let area = layout.area();
-    let own = current_picture(present).filter(|own| own.fits(&board.arrangement, area))?;
+    let own_picture = current_picture(present)
+        .filter(|own_picture| own_picture.fits(&board.arrangement, area))?;
     let other_fits = board.layout_partner().and_then(|other| {
         let picture = schematic::read(present, other.schematic.as_ref()?)?;
         Some(picture.fits(&other.arrangement, area))
     });
-    (other_fits != Some(false)).then(|| own.place(present, layout))?
+    (other_fits != Some(false)).then(|| own_picture.place(present, layout))?
 }

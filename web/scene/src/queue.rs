@@ -38,6 +38,7 @@ impl Queue {
         is_full: bool,
     ) {
         let bounds = self.bounds;
+        // A full queue draws the left edge, and any other queue skips it.
         let mouth = if is_full { Seg::Line } else { Seg::Move };
         let rails = vec![
             Seg::Move(at(bounds.right(), bounds.y)),
@@ -77,6 +78,7 @@ pub(super) fn buffer(scene: &mut Scene, room: Rect, occupancy: (u64, u64)) {
         },
         places: places as usize,
     };
+    // A place is filled if `index / places` is less than `length / capacity`.
     let entry = |index| (index as u64 * capacity < length * places).then_some(Ink::Accent);
     queue.draw(scene, &entry, length >= capacity);
 }

@@ -54,10 +54,13 @@ pub(crate) fn unnamed_nodes(
     layout: &Layout,
     view: &StageView<'_>,
 ) {
-    let Some(named) = view.spotlight.filter(|named| !named.nodes.is_empty()) else {
+    let Some(spotlight) = view
+        .spotlight
+        .filter(|spotlight| !spotlight.nodes.is_empty())
+    else {
         return;
     };
-    let places = places(named, present, layout, view);
+    let places = places(spotlight, present, layout, view);
     // Remember every fill, because the right colour for a text depends on what lies behind it.
     let mut grounds: Vec<(Rect, Ground)> = Vec::new();
     for mut mark in layer.marks.split_off(first) {
@@ -94,20 +97,20 @@ pub(crate) fn unnamed_nodes(
 /// Returns the areas of all nodes and their notes. A node that is named, selected or part of a
 /// violation is never quiet, and neither are the nodes that share its card.
 fn places(
-    named: &Spotlight,
+    spotlight: &Spotlight,
     present: &Present,
     layout: &Layout,
     view: &StageView<'_>,
 ) -> Vec<NodeArea> {
     let facts = present.board.conflict.iter().flat_map(|own| &own.facts);
     let mut lit: Vec<NodeId> = facts.map(|fact| fact.node).collect();
-    lit.extend(named.nodes.iter().chain(&view.focus.node));
+    lit.extend(spotlight.nodes.iter().chain(&view.focus.node));
     // A traitor that has sent a value to a lit node stays lit too, because the lie explains what
     // that node does. This does not apply while the sentence is about messages in flight.
     let mut flights = present.flights.iter();
-    let has_traffic = flights.any(|flight| named.messages.contains(&flight.transit.message));
+    let has_traffic = flights.any(|flight| spotlight.messages.contains(&flight.transit.message));
     if let Some(conflict) = present.board.conflict.as_ref().filter(|_| !has_traffic) {
-        let is_heard = |told: &SentValue| told.to.iter().any(|node| lit.contains(node));
+        let is_heard = |sent: &SentValue| sent.to.iter().any(|node| lit.contains(node));
         let nodes = present.actors.iter().map(|actor| actor.id);
         let liars =
             Vec::from_iter(nodes.filter(|node| conflict.sent_values(*node).iter().any(is_heard)));
@@ -116,6 +119,7 @@ fn places(
     let lit = Vec::from_iter(lit.iter().filter_map(|node| layout.nodes.get(node.index())));
     let mut places = Vec::new();
     for (id, node) in (0..).map(NodeId).zip(&layout.nodes) {
+        // Comparing positions keeps the nodes that share a card with a lit node lit too.
         let is_quiet = lit.iter().all(|other| other.at != node.at);
         places.push(NodeArea {
             bounds: node.bounds(),
@@ -190,6 +194,7 @@ fn add_pale(layer: &mut Scene, path: Mark) {
         }
     }
     if let Some((ink, width)) = stroke {
+        // Dark outlines turn grey, as well as fading.
         let ink = match ink {
             Ink::Ink | Ink::Traitor => Ink::Edge,
             other => uninverted(other),

@@ -49,6 +49,7 @@ impl Track {
 
     /// Returns the arc between two angles in turns, shortened by `inset` pixels at each end.
     fn arc(self, from: f32, to: f32, inset: f32) -> [Seg; 2] {
+        // Convert the inset from pixels to turns, and keep the ends from crossing.
         let inset = (inset / (TAU * self.radius)).min((to - from) * 0.49);
         let start = from + inset;
         let angle = |turn: f32| (turn - 0.25) * TAU;
@@ -68,26 +69,27 @@ pub(super) fn slot_count(ring: &Ring) -> u32 {
 fn draw_break(scene: &mut Scene, ring: &Ring, track: Track) -> u32 {
     let needed = slot_count(ring);
     // Among many slots, the break takes several, so that it stays visible.
-    let end = (ring.held + needed.div_ceil(4)).min(needed);
+    let end_slot = (ring.held + needed.div_ceil(4)).min(needed);
     let from = ring.held as f32 / needed as f32;
-    let to = end as f32 / needed as f32;
+    let to = end_slot as f32 / needed as f32;
     let middle = from.midpoint(to);
     let is_labelled = track.radius >= MIN_LABELLED_RADIUS;
     let gap = if is_labelled { 13.0 } else { track.width };
     let half_gap = (gap / (TAU * track.radius)).min((to - from) * 0.45);
     let stroke = Some((Ink::Bad, track.width * OPEN_WIDTH));
     let margin = track.width / (TAU * track.radius);
+    // Draw the arc on each side of the gap, with a radial stroke at the end that faces the gap.
     for (outer, inner) in [
         (from + margin, middle - half_gap),
         (to - margin, middle + half_gap),
     ] {
         let piece = track.arc(outer.min(inner), outer.max(inner), 0.0);
         scene.path(piece.into(), None, stroke);
-        let [start, end] = [-1.0, 1.0].map(|side: f32| {
+        let [start, end_slot] = [-1.0, 1.0].map(|side: f32| {
             let radius = track.radius + side * track.width * 0.9;
             Track { radius, ..track }.point(inner)
         });
-        scene.line(start, end, Ink::Bad, track.width * 0.4);
+        scene.line(start, end_slot, Ink::Bad, track.width * 0.4);
     }
     if is_labelled {
         let radius = track.radius + 2.0;
@@ -95,7 +97,7 @@ fn draw_break(scene: &mut Scene, ring: &Ring, track: Track) -> u32 {
         scene.disc(place, 9.0, Some(Ink::Paper), None);
         scene.plain_text(place, t!("No"), SMALL, true, Ink::Bad);
     }
-    end
+    end_slot
 }
 
 /// Draws a ring in the colour of its value. Set `is_dotted` for the second of two conflicting

@@ -51,7 +51,7 @@ impl LayoutCache {
         if board.illustration.is_some() || board.is_vote_table() {
             return Layout::of(size, present).into();
         }
-        let place = node_panel::own(present, None)
+        let panel_place = node_panel::own(present, None)
             .and_then(|panel| panel.place(size, headline::HEIGHT, present.servers()));
         let inputs = Inputs {
             size,
@@ -63,13 +63,12 @@ impl LayoutCache {
             partner: board.layout_partner().cloned(),
             is_small: matches!(board.staging, Staging::Small),
             schematic: schematic::sizes(board),
-            panel: place.map(|place| place.panel),
+            panel: panel_place.map(|panel_place| panel_place.panel),
         };
-        let last = self
-            .0
-            .take()
-            .filter(|(old, arrangement, _)| *old == inputs && *arrangement == board.arrangement);
-        let (inputs, arrangement, layout) = last.unwrap_or_else(|| {
+        let cached = self.0.take().filter(|(old_inputs, arrangement, _)| {
+            *old_inputs == inputs && *arrangement == board.arrangement
+        });
+        let (inputs, arrangement, layout) = cached.unwrap_or_else(|| {
             (
                 inputs,
                 board.arrangement.clone(),

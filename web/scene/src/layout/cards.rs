@@ -76,6 +76,7 @@ impl Fit for SizeRequest {
             width => width * width * 1.39,
         };
         let height = bounds.h / self.full_height();
+        // Any cropping costs an extra 6%, which favours whole cards.
         width * height * if height < 1.0 { 0.94 } else { 1.0 }
     }
 }
@@ -134,34 +135,37 @@ pub fn partner(board: &Board) -> Partner {
     }
 }
 
-/// Returns the best placement of the cards, with its score. If `only` is given, considers only
+/// Returns the best placement of the cards, with its score. If `required_flow` is given, considers only
 /// placements with that flow.
 fn best(
     arrangement: &Arrangement,
     requests: &[SizeRequest],
     area: Rect,
     layout: &Layout,
-    only: Option<Flow>,
+    required_flow: Option<Flow>,
 ) -> Option<(f32, Candidate)> {
-    let mut all = Vec::new();
-    let mut rest = requests;
+    // Split the size requests among the tiers.
+    let mut card_tiers = Vec::new();
+    let mut remaining = requests;
     for groups in &arrangement.tiers {
-        let count = groups.iter().map(|group| group.slots.len()).sum();
-        let (requests, later) = rest.split_at_checked(count)?;
-        all.push(Tier { groups, requests });
-        rest = later;
+        let last_tier_count = groups.iter().map(|group| group.slots.len()).sum();
+        let (requests, later) = remaining.split_at_checked(last_tier_count)?;
+        card_tiers.push(Tier { groups, requests });
+        remaining = later;
     }
-    let count = all.last()?.requests.len();
+    let last_tier_count = card_tiers.last()?.requests.len();
     let has_clear_paths = |Candidate { flow, cards, .. }: &Candidate| {
-        *flow != Flow::Ring || Lane::all_clear(layout, cards, &cards[cards.len() - count..])
+        *flow != Flow::Ring
+            || Lane::all_clear(layout, cards, &cards[cards.len() - last_tier_count..])
     };
+    // Keeps the better candidate. The checks run only for a candidate whose score could win.
     let consider = |best: &mut Option<(f32, Candidate)>, candidate: Candidate| {
-        let score = candidate.bonus + visibility(&all, &candidate.cards);
+        let score = candidate.bonus + visibility(&card_tiers, &candidate.cards);
         if best
             .as_ref()
             .is_none_or(|(best_score, _)| score > *best_score)
-            && only.is_none_or(|flow| flow == candidate.flow)
-            && is_legible(&candidate, requests, count)
+            && required_flow.is_none_or(|flow| flow == candidate.flow)
+            && is_legible(&candidate, requests, last_tier_count)
             && has_clear_paths(&candidate)
         {
             *best = Some((score, candidate));
@@ -170,24 +174,26 @@ fn best(
     let mut in_tiers = None;
     let mut on_ring = None;
     if arrangement.flow != Flow::Ring {
-        tiers::candidates(&all, arrangement.flow, area, &mut |candidate| {
+        tiers::candidates(&card_tiers, arrangement.flow, area, &mut |candidate| {
             consider(&mut in_tiers, candidate);
         });
     }
     // Also try a ring if a single tier is squeezed or wraps, since its messages would pass behind
     // the second line of cards. A wrapped tier is never used: if a ring of cards does not fit
     // either, the nodes become small.
-    let is_wrapped = all.len() == 1 && in_tiers.as_ref().is_some_and(|(_, row)| row.is_wrapped());
-    let is_squeezed = all.len() == 1
+    let is_wrapped =
+        card_tiers.len() == 1 && in_tiers.as_ref().is_some_and(|(_, row)| row.is_wrapped());
+    let is_squeezed = card_tiers.len() == 1
         && in_tiers
             .as_ref()
             .is_some_and(|(_, row)| row.cards[0].w < SQUEEZED * requests[0].width);
-    if count < COMPACT && (arrangement.flow == Flow::Ring || is_wrapped || is_squeezed) {
-        ring::candidates(requests, count, area, &mut |candidate| {
-            consider(&mut on_ring, candidate)
+    if last_tier_count < COMPACT && (arrangement.flow == Flow::Ring || is_wrapped || is_squeezed) {
+        ring::candidates(requests, last_tier_count, area, &mut |candidate| {
+            consider(&mut on_ring, candidate);
         });
     }
-    let shown = |(_, candidate): &(f32, Candidate)| visibility(&all, &candidate.cards);
+    // The ring wins if it shows more of the cards than the tiers do, whatever the bonuses.
+    let shown = |(_, candidate): &(f32, Candidate)| visibility(&card_tiers, &candidate.cards);
     let is_better =
         |ring: &_| is_wrapped || in_tiers.as_ref().is_none_or(|row| shown(ring) > shown(row));
     on_ring
@@ -208,19 +214,20 @@ pub(super) fn layout(board: &Board, area: Rect, mut layout: Layout) -> Option<La
             .into_iter()
             .filter_map(|flow| {
                 let (score, candidate) = own(Some(flow))?;
-                let other = best(
+                let partner_best = best(
                     &partner.arrangement,
                     &partner.requests,
                     area,
                     &layout,
                     Some(flow),
                 )?;
-                Some((score + other.0, candidate))
+                Some((score + partner_best.0, candidate))
             })
             .max_by(|a, b| a.0.total_cmp(&b.0)),
     }?;
+    // Give every node the place of its card, and frame the groups that have titles.
     let tiers = &board.arrangement.tiers;
-    let count: usize = tiers.last()?.iter().map(|group| group.slots.len()).sum();
+    let last_tier_count: usize = tiers.last()?.iter().map(|group| group.slots.len()).sum();
     let mut slot = 0;
     for (tier, groups) in tiers.iter().enumerate() {
         for group in groups {
@@ -246,8 +253,8 @@ pub(super) fn layout(board: &Board, area: Rect, mut layout: Layout) -> Option<La
             }
         }
     }
-    let last = &cards[cards.len() - count..];
-    layout.middle = tiers::frame(last).center();
+    let last_tier = &cards[cards.len() - last_tier_count..];
+    layout.middle = tiers::frame(last_tier).center();
     (layout.flow, layout.cards) = (flow, cards);
     Some(layout)
 }
@@ -275,7 +282,8 @@ fn is_legible(
     count: usize,
 ) -> bool {
     let is_crowded = *flow == Flow::Ring && count > MAX_CROPPED;
-    let beside = if *flow == Flow::Ring {
+    // Cards that stand outside a ring are exempt.
+    let outer_cards = if *flow == Flow::Ring {
         cards.len() - count
     } else {
         0
@@ -283,7 +291,7 @@ fn is_legible(
     requests
         .iter()
         .zip(cards)
-        .skip(beside)
+        .skip(outer_cards)
         .all(|(request, card)| {
             let is_whole = card.h >= request.full_height() && card.w >= 0.75 * request.width;
             is_whole

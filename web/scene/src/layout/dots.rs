@@ -38,14 +38,14 @@ pub fn zoom(size: (f32, f32), membership: &Membership) -> f32 {
     } else {
         BASE_SIZE
     };
-    let stage = (size.0 / base.0).min(size.1 / base.1);
-    if stage <= 1.0 {
+    let stage_zoom = (size.0 / base.0).min(size.1 / base.1);
+    if stage_zoom <= 1.0 {
         return 1.0;
     }
 
     let (rx, ry) = ring_radii(size, count, strip_width(size.0, 1));
-    let nodes = radius(even_turns(rx, ry, count).1, count) / MAX_RADIUS;
-    stage.min(nodes).clamp(1.0, MAX_ZOOM)
+    let node_zoom = radius(even_turns(rx, ry, count).1, count) / MAX_RADIUS;
+    stage_zoom.min(node_zoom).clamp(1.0, MAX_ZOOM)
 }
 
 /// Lays out the nodes as dots.
@@ -153,17 +153,22 @@ impl Layout {
     fn rows(&mut self, membership: &Membership, strip: f32) {
         let rows = rows(membership);
         let (top, bottom) = MARGINS;
-        let all = self.size.1 - top - bottom;
+        let usable_height = self.size.1 - top - bottom;
         let count = rows.len() as f32;
         // The outer rows are as close to the edges as the node radius allows.
-        let edge = (all / count / 2.0).min(MAX_RADIUS + 4.0);
+        let edge_inset = (usable_height / count / 2.0).min(MAX_RADIUS + 4.0);
         let pitch = match rows.len() {
-            1 => all,
-            _ => (all - 2.0 * edge) / (count - 1.0),
+            1 => usable_height,
+            _ => (usable_height - 2.0 * edge_inset) / (count - 1.0),
         };
-        let first = top + if rows.len() == 1 { all / 2.0 } else { edge };
+        let first_y = top
+            + if rows.len() == 1 {
+                usable_height / 2.0
+            } else {
+                edge_inset
+            };
         for (index, place) in rows.into_iter().enumerate() {
-            let y = first + pitch * index as f32;
+            let y = first_y + pitch * index as f32;
             self.row(
                 membership,
                 place,
@@ -187,23 +192,26 @@ impl Layout {
         pitch: f32,
     ) {
         let count: usize = at_place(membership, place).map(|nodes| nodes.len()).sum();
+        // This number of lines makes the cells of the grid roughly square.
         let lines = if count == self.nodes.len() && count > MAX_UNWRAPPED {
             ((count as f32 * pitch / (right - left)).sqrt() as usize).max(1)
         } else {
             1
         };
         let columns = count.div_ceil(lines).max(1);
-        let room = (right - left) / columns as f32;
+        let column_width = (right - left) / columns as f32;
         let pitch = pitch / lines as f32;
         let top = y - pitch * (lines - 1) as f32 / 2.0;
         // Leave room for a crown between rows, unless names would no longer fit.
-        let crowned = ((pitch - CROWN_HEIGHT) / 2.0).max(MIN_NAMED_RADIUS);
-        let radius = (room * 0.36).min(pitch * 0.33).min(crowned);
+        let radius_with_crown = ((pitch - CROWN_HEIGHT) / 2.0).max(MIN_NAMED_RADIUS);
+        let radius = (column_width * 0.36)
+            .min(pitch * 0.33)
+            .min(radius_with_crown);
         let radius = radius.clamp(1.5, MAX_RADIUS);
         let radius = radius.min(self.radii.1 * 0.45);
         let places = (0..count).map(|index| NodePlace {
             at: at(
-                left + room * ((index % columns) as f32 + 0.5),
+                left + column_width * ((index % columns) as f32 + 0.5),
                 top + pitch * (index / columns) as f32,
             ),
             radius,
@@ -226,10 +234,12 @@ fn strip_width(width: f32, nodes: usize) -> f32 {
 /// Returns the horizontal and vertical radii of a ring of `nodes` nodes, beside a strip of width
 /// `strip`.
 fn ring_radii((width, height): (f32, f32), nodes: usize, strip: f32) -> (f32, f32) {
-    let node = radius(1.3 * (width - strip + height), nodes).min(max_radius((width, height)));
+    // The ring's length is not known yet, so it is estimated from the size of the stage.
+    let node_radius =
+        radius(1.3 * (width - strip + height), nodes).min(max_radius((width, height)));
     // A crown or a label needs room outside.
-    let ry = (height / 2.0 - node - CROWN_HEIGHT).max(30.0);
-    let rx = (width - strip) / 2.0 - node - ((width - 180.0) * 0.1).clamp(4.0, 48.0);
+    let ry = (height / 2.0 - node_radius - CROWN_HEIGHT).max(30.0);
+    let rx = (width - strip) / 2.0 - node_radius - ((width - 180.0) * 0.1).clamp(4.0, 48.0);
     (rx.max(36.0).min(ry * MAX_ASPECT), ry)
 }
 
@@ -246,11 +256,11 @@ fn radius(length: f32, nodes: usize) -> f32 {
 
 /// Returns the place of a node on an ellipse, at an angle in turns clockwise from the top.
 pub(super) fn on_ring(turn: f32, middle: Point, radii: (f32, f32), radius: f32) -> NodePlace {
-    let out = on_circle(turn, 1.0);
+    let direction = on_circle(turn, 1.0);
     NodePlace {
-        at: middle.offset(out.0 * radii.0, out.1 * radii.1),
+        at: middle.offset(direction.0 * radii.0, direction.1 * radii.1),
         radius,
-        outward: out,
+        outward: direction,
         card: None,
     }
 }
@@ -279,24 +289,25 @@ pub(super) fn even_turns(rx: f32, ry: f32, count: usize) -> (Vec<f32>, f32) {
         let (x, y) = on_circle(segment as f32 / SEGMENTS as f32, 1.0);
         at(x * rx, y * ry)
     };
+    // Entry `i` is the length of the first `i` segments.
     let mut lengths = vec![0.0; SEGMENTS + 1];
-    let mut last = point(0);
+    let mut previous = point(0);
     for segment in 1..=SEGMENTS {
         let next = point(segment);
-        lengths[segment] = lengths[segment - 1] + last.distance(next);
-        last = next;
+        lengths[segment] = lengths[segment - 1] + previous.distance(next);
+        previous = next;
     }
-    let length = lengths[SEGMENTS];
+    let perimeter = lengths[SEGMENTS];
     let turns = (0..count).map(|index| {
-        let target = length * index as f32 / count as f32;
+        let target = perimeter * index as f32 / count as f32;
         let segment = lengths
             .partition_point(|&covered| covered <= target)
             .clamp(1, SEGMENTS);
-        let rest =
+        let fraction_of_segment =
             (target - lengths[segment - 1]) / (lengths[segment] - lengths[segment - 1]).max(1e-6);
-        ((segment - 1) as f32 + rest) / SEGMENTS as f32
+        ((segment - 1) as f32 + fraction_of_segment) / SEGMENTS as f32
     });
-    (turns.collect(), length)
+    (turns.collect(), perimeter)
 }
 
 #[cfg(test)]

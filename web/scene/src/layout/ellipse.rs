@@ -58,7 +58,7 @@ fn place_servers(layout: &mut Layout, count: usize, area: Rect, strip: f32, pres
     let has_short_notes = present.board.rings.has_headings();
     let is_crowd = count > Rings::MAX_SERVERS_WITH_CELLS.into();
     let is_roomy = area.w - strip >= MIN_ROOMY_WIDTH;
-    let side = if has_short_notes {
+    let note_room = if has_short_notes {
         ((area.w - strip - MIN_WIDTH_FOR_SHORT_TEXT) * 0.42).clamp(0.0, SHORT_TEXT_ROOM)
     } else if is_roomy {
         TEXT_ROOM
@@ -66,14 +66,14 @@ fn place_servers(layout: &mut Layout, count: usize, area: Rect, strip: f32, pres
         0.0
     };
     // On a wide stage, use some spare width to move the ellipse away from the client in its corner.
-    let spare = ((area.w - MIN_ROOMY_WIDTH) * 0.36).clamp(0.0, 84.0);
+    let spare_width = ((area.w - MIN_ROOMY_WIDTH) * 0.36).clamp(0.0, 84.0);
     let has_clients = layout.nodes.len() > count;
     let (left, right) = if is_crowd {
-        (side.max(strip), side)
+        (note_room.max(strip), note_room)
     } else if has_clients || has_short_notes {
-        (side + strip.max(spare), side)
+        (note_room + strip.max(spare_width), note_room)
     } else {
-        (side + spare / 2.0, side + spare / 2.0)
+        (note_room + spare_width / 2.0, note_room + spare_width / 2.0)
     };
     let width = area.w - left - right;
     // Computes the largest ellipse that leaves room for nodes of this radius, and for a crown above
@@ -82,22 +82,22 @@ fn place_servers(layout: &mut Layout, count: usize, area: Rect, strip: f32, pres
         let crown = (radius * 0.55).clamp(9.0, CROWN_HEIGHT);
         let ry = ((area.h - crown) / 2.0 - radius).max(radius.min(24.0));
         let rx = (width / 2.0 - radius).max(24.0);
-        let widest = (ry * MAX_ASPECTS[usize::from(is_crowd)]).max(LOW_STAGE_RADIUS);
-        (rx.min(widest), ry.min(rx * 1.3))
+        let max_rx = (ry * MAX_ASPECTS[usize::from(is_crowd)]).max(LOW_STAGE_RADIUS);
+        (rx.min(max_rx), ry.min(rx * 1.3))
     };
-    let mut largest = largest_radius(area, present);
+    let mut max_radius = largest_radius(area, present);
     if count > 3 {
         // With four or more servers, one stands above another, and both must fit on a low stage.
-        largest = largest.min((area.h * 0.19).max(10.0));
+        max_radius = max_radius.min((area.h * 0.19).max(10.0));
     }
     // The size of the nodes and the perimeter of the ellipse depend on each other. Two rounds are
     // enough to settle both.
-    let mut radius = largest;
+    let mut radius = max_radius;
     for _ in 0..2 {
         let (rx, ry) = radii_for(radius);
         let spacing = even_turns(rx, ry, 1).1 / count.max(1) as f32;
         let share = if is_crowd { 0.43 } else { 0.34 };
-        radius = (spacing * share).clamp(MIN_RADIUS, largest);
+        radius = (spacing * share).clamp(MIN_RADIUS, max_radius);
     }
     let radii = radii_for(radius);
     let crown = (radius * 0.55).clamp(9.0, CROWN_HEIGHT);
@@ -114,8 +114,8 @@ fn place_servers(layout: &mut Layout, count: usize, area: Rect, strip: f32, pres
 
 /// Moves the lower two of three servers to where their notes lie on no link.
 fn shape_triangle(layout: &mut Layout, area: Rect, is_roomy: bool, present: &Present) {
-    let top = layout.nodes[0];
-    let bottom = area.bottom() - top.radius;
+    let top_node = layout.nodes[0];
+    let bottom = area.bottom() - top_node.radius;
     let has_wide_rings = present.board.rings.rings_of_inputs() > 1;
     let above_notes = |rows: usize| bottom - rows as f32 * ROW_HEIGHT - 3.0;
     let mut heights = [notes::server_rows(present), 2]
@@ -123,18 +123,18 @@ fn shape_triangle(layout: &mut Layout, area: Rect, is_roomy: bool, present: &Pre
         .into_iter();
     // Find a height that leaves room for notes below the nodes, without flattening the triangle too
     // much.
-    let lifted = heights.find(|y| y - top.at.y >= 3.2 * top.radius);
+    let lifted_y = heights.find(|y| y - top_node.at.y >= 3.2 * top_node.radius);
     for place in &mut layout.nodes[1..] {
         if is_roomy {
             // The notes stand at the sides, so the nodes can use the bottom of the stage.
             place.at.y = bottom;
-        } else if let Some(lifted) = lifted {
-            place.at.y = place.at.y.min(lifted);
-        } else if !has_wide_rings || bottom - top.at.y < 2.0 * top.radius {
+        } else if let Some(lifted_y) = lifted_y {
+            place.at.y = place.at.y.min(lifted_y);
+        } else if !has_wide_rings || bottom - top_node.at.y < 2.0 * top_node.radius {
             // A low stage has room for the links only if the nodes stand in its corners.
             let reach = area.w / 2.0 - place.radius;
             let x = area.center().x + reach.copysign(place.outward.0);
-            place.at = at(x, bottom.max(top.at.y));
+            place.at = at(x, bottom.max(top_node.at.y));
             // Point outwards horizontally, so that a label stands level with its node and not on
             // the link to the top node.
             place.outward = (place.outward.0.signum(), 0.0);
@@ -146,15 +146,15 @@ fn shape_triangle(layout: &mut Layout, area: Rect, is_roomy: bool, present: &Pre
 /// letters need larger nodes.
 fn largest_radius(area: Rect, present: &Present) -> f32 {
     let rings = &present.board.rings;
-    let mut by_width = area.w * 0.075;
+    let mut width_limit = area.w * 0.075;
     if rings.has_headings() {
-        by_width = by_width.max(NARROW_RADIUS);
+        width_limit = width_limit.max(NARROW_RADIUS);
     }
-    let usual = (area.h * 0.1).min(by_width).clamp(10.0, MAX_RADIUS);
+    let usual_radius = (area.h * 0.1).min(width_limit).clamp(10.0, MAX_RADIUS);
     match rings.rings_of_inputs() {
-        0 => usual,
-        1 => (usual * 1.2).max(28.0),
-        _ => (usual * 1.5).max(39.0),
+        0 => usual_radius,
+        1 => (usual_radius * 1.2).max(28.0),
+        _ => (usual_radius * 1.5).max(39.0),
     }
 }
 
@@ -183,10 +183,10 @@ fn place_in_corners(layout: &mut Layout, servers: usize, area: Rect) -> bool {
 
 /// Spreads the clients evenly down a strip, shrinking them if there are many.
 fn place_in_column(layout: &mut Layout, servers: usize, strip: Rect) {
-    let largest = client_radius(layout.area());
+    let max_radius = client_radius(layout.area());
     let clients = &mut layout.nodes[servers..];
     let pitch = strip.h / clients.len().max(1) as f32;
-    let radius = (pitch.min(strip.w) * 0.42).clamp(MIN_RADIUS, largest);
+    let radius = (pitch.min(strip.w) * 0.42).clamp(MIN_RADIUS, max_radius);
     for (index, client) in clients.iter_mut().enumerate() {
         *client = NodePlace {
             at: at(strip.center().x, strip.y + pitch * (index as f32 + 0.5)),

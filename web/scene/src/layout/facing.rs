@@ -91,15 +91,16 @@ fn in_columns(tiers: [&[NodeId]; 3], area: Rect, note_height: f32) -> Option<Pla
     }
     let minor_width = if minor.is_empty() { 0.0 } else { MINOR_WIDTH };
     let note_width = ((area.w - minor_width) * 0.22).min(MAX_NOTE_WIDTH);
-    let side = note_width + GAP + radius;
-    let distance = (area.w - minor_width - 2.0 * side).min(MAX_DISTANCE);
-    let left = area.center().x + (minor_width - distance) / 2.0;
+    let outer_width = note_width + GAP + radius;
+    let column_distance = (area.w - minor_width - 2.0 * outer_width).min(MAX_DISTANCE);
+    let near_x = area.center().x + (minor_width - column_distance) / 2.0;
     let y_of = |index: usize, count: usize| area.y + CROWN + pitch(count) * (index as f32 + 0.5);
+    // The notes of the two main columns stand at their outer sides.
     let mut places = Vec::new();
-    for (tier, x, outward) in [(near, left, -1.0), (far, left + distance, 1.0)] {
+    for (tier, x, outward) in [(near, near_x, -1.0), (far, near_x + column_distance, 1.0)] {
         for (index, node) in tier.iter().enumerate() {
             let centre = at(x, y_of(index, tier.len()));
-            let middle = centre.offset(outward * (side - note_width / 2.0), 0.0);
+            let middle = centre.offset(outward * (outer_width - note_width / 2.0), 0.0);
             let area = Rect::from_center(middle, (note_width, note_height));
             let align = if outward < 0.0 {
                 Align::End
@@ -111,13 +112,14 @@ fn in_columns(tiers: [&[NodeId]; 3], area: Rect, note_height: f32) -> Option<Pla
         }
     }
     for (index, node) in minor.iter().enumerate() {
+        // Several minor nodes move up, so that each is centred together with its note.
         let shift = if minor.len() > 1 {
             note_height / 2.0
         } else {
             0.0
         };
         let centre = at(
-            left - side - minor_width / 2.0,
+            near_x - outer_width - minor_width / 2.0,
             y_of(index, minor.len()) - shift,
         );
         let width = minor_width - 4.0;

@@ -50,11 +50,12 @@ pub(super) fn place(layout: &Layout, present: &Present) -> Vec<Option<NotePlace>
         rect(server.at.x - 12.0, top, 24.0, CROWN_HEIGHT)
     }));
     let is_short = present.board.rings.has_headings();
-    let mut place_all = |nodes: &[NodePlace], most_rows: usize| {
-        let mut levels = (1..=most_rows).rev();
-        let found = levels.find_map(|rows| place_group(nodes, rows, is_short, layout, &taken));
-        taken.extend(found.iter().flatten().map(|note| note.area));
-        match found {
+    // Gives a group of nodes as many rows as all of them have room for, or else no notes.
+    let mut place_all = |nodes: &[NodePlace], max_rows: usize| {
+        let mut row_counts = (1..=max_rows).rev();
+        let placed = row_counts.find_map(|rows| place_group(nodes, rows, is_short, layout, &taken));
+        taken.extend(placed.iter().flatten().map(|note| note.area));
+        match placed {
             Some(notes) => notes.into_iter().map(Some).collect(),
             None => vec![None; nodes.len()],
         }
@@ -89,8 +90,8 @@ pub(crate) fn outside_ellipse(
     layout: &Layout,
     taken: &[Rect],
 ) -> Option<NotePlace> {
-    let outwards = node.outward.1;
-    if place.align != Align::Middle || (place.area.center().y - node.at.y) * outwards >= 0.0 {
+    let outward_y = node.outward.1;
+    if place.align != Align::Middle || (place.area.center().y - node.at.y) * outward_y >= 0.0 {
         return None;
     }
     let stage = layout.area().inflate(super::MARGIN - 4.0);
@@ -101,11 +102,11 @@ pub(crate) fn outside_ellipse(
     // Move the note outwards until it is clear of the neighbours, and so of the spokes that lead to
     // them.
     let size = (WIDTHS[1], ROW_HEIGHT * rows as f32);
-    let mut tries = [0.0, 0.4, 0.8].into_iter().flat_map(|radii| {
-        let down = outwards * (size.1 / 2.0 + radii * node.radius);
+    let mut candidates = [0.0, 0.4, 0.8].into_iter().flat_map(|shift_in_radii| {
+        let down = outward_y * (size.1 / 2.0 + shift_in_radii * node.radius);
         [1.0, -1.0].map(|side| NotePosition::Side(side, down).place(node, size, stage))
     });
-    tries.find(|note| is_free(note.area, layout, &obstacles))
+    candidates.find(|note| is_free(note.area, layout, &obstacles))
 }
 
 /// Returns how many rows the note of each server should have.
@@ -156,7 +157,7 @@ fn place_group(
         // Try the narrowest width last, because a whole line in a worse position says more than an
         // abbreviated line in the best.
         let (roomy, narrow) = widths.split_at(widths.len() - 1);
-        let mut tries = [roomy, narrow].into_iter().flat_map(|widths| {
+        let mut candidates = [roomy, narrow].into_iter().flat_map(|widths| {
             positions(*node, is_short)
                 .into_iter()
                 .flat_map(move |position| {
@@ -164,7 +165,7 @@ fn place_group(
                     sizes.map(move |size| position.place(*node, size, stage))
                 })
         });
-        let found = tries.find(has_room)?;
+        let found = candidates.find(has_room)?;
         notes.push(found);
     }
     Some(notes)
@@ -183,6 +184,8 @@ enum NotePosition {
 fn positions(node: NodePlace, is_short: bool) -> [NotePosition; 6] {
     use NotePosition::{Above, Below, Side};
     let (x, y) = node.outward;
+    // A component within 0.05 of zero counts as zero, so a node at the top or bottom prefers the
+    // right.
     let side = if x < -0.05 { -1.0 } else { 1.0 };
     let (outer, inner) = if y < -0.05 {
         (Above, Below)
@@ -210,6 +213,7 @@ impl NotePosition {
     fn place(self, node: NodePlace, size: (f32, f32), stage: Rect) -> NotePlace {
         let reach = node.radius + GAP;
         let (width, height) = size;
+        // A note at the side may slide vertically, and one above or below may slide horizontally.
         let down = match self {
             Self::Side(side, down) => {
                 let middle = node.at.offset(side * (reach + width / 2.0), down);

@@ -43,15 +43,15 @@ pub(crate) fn gather(
     has_crowns: bool,
     layout: &mut Layout,
 ) -> Option<()> {
-    let grids = RADII.map(|radius| {
+    let sizings = RADII.map(|radius| {
         let crown = (radius * 0.85).max(10.0) * f32::from(has_crowns);
         NodeSizing { radius, crown }
     });
-    let fitting = grids.iter().find(|grid| grid.arrange(sites, area));
-    let grid = fitting.or(grids.last().filter(|_| has_map))?;
+    let fitting = sizings.iter().find(|sizing| sizing.arrange(sites, area));
+    let sizing = fitting.or(sizings.last().filter(|_| has_map))?;
     for site in sites {
         for (index, node) in site.nodes.iter().enumerate() {
-            layout.nodes[*node] = grid.place(site, index);
+            layout.nodes[*node] = sizing.place(site, index);
         }
     }
     layout.middle = area.center();
@@ -91,9 +91,9 @@ impl NodeSizing {
         let (columns, rows) = shape(site.nodes.len());
         let (across, down) = self.pitch();
         let row = index / columns;
-        let in_row = columns.min(site.nodes.len() - row * columns);
+        let nodes_in_row = columns.min(site.nodes.len() - row * columns);
         let centred = |index: usize, count: usize| index as f32 - (count - 1) as f32 / 2.0;
-        let (x, y) = (centred(index % columns, in_row), centred(row, rows));
+        let (x, y) = (centred(index % columns, nodes_in_row), centred(row, rows));
         NodePlace {
             at: site.bounds.center().offset(x * across, y * down),
             radius: self.radius,
@@ -109,8 +109,8 @@ impl NodeSizing {
     /// Returns the area that a site's nodes take, including their crowns.
     fn room(self, site: &Site) -> Rect {
         let Rect { x, y, w, h } = site.bounds;
-        let up = (self.crown - self.radius / 4.0).max(0.0) * f32::from(site.has_nodes());
-        rect(x, y - up, w, h + up)
+        let crown_room = (self.crown - self.radius / 4.0).max(0.0) * f32::from(site.has_nodes());
+        rect(x, y - crown_room, w, h + crown_room)
     }
 
     /// Places the clusters and their names, and returns whether all have room.
@@ -119,6 +119,7 @@ impl NodeSizing {
             site.bounds = Rect::from_center(site.at, self.size(site.nodes.len()));
             self.shift(site, at(0.0, 0.0), area);
         }
+        // Stop at the first round in which nothing overlaps.
         let are_apart = (0..ROUNDS).any(|_| !self.separate(sites, area));
         let mut taken = Vec::from_iter(sites.iter().map(|site| self.room(site)));
         // Regions with nodes get the first choice of places for their names.
@@ -132,14 +133,17 @@ impl NodeSizing {
             }
         }
         let share = SHARED_WIDTH / sites.len() as f32;
-        let widest = match self.radius {
+        // A cluster may be wider at the sizes just before its nodes lose their names, or become too
+        // small to see.
+        let max_width = match self.radius {
             ..=3.0 | MIN_NAMED_RADIUS..=10.0 => area.w * share.max(MAX_WIDTH),
             _ => area.w * share,
         };
         let fits = |site: &Site| {
-            let is_tight = site.bounds.w <= widest || site.nodes.len() <= 2 && self.radius <= 12.0;
+            let is_narrow_enough =
+                site.bounds.w <= max_width || site.nodes.len() <= 2 && self.radius <= 12.0;
             let is_in_place = site.bounds.contains(site.at) && self.room(site).h <= area.h;
-            is_tight && is_in_place && site.name.is_some()
+            is_narrow_enough && is_in_place && site.name.is_some()
         };
         are_apart && sites.iter().filter(|site| site.has_nodes()).all(fits)
     }
@@ -185,17 +189,18 @@ fn beside(room: Rect, site: &Site, area: Rect, taken: &[Rect]) -> Option<Rect> {
     let middle = site.bounds.center();
     let below = room.bottom() + h / 2.0 + 0.5;
     let above = room.y - h / 2.0 - 0.5;
-    let flush = (w - room.w) / 2.0;
-    let aside = w.midpoint(room.w) + 0.5;
+    // This offset aligns an end of the name with an edge of the cluster.
+    let flush_offset = (w - room.w) / 2.0;
+    let side_offset = w.midpoint(room.w) + 0.5;
     let places = [
         (0.0, below),
-        (-flush, below),
-        (flush, below),
-        (aside, middle.y),
-        (-aside, middle.y),
+        (-flush_offset, below),
+        (flush_offset, below),
+        (side_offset, middle.y),
+        (-side_offset, middle.y),
         (0.0, above),
-        (-flush, above),
-        (flush, above),
+        (-flush_offset, above),
+        (flush_offset, above),
     ]
     .map(|(x, y)| Rect::from_center(at(middle.x + x, y), (w, h)).clamp_to(area));
     [2.0, 0.0].into_iter().find_map(|gap| {

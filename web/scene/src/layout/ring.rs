@@ -48,9 +48,9 @@ pub(super) fn candidates(
 ) {
     let (others, ring) = requests.split_at(requests.len() - count);
     for side in 0..=count / 2 {
-        let rest = count - 2 * side;
-        let top = rest / 2;
-        let bottom = rest - rest / 2;
+        let in_rows = count - 2 * side;
+        let top = in_rows / 2;
+        let bottom = in_rows - in_rows / 2;
         // A ring needs a top row, except that two nodes go side by side.
         if top == 0 && count > 2 || top == 1 && count == 2 {
             continue;
@@ -75,6 +75,7 @@ fn variants() -> impl Iterator<Item = (Aside, (f32, f32))> {
     const ASIDES: [Aside; 3] = [Aside::Left, Aside::Corner, Aside::Above];
     const X_SCALES: [f32; 6] = [GROWTH, 1.0, 0.9, 0.8, 0.68, 0.55];
     const Y_SCALES: [f32; 3] = [1.0, 0.87, 0.65];
+    // There are 3 × 3 × 6 combinations. The width varies fastest, and the placement slowest.
     (0..54).map(|index| {
         (
             ASIDES[index / 18],
@@ -100,20 +101,20 @@ fn place_others(
     let max_of = |of: &dyn Fn(&SizeRequest) -> f32| requests.iter().map(of).fold(0.0, f32::max);
     let width = max_of(&|request| request.width * x_scale.min(1.0)).max(MIN_CARD_WIDTH);
     let height = max_of(&|request| request.height_within(request.full_height() * y_scale));
-    let across = (area.w + GAP) / count;
-    let down = (area.h + GAP) / count;
+    let pitch_x = (area.w + GAP) / count;
+    let pitch_y = (area.h + GAP) / count;
     for (index, request) in requests.iter().enumerate() {
         let index = index as f32;
         let (middle, room) = if aside == Aside::Above {
-            let offset = (index - (count - 1.0) / 2.0) * across.min(width + 40.0);
+            let offset = (index - (count - 1.0) / 2.0) * pitch_x.min(width + 40.0);
             let middle = at(area.center().x + offset, area.y + height / 2.0);
-            (middle, (width.min(across - GAP), height))
+            (middle, (width.min(pitch_x - GAP), height))
         } else if aside == Aside::Corner && requests.len() == 2 {
             let x = area.x + width / 2.0 + index * (area.w - width);
             (at(x, area.y + height / 2.0), (width, height))
         } else {
             // Start at the top, so that the path to the ring's first card is clear.
-            let height = height.min(down - GAP);
+            let height = height.min(pitch_y - GAP);
             let y = area.y + height / 2.0 + index * (height + GAP);
             (at(area.x + width / 2.0, y), (width, height))
         };
@@ -149,40 +150,48 @@ fn place_ring(
     let Shape { top, side, bottom } = shape;
     let levels = (side + usize::from(top > 0) + usize::from(bottom > 0)) as f32;
     let columns = bottom.max(if side > 0 { 2 } else { 1 }) as f32;
-    let max_of = |of: &dyn Fn(&SizeRequest) -> f32| requests.iter().map(of).fold(0.0, f32::max);
+    let max_of = |row_length: &dyn Fn(&SizeRequest) -> f32| {
+        requests.iter().map(row_length).fold(0.0, f32::max)
+    };
+    // All cards of the ring get the same room, `w` by `h`.
     let w = max_of(&|request| request.width * x_scale).min((area.w + GAP) / columns - GAP);
     if requests.len() > 5 && w < MIN_CARD_WIDTH {
         return None;
     }
-    let limit =
+    let max_height =
         max_of(&|request| request.full_height() * y_scale).min((area.h + GAP) / levels - GAP);
-    let h = max_of(&|request| request.height_within(limit)).min(limit.max(0.0));
-    let across = (area.w - w).min(columns.max(3.0) * (w + MAX_GAP.0) - w - MAX_GAP.0);
-    let down = (area.h - h).min((levels - 1.0) * (h + MAX_GAP.1));
-    let level = |level: usize| (level as f32 / (levels - 1.0).max(1.0) - 0.5) * down;
+    let h = max_of(&|request| request.height_within(max_height)).min(max_height.max(0.0));
+    // The distances between the centres of the outermost cards, limited so that no gap exceeds
+    // `MAX_GAP`.
+    let span_x = (area.w - w).min(columns.max(3.0) * (w + MAX_GAP.0) - w - MAX_GAP.0);
+    let span_y = (area.h - h).min((levels - 1.0) * (h + MAX_GAP.1));
+    let level = |level: usize| (level as f32 / (levels - 1.0).max(1.0) - 0.5) * span_y;
     // Rows are inset from the sides, so that the ring looks round.
-    let row = |index: usize, of: usize| {
-        let steps = of as f32 - 1.0;
-        let span = if side == 0 && of == bottom {
-            across
+    let row = |index: usize, row_length: usize| {
+        let steps = row_length as f32 - 1.0;
+        let span = if side == 0 && row_length == bottom {
+            span_x
         } else {
-            (across * steps / (steps + 0.8))
+            (span_x * steps / (steps + 0.8))
                 .max(steps * (w + MIN_ROW_GAP))
-                .min(across)
+                .min(span_x)
         };
         (index as f32 - steps / 2.0) * span / steps.max(1.0)
     };
-    let first = candidate.cards.len();
+    let first_ring_card = candidate.cards.len();
     for (index, request) in requests.iter().enumerate() {
+        // The order is the top row, the right side downwards, the bottom row from the right, and
+        // the left side upwards.
         let (x, y) = match index {
             _ if top == 0 => (row(index, requests.len()), 0.0),
             _ if index < top => (row(index, top), level(0)),
-            _ if index < top + side => (across / 2.0, level(index - top + 1)),
+            _ if index < top + side => (span_x / 2.0, level(index - top + 1)),
             _ if index < top + side + bottom => (-row(index - top - side, bottom), level(side + 1)),
-            _ => (-across / 2.0, level(requests.len() - index)),
+            _ => (-span_x / 2.0, level(requests.len() - index)),
         };
         candidate.push(request, area.center().offset(x, y), (w, h))?;
     }
+    // A single card at the top, above cards at the sides, earns a bonus.
     candidate.bonus += match (top, side) {
         (1, 1..) => 0.08,
         // Penalise two long rows, which do not look like a ring.
@@ -190,8 +199,8 @@ fn place_ring(
         _ => 0.0,
     };
     // Reward a large empty middle, up to 160 pixels across.
-    candidate.bonus += 0.14 * ((across - w).min(down - h).clamp(0.0, 160.0) / 160.0).sqrt();
-    let (others, ring) = candidate.cards.split_at(first);
+    candidate.bonus += 0.14 * ((span_x - w).min(span_y - h).clamp(0.0, 160.0) / 160.0).sqrt();
+    let (others, ring) = candidate.cards.split_at(first_ring_card);
     let too_close = |other: &Rect| ring.iter().any(|card| card.gap(*other) < GAP - 1.0);
     candidate.bonus += clearance_score(others, ring);
     (!others.iter().any(too_close)).then_some(())
@@ -200,6 +209,7 @@ fn place_ring(
 /// Scores the length of message paths between the ring's cards, and from outside to its first card.
 fn clearance_score(others: &[Rect], ring: &[Rect]) -> f32 {
     const IDEAL: f32 = 90.0;
+    // Scores the gap between two cards, from 0 to 1 at the ideal length.
     let lane = |(a, b): (&Rect, &Rect)| {
         (a.edge_towards(b.center())
             .distance(b.edge_towards(a.center()))
@@ -207,8 +217,8 @@ fn clearance_score(others: &[Rect], ring: &[Rect]) -> f32 {
             .min(1.0)
     };
     let neighbours = ring.iter().zip(ring.iter().cycle().skip(1)).map(lane);
-    let mean = neighbours.sum::<f32>() / ring.len() as f32;
-    let inwards = others.first().zip(ring.first()).map_or(0.0, lane);
+    let mean_score = neighbours.sum::<f32>() / ring.len() as f32;
+    let entry_score = others.first().zip(ring.first()).map_or(0.0, lane);
     let mut shortest = 1.0_f32;
     for (index, card) in ring.iter().enumerate() {
         for other in &ring[..index] {
@@ -217,8 +227,11 @@ fn clearance_score(others: &[Rect], ring: &[Rect]) -> f32 {
     }
     // Penalise a card in a corner that comes so near to the ring's first card that their messages
     // are hidden.
-    let hidden = others.first().map_or(0.0, |_| OUTER_GAP / IDEAL - inwards);
+    let corner_penalty = others
+        .first()
+        .map_or(0.0, |_| OUTER_GAP / IDEAL - entry_score);
     // The shortest path counts most, because a message's motion is barely visible on a path under
     // half the ideal length.
-    shortest.min(0.5) + 0.16 * shortest.sqrt() + 0.16 * mean + 0.08 * inwards - hidden.max(0.0)
+    shortest.min(0.5) + 0.16 * shortest.sqrt() + 0.16 * mean_score + 0.08 * entry_score
+        - corner_penalty.max(0.0)
 }

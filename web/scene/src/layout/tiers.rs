@@ -68,9 +68,9 @@ pub(super) fn candidates(
         .unwrap_or(0);
     // If a tier wraps, messages to its second line of cards cross the first line. So a large tier
     // never wraps: if it does not fit, nodes are drawn as dots.
-    let shortest = if longest > COMPACT { longest } else { 1 };
-    for (flow, axes) in [(Flow::Down, DOWN), (Flow::Across, ACROSS)] {
-        for per_line in shortest..=longest.min(14) {
+    let min_per_line = if longest > COMPACT { longest } else { 1 };
+    for (flow, spacing) in [(Flow::Down, DOWN), (Flow::Across, ACROSS)] {
+        for per_line in min_per_line..=longest.min(14) {
             for step in 0..12_u8 {
                 let scale = GROWTH - 0.075 * f32::from(step);
                 let mut candidate = Candidate {
@@ -78,7 +78,7 @@ pub(super) fn candidates(
                     bonus: if flow == preferred { 0.12 } else { 0.0 },
                     cards: Vec::new(),
                 };
-                if place(&mut candidate, tiers, &axes, area, per_line, scale).is_some() {
+                if place(&mut candidate, tiers, &spacing, area, per_line, scale).is_some() {
                     consider(candidate);
                 }
             }
@@ -96,28 +96,28 @@ fn columns(tier: &Tier<'_>, lines: usize) -> usize {
 /// scaled by `scale`.
 fn band(
     tier: &Tier<'_>,
-    axes: &FlowSpacing,
+    spacing: &FlowSpacing,
     per_line: usize,
     scale: f32,
     tallest: f32,
 ) -> TierLines {
-    let deepest = tier.groups.iter().map(|group| group.slots.len()).max();
-    let deepest = deepest.unwrap_or(1);
-    let lines = (1..deepest).find(|lines| columns(tier, *lines) <= per_line);
+    let largest_group = tier.groups.iter().map(|group| group.slots.len()).max();
+    let largest_group = largest_group.unwrap_or(1);
+    let lines = (1..largest_group).find(|lines| columns(tier, *lines) <= per_line);
     let depths = tier.requests.iter().map(|request| {
-        if axes.vertical {
+        if spacing.vertical {
             request.height_within(tallest * scale)
         } else {
             (request.width * scale).max(MIN_WIDTH)
         }
     });
-    let framed = tier.groups.iter().any(|group| !group.title.is_empty());
+    let is_framed = tier.groups.iter().any(|group| !group.title.is_empty());
     let pad_x = 2.0 * FRAME;
     let pad_y = 2.0 * FRAME + TITLE;
     TierLines {
-        lines: lines.unwrap_or(deepest),
+        lines: lines.unwrap_or(largest_group),
         depth: depths.fold(0.0, f32::max),
-        padding: match (framed, axes.vertical) {
+        padding: match (is_framed, spacing.vertical) {
             (false, _) => (0.0, 0.0),
             (true, true) => (pad_y, pad_x),
             (true, false) => (pad_x, pad_y),
@@ -130,7 +130,7 @@ fn band(
 fn place(
     candidate: &mut Candidate,
     tiers: &[Tier<'_>],
-    axes: &FlowSpacing,
+    spacing: &FlowSpacing,
     area: Rect,
     per_line: usize,
     scale: f32,
@@ -139,21 +139,22 @@ fn place(
     let tallest = requests.map(SizeRequest::full_height).fold(0.0, f32::max);
     let bands = tiers
         .iter()
-        .map(|tier| band(tier, axes, per_line, scale, tallest));
+        .map(|tier| band(tier, spacing, per_line, scale, tallest));
     let bands: Vec<TierLines> = bands.collect();
     let length = |band: &TierLines| band.lines as f32 * (band.depth + GAP) - GAP + band.padding.0;
-    let taken: f32 = bands.iter().map(length).sum();
-    let main = if axes.vertical { area.h } else { area.w };
+    let tiers_length: f32 = bands.iter().map(length).sum();
+    let main_length = if spacing.vertical { area.h } else { area.w };
     // A single tier is preceded by a gap for its messages.
-    let gaps = (tiers.len() - 1).max(1) as f32;
-    let (min, ideal, max) = axes.gaps;
-    let gap = ((main - taken) / gaps).min(max);
+    let gap_count = (tiers.len() - 1).max(1) as f32;
+    let (min, ideal, max) = spacing.gaps;
+    let gap = ((main_length - tiers_length) / gap_count).min(max);
     if gap < min {
         return None;
     }
-    let mut start = (main - taken - gap * gaps) / 2.0 + if tiers.len() == 1 { gap } else { 0.0 };
+    let mut start = (main_length - tiers_length - gap * gap_count) / 2.0
+        + if tiers.len() == 1 { gap } else { 0.0 };
     for (tier, band) in tiers.iter().zip(&bands) {
-        place_tier(candidate, tier, band, axes, area, start)?;
+        place_tier(candidate, tier, band, spacing, area, start)?;
         start += length(band) + gap;
         candidate.bonus -= 0.42 * ((band.lines - 1) as f32).sqrt();
     }
@@ -166,45 +167,46 @@ fn place_tier(
     candidate: &mut Candidate,
     tier: &Tier<'_>,
     band: &TierLines,
-    axes: &FlowSpacing,
+    spacing: &FlowSpacing,
     area: Rect,
     start: f32,
 ) -> Option<()> {
-    let cross = if axes.vertical { area.w } else { area.h };
-    let count = columns(tier, band.lines) as f32;
+    let cross_length = if spacing.vertical { area.w } else { area.h };
+    let column_count = columns(tier, band.lines) as f32;
     let frames = tier.groups.len() as f32;
-    let pitch = ((cross + GAP - frames * band.padding.1) / count).min(axes.pitch);
-    let mut edge = (cross - count * pitch - frames * band.padding.1) / 2.0;
+    let pitch = ((cross_length + GAP - frames * band.padding.1) / column_count).min(spacing.pitch);
+    let mut group_start = (cross_length - column_count * pitch - frames * band.padding.1) / 2.0;
     // Leave room for group titles above the cards.
-    let title = if band.padding.0 > 0.0 {
+    let title_shift = if band.padding.0 > 0.0 {
         TITLE / 2.0
     } else {
         0.0
     };
     let mut requests = tier.requests.iter();
     for group in tier.groups {
-        let cards = group.slots.len();
+        let card_count = group.slots.len();
         let per_line = group.slots.len().div_ceil(band.lines);
-        for index in 0..cards {
+        for index in 0..card_count {
             let line = index / per_line;
             let column = index % per_line;
             // Centre a last line that has fewer cards than the others.
-            let missing = per_line.saturating_sub(cards - line * per_line) as f32;
-            let along = edge + band.padding.1 / 2.0 + (column as f32 + 0.5 + missing / 2.0) * pitch;
-            let main = start + band.padding.0 / 2.0 + line as f32 * (band.depth + GAP);
-            let main = main + band.depth / 2.0;
-            let (middle, room) = if axes.vertical {
-                (at(along, main), (pitch - GAP, band.depth))
+            let missing = per_line.saturating_sub(card_count - line * per_line) as f32;
+            let cross_position =
+                group_start + band.padding.1 / 2.0 + (column as f32 + 0.5 + missing / 2.0) * pitch;
+            let main_position = start + band.padding.0 / 2.0 + line as f32 * (band.depth + GAP);
+            let main_position = main_position + band.depth / 2.0;
+            let (middle, room) = if spacing.vertical {
+                (at(cross_position, main_position), (pitch - GAP, band.depth))
             } else {
-                (at(main, along), (band.depth, pitch - GAP))
+                (at(main_position, cross_position), (band.depth, pitch - GAP))
             };
             candidate.push(
                 requests.next()?,
-                middle.offset(area.x, area.y + title),
+                middle.offset(area.x, area.y + title_shift),
                 room,
             )?;
         }
-        edge += per_line as f32 * pitch + band.padding.1;
+        group_start += per_line as f32 * pitch + band.padding.1;
     }
     Some(())
 }

@@ -44,7 +44,7 @@ fn chip(scene: &mut Scene, index: usize, (x, y): (f32, f32)) {
 /// appear only for a system that names its values.
 #[must_use]
 pub fn conflicts(present: &Present) -> Vec<Entry> {
-    let mut all = Vec::new();
+    let mut entries = Vec::new();
     let middle = at(SIZE.0 / 2.0, SIZE.1 / 2.0);
     if present.spec.values.is_some() {
         for (index, (look, _, description)) in LOOKS.into_iter().enumerate() {
@@ -52,9 +52,9 @@ pub fn conflicts(present: &Present) -> Vec<Entry> {
             chip(&mut scene, index, (12.0, middle.y - 10.0));
             let glyph = middle.offset(18.0, 0.0);
             scene.polygon(glyph, 8.0, &look.glyph(), Some(look.ink()), None);
-            all.push(entry(scene, t(description)));
+            entries.push(entry(scene, t(description)));
         }
-        all.push(if present.board.has_rings() {
+        entries.push(if present.board.has_rings() {
             let description = t!("a spoke shows which value a Byzantine node has sent to whom");
             entry(spoke(middle), description)
         } else {
@@ -75,12 +75,12 @@ pub fn conflicts(present: &Present) -> Vec<Entry> {
     fact(&mut scene, "B", SIZE.0 - 28.0);
     draw_unequal_sign(&mut scene, middle, 11.0);
     let description = t!("two facts that contradict each other; a dashed line joins them");
-    all.push(entry(scene, description));
+    entries.push(entry(scene, description));
     let mut scene = Scene::default();
     fact(&mut scene, "C", middle.x - 14.0);
     let description = t!("a fact that violates a property; its node need not be faulty");
-    all.push(entry(scene, description));
-    all
+    entries.push(entry(scene, description));
+    entries
 }
 
 /// Returns a spoke with the label of the second value.

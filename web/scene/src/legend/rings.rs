@@ -122,15 +122,15 @@ pub(super) fn entries(present: &Present, sample: &SmallNode<'_>) -> Vec<Entry> {
         let ring = Ring::new(kind, Label::default(), QUORUM);
         let rounds = votes
             .iter()
-            .map(|held| ring.clone().with_votes(*held, *held == QUORUM));
+            .map(|vote_count| ring.clone().with_votes(*vote_count, *vote_count == QUORUM));
         let rings = Rings {
             rounds: rounds.collect(),
             ..Rings::default()
         };
         let mut node = sample.clone();
-        if let Some(last) = votes.last() {
+        if let Some(last_round_votes) = votes.last() {
             let hue = look.map_or(Hue::BLUE, Look::hue);
-            node.main_value = MainValue::new("", hue, f32::from(*last == QUORUM));
+            node.main_value = MainValue::new("", hue, f32::from(*last_round_votes == QUORUM));
         }
         node.voter = Some(Voter {
             rings: Some(&rings),
@@ -142,6 +142,7 @@ pub(super) fn entries(present: &Present, sample: &SmallNode<'_>) -> Vec<Entry> {
         entry(scene, t(description))
     });
     let mut entries = Vec::from_iter(entries);
+    // Votes against, doubt and square bodies mark a system that needs every vote.
     let has_votes_against = rounds.any(|ring| !ring.other_kinds.is_empty());
     if has_votes_against
         || nodes

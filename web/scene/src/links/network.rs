@@ -61,6 +61,8 @@ fn pairs(present: &Present, layout: &Layout, view: &StageView<'_>) -> Vec<(NodeI
         }
         pairs.retain(|(one, other)| hub.is_none_or(|hub| hub == *one || hub == *other));
     }
+    // A client is linked to the leader that it knows of. A client without one is linked to all
+    // servers, if they are few.
     for client in clients
         .iter()
         .filter(|_| clients.len() <= MAX_LINKED_CLIENTS)
@@ -85,7 +87,8 @@ pub(super) fn is_shown(present: &Present, view: &StageView<'_>, from: NodeId, to
     let [one, other] = [from, to].map(|node| present.actors[node.index()].status);
     let sides = one.side.zip(other.side);
     let is_one_way = present.one_way.contains(&(from, to)) || present.one_way.contains(&(to, from));
-    let is_partitioned = sides.is_some_and(|(own, far)| own != far) && !is_one_way;
+    let is_partitioned =
+        sides.is_some_and(|(one_side, other_side)| one_side != other_side) && !is_one_way;
     one.up && other.up && !is_partitioned && !cut_both_ways(present, from, to)
 }
 

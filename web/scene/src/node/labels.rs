@@ -47,7 +47,9 @@ pub(super) fn draw(
             None => {}
         }
     }
-    let has_few = groups.len() <= MAX_NAMED;
+    let has_few_labels = groups.len() <= MAX_NAMED;
+    // Returns how many nodes of a group share each label: all of a large or Byzantine group, and
+    // otherwise one.
     let sharing = |group: &[&SmallNode<'_>]| {
         if group.len() > MAX_REPEATED || group[0].status.byzantine {
             group.len()
@@ -56,11 +58,11 @@ pub(super) fn draw(
         }
     };
     for group in groups.iter().flat_map(|group| group.chunks(sharing(group))) {
-        let first = group[0];
+        let first_node = group[0];
         let count = group.len();
-        let mut texts = Vec::from_iter(first.label().into_iter().flatten().cloned());
+        let mut texts = Vec::from_iter(first_node.label().into_iter().flatten().cloned());
         // Beside a node with rings, a label stands in for the note, which begins with a capital.
-        let has_fault = first.voter.is_some() && !first.status.tags.is_empty();
+        let has_fault = first_node.voter.is_some() && !first_node.status.tags.is_empty();
         if let Some(fault) = texts.last_mut().filter(|_| has_fault) {
             fault.full = capital(&fault.full);
         }
@@ -73,9 +75,9 @@ pub(super) fn draw(
             {
                 *form = format!("{form} (×{count})");
             }
-        } else if has_few && first.place.radius < MIN_NAMED_RADIUS {
+        } else if has_few_labels && first_node.place.radius < MIN_NAMED_RADIUS {
             // A dot has no room for its name, so a dot with a label of its own gets the name there.
-            texts.insert(0, first.name.as_str().into());
+            texts.insert(0, first_node.name.as_str().into());
         }
         let (before, after) = group.split_at(group.len() / 2);
         // Try the outward side first, because inside a ring a label would lie among the messages.
@@ -120,9 +122,11 @@ fn write(
 fn beside(place: NodePlace, w: f32, h: f32, layout: &Layout, taken: &[Rect]) -> Option<Rect> {
     let (x, y) = place.outward;
     let reach = place.radius + 3.0;
-    let longer = x.abs().max(y.abs()).max(0.1);
+    let longer_component = x.abs().max(y.abs()).max(0.1);
     let stage = rect(0.0, 0.0, layout.size.0, layout.size.1);
-    let (x, y) = (x / longer, y / longer);
+    // Stretch the direction to the edge of a square, so that the area clears the node on at least
+    // one axis.
+    let (x, y) = (x / longer_component, y / longer_component);
     let sides = [(x, y), (0.0, y.signum()), (x.signum(), 0.0)];
     let middles = sides.into_iter().map(|(x, y)| {
         place

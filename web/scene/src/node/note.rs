@@ -56,22 +56,23 @@ impl<'a> SmallNode<'a> {
         if self.status.byzantine {
             place = outside_ellipse(place, self.place, rows.len(), layout, taken).unwrap_or(place);
         }
+        // Drop the least important rows until the rest fit.
         while rows.len() > place.rows() {
-            let least = (0..rows.len()).min_by_key(|index| rows[*index].0);
-            rows.remove(least.unwrap_or(0));
+            let least_important = (0..rows.len()).min_by_key(|index| rows[*index].0);
+            rows.remove(least_important.unwrap_or(0));
         }
         spread_inputs(&mut rows, place, voter);
         // A note above its node hangs from the bottom of its room, so that it stays near the node.
         let is_above = place.area.bottom() < self.place.at.y - self.place.radius;
-        let unused = (place.rows() - rows.len()) as f32 * ROW_HEIGHT;
+        let unused_height = (place.rows() - rows.len()) as f32 * ROW_HEIGHT;
         // Centre the note of a node that lists no inputs, whose only line would otherwise stand far
         // above the node's middle.
         let has_no_ring = voter.rings.is_none_or(|rings| rings.rounds.is_empty());
-        let lists_none = voter.rings_of_inputs > 0 && (has_no_ring || self.status.byzantine);
+        let lists_no_inputs = voter.rings_of_inputs > 0 && (has_no_ring || self.status.byzantine);
         let top = if is_above {
-            place.area.y + unused
-        } else if lists_none && place.align != Align::Middle {
-            place.area.y + unused / 2.0
+            place.area.y + unused_height
+        } else if lists_no_inputs && place.align != Align::Middle {
+            place.area.y + unused_height / 2.0
         } else {
             place.area.y
         };
@@ -113,11 +114,11 @@ impl<'a> SmallNode<'a> {
         };
         // Skip the tag for the side of a partition: the line already shows the sides, and a
         // minority's count of votes says more.
-        let side = status
+        let side_tag = status
             .side
             .map(|side| t!("side {side}", side = crate::cut::letter(side)));
-        let mut faults = status.tags.iter();
-        if let Some(fault) = faults.find(|tag| Some(&tag.full) != side.as_ref()) {
+        let mut tags = status.tags.iter();
+        if let Some(fault) = tags.find(|tag| Some(&tag.full) != side_tag.as_ref()) {
             let line = Text {
                 full: capital(&fault.full),
                 short: capital(&fault.short),
@@ -156,8 +157,8 @@ impl<'a> SmallNode<'a> {
         }
         // Show a traitor's stored values, since they may be false, but not the inputs that it
         // received, which decide nothing.
-        let shows_traitors = rings.has_stored_values && voter.rings_of_inputs == 0;
-        if !rings.cells.is_empty() && (shows_traitors || !status.byzantine) {
+        let shows_traitor_cells = rings.has_stored_values && voter.rings_of_inputs == 0;
+        if !rings.cells.is_empty() && (shows_traitor_cells || !status.byzantine) {
             let importance = if rings.has_stored_values { 4 } else { 0 };
             rows.push((importance, NoteRow::Cells(rings, rings.cells.clone())));
         }
@@ -178,6 +179,7 @@ impl NoteRow<'_> {
     ) -> Option<Rect> {
         match self {
             Self::Line(pen, text) => {
+                // Only a line that consists of the node's custom name may be abbreviated.
                 let shortened = || {
                     let name = abridged(style.status.name?, pen.size, pen.bold, room.area.w)?;
                     (Some(&*text.full) == style.status.name).then(|| pen.measure(&text, &name))
@@ -193,8 +195,8 @@ impl NoteRow<'_> {
                 Some(used)
             }
             Self::Fact(fact) => {
-                let wanted = width(&fact.text.full, LINE.size, true) + 14.0;
-                let used = room.part(wanted.min(room.area.w));
+                let wanted_width = width(&fact.text.full, LINE.size, true) + 14.0;
+                let used = room.part(wanted_width.min(room.area.w));
                 conflict::painter()?.fact(scene, fact, used.inflate(-0.5));
                 Some(used)
             }
@@ -262,15 +264,17 @@ fn spread_inputs<'a>(rows: &mut Vec<(u8, NoteRow<'a>)>, place: NotePlace, voter:
     };
     let (importance, _) = rows.remove(index);
     let free_rows = place.rows() - rows.len();
-    let mut short = rings.cells.clone();
-    short.iter_mut().for_each(shorten);
+    let mut short_cells = rings.cells.clone();
+    short_cells.iter_mut().for_each(shorten);
     let fits = |line: &[Cell]| {
         let widths = line.iter().map(|cell| natural_width(cell) + CELL_GAP);
         widths.sum::<f32>() - CELL_GAP <= place.area.w
     };
-    for cells in [&rings.cells, &short] {
-        for count in 1..=free_rows {
-            let lines = cells.chunks(cells.len().div_ceil(count));
+    // Prefer the full texts on any number of lines to the short ones, and use as few lines as
+    // possible.
+    for cells in [&rings.cells, &short_cells] {
+        for line_count in 1..=free_rows {
+            let lines = cells.chunks(cells.len().div_ceil(line_count));
             if lines.clone().all(fits) {
                 let lines = lines.map(|line| (importance, NoteRow::Cells(rings, line.to_vec())));
                 rows.splice(index..index, lines);
@@ -294,10 +298,10 @@ fn draw_cells(
         let widths = cells.iter().map(|cell| cell_width(cell) + CELL_GAP);
         widths.sum::<f32>() - CELL_GAP
     };
-    // A store may have thousands of keys, so avoid measuring them all. No more than `most` cells
-    // fit, even without any text.
-    let most = (room.area.w / CELL_PADDING) as usize + 1;
-    while cells.len() > most || total(cells) > room.area.w + 0.01 {
+    // A store may have thousands of keys, so avoid measuring them all. No more than `max_cells`
+    // cells fit, even without any text.
+    let max_cells = (room.area.w / CELL_PADDING) as usize + 1;
+    while cells.len() > max_cells || total(cells) > room.area.w + 0.01 {
         let (_, rest) = if rings.has_stored_values {
             cells.split_last()?
         } else {
@@ -314,6 +318,7 @@ fn draw_cells(
         if is_earlier && !rings.has_stored_values {
             cell.hue = Hue::SLATE;
         }
+        // A flag marks what only the observer knows, so a node's viewpoint hides it.
         cell.flag.take_if(|_| view.viewpoint.is_some());
         let bounds = rect(x, room.area.y + 1.0, cell_width(&cell), CELL_HEIGHT);
         card::draw_cell(scene, &cell, bounds, 0.0, style);

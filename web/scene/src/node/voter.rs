@@ -84,10 +84,10 @@ pub(crate) fn track_of(place: NodePlace, is_client: bool, rounds: &[Ring], index
     let Some(width) = lettered_width(place, rounds.len()).filter(|_| has_inputs) else {
         return track(place, is_client, index, rounds.len());
     };
-    let outside = (rounds.len() - 1 - index) as f32 * width * LETTERED_PITCH;
+    let outer_rings_width = (rounds.len() - 1 - index) as f32 * width * LETTERED_PITCH;
     Track {
         centre: place.at,
-        radius: place.radius - outside - width / 2.0,
+        radius: place.radius - outer_rings_width - width / 2.0,
         width,
     }
 }
@@ -100,8 +100,8 @@ fn body_radius(place: NodePlace, is_client: bool) -> f32 {
     }
     // A small node gives its rings no more room than they need, so that its name fits down to a
     // smaller size.
-    let named = (radius - 4.4).min(9.0);
-    (radius * if is_client { 0.74 } else { 0.58 }).max(named)
+    let radius_for_name = (radius - 4.4).min(9.0);
+    (radius * if is_client { 0.74 } else { 0.58 }).max(radius_for_name)
 }
 
 /// Returns the circle of the ring with this index, among `count` rings.
@@ -126,11 +126,12 @@ pub(crate) fn track(place: NodePlace, is_client: bool, index: usize, count: usiz
 pub(crate) fn followed_server(present: &Present, view: &StageView<'_>) -> Option<NodeId> {
     let servers = &present.actors[..present.servers()];
     let chosen = view.viewer().or(view.focus.node);
+    // The servers run clockwise from the top, so the rightmost one is a quarter of the way round.
     let (before, after) = servers.split_at(servers.len() / 4);
     let mut candidates = after.iter().chain(before);
-    let correct = candidates.find(|actor| NodeCondition::runs_program(&actor.status));
+    let correct_server = candidates.find(|actor| NodeCondition::runs_program(&actor.status));
     let chosen = chosen.filter(|node| node.index() < servers.len());
-    chosen.or(correct.map(|actor| actor.id))
+    chosen.or(correct_server.map(|actor| actor.id))
 }
 
 impl<'a> SmallNode<'a> {
@@ -158,13 +159,13 @@ impl<'a> SmallNode<'a> {
         voter.rings = Some(rings);
         // A node without a note gets a label instead, shared with similar nodes. Only stored values
         // are worth such a label.
-        let stored = std::mem::take(&mut self.main_value.text);
+        let stored_text = std::mem::take(&mut self.main_value.text);
         self.main_value = MainValue::default();
         if !self.status.down && !self.status.byzantine {
             self.main_value.hue = rings.value.hue;
             self.main_value.level = rings.value.level;
             if rings.has_stored_values {
-                self.main_value.text = stored;
+                self.main_value.text = stored_text;
             }
         }
         if let Some(conflict) = self
@@ -172,8 +173,8 @@ impl<'a> SmallNode<'a> {
             .conflict
             .filter(|_| self.main_value.hue.is_some())
         {
-            let own = conflict.look_named(&rings.value.text.full);
-            let look = self.status.fact.map(|fact| fact.look).or(own);
+            let value_look = conflict.look_named(&rings.value.text.full);
+            let look = self.status.fact.map(|fact| fact.look).or(value_look);
             let look = look.unwrap_or(Look::Other);
             voter.look = Some(look);
             self.main_value.hue = Some(look.hue());
@@ -192,10 +193,10 @@ impl<'a> SmallNode<'a> {
         if rings.is_in_doubt {
             return self.place.radius;
         }
-        let Some(last) = rings.rounds.len().checked_sub(1) else {
+        let Some(outer_index) = rings.rounds.len().checked_sub(1) else {
             return voter.body_radius(self.place, self.is_client);
         };
-        let outermost = track_of(self.place, self.is_client, &rings.rounds, last);
+        let outermost = track_of(self.place, self.is_client, &rings.rounds, outer_index);
         outermost.radius + outermost.width / 2.0
     }
 
@@ -259,9 +260,9 @@ impl<'a> SmallNode<'a> {
                 mark.dashed();
             }
         };
-        let line = (radius / 8.0).clamp(0.75, 1.25);
+        let line_width = (radius / 8.0).clamp(0.75, 1.25);
         let Some(hue) = self.main_value.hue else {
-            shape(scene, Ink::Node, Some((Ink::Edge, line)), 1.0);
+            shape(scene, Ink::Node, Some((Ink::Edge, line_width)), 1.0);
             return Ink::Ink;
         };
         let is_light = matches!(hue, Hue::YELLOW | Hue::SKY | Hue::ORANGE);
@@ -272,12 +273,13 @@ impl<'a> SmallNode<'a> {
             } else {
                 Ink::Kind(hue.0)
             },
-            line * 0.8,
+            line_width * 0.8,
         ));
         if self.main_value.level >= 1.0 {
             shape(scene, Ink::Kind(hue.0), edge, 1.0);
             return Ink::OnKind(hue.0);
         }
+        // A tentative value is a tint on top of a plain body.
         shape(scene, Ink::Node, edge, 1.0);
         shape(scene, Ink::Kind(hue.0), None, TINT);
         Ink::Ink
@@ -289,6 +291,7 @@ impl<'a> SmallNode<'a> {
 fn draw_waiting(scene: &mut Scene, place: NodePlace) {
     let lane = track(place, false, 0, 1);
     let radius = lane.radius + lane.width * 0.6;
+    // The dots grow clockwise from the lower right, where the hourglass stands.
     for index in 0..WAITING_DOTS {
         let turn = f32::from(index) / f32::from(WAITING_DOTS);
         let (x, y) = on_circle(turn + 0.375, radius);

@@ -34,6 +34,8 @@ const VIEWS_Y: f32 = 98.0;
 impl PanelContent for ChainDiagram {
     fn place(&self, size: (f32, f32), top: f32, servers: usize) -> Option<StageDivision> {
         let beside = StageDivision::beside(size, top, servers, HEIGHT);
+        // Prefer a strip below the nodes. On a narrow stage, only a pipelined chain may go beside
+        // them.
         StageDivision::below(size, top, servers, HEIGHT)
             .or(beside.filter(|_| self.is_pipelined || size.0 >= ROOMY_WIDTH))
     }
@@ -45,6 +47,7 @@ impl PanelContent for ChainDiagram {
         background(scene, outer);
         let area = rect(outer.x + PAD, outer.y, outer.w - 2.0 * PAD, outer.h);
         let observes = view.viewpoint.is_none() && !present.board.is_concealed;
+        // The observer sees the diagram with the fork, if there is one.
         let chain = self.fork.as_deref().filter(|_| observes).unwrap_or(self);
         let (sizes, columns) = columns::fit(chain, area);
         let mut drawing = ChainDrawing {
@@ -96,14 +99,14 @@ impl ChainDrawing<'_> {
         let y = area.y + TITLE_Y;
         let mut room = area.w;
         if observes || !note.observed {
-            let rest = room - TITLE.measure(title, &title.short).width - PAD;
+            let note_room = room - TITLE.measure(title, &title.short).width - PAD;
             room -= write(
                 self.scene,
                 Pen::NOTE,
                 note,
                 at(area.right(), y),
                 Align::End,
-                rest,
+                note_room,
             ) + PAD;
         }
         write(self.scene, TITLE, title, at(area.x, y), Align::Start, room);
@@ -180,17 +183,17 @@ impl ChainDrawing<'_> {
     /// shown.
     fn links(&mut self) {
         for (block, place) in self.chain.blocks.iter().zip(&self.boxes) {
-            let Some(own) = place.filter(|_| block.parent_view.is_some()) else {
+            let Some(child_box) = place.filter(|_| block.parent_view.is_some()) else {
                 continue;
             };
             let parent = block
                 .parent
                 .and_then(|parent| Some((&self.chain.blocks[parent], self.boxes[parent]?)));
-            let mut from = at(own.x, own.center().y);
+            let mut from = at(child_box.x, child_box.center().y);
             let (bend, to) = match parent {
                 // A fork leaves its parent downwards, and passes below the blocks in between.
-                Some((_, place)) if own.y > place.y + 10.0 => {
-                    from.y = own.bottom() - 9.0;
+                Some((_, place)) if child_box.y > place.y + 10.0 => {
+                    from.y = child_box.bottom() - 9.0;
                     let to = at(place.center().x, place.bottom() + 1.0);
                     (at(to.x, from.y), to)
                 }
@@ -238,27 +241,27 @@ impl ChainDrawing<'_> {
         let slant = f32::from(is_arrow) * 12.0;
         let start = at(left.map_or(self.area.x, |end| end.x + slant), y);
         let mut points = vec![right, at(right.x, y), start];
-        let inside = right.x - start.x - 20.0;
+        let room_on_line = right.x - start.x - 20.0;
         points.extend(left);
         if is_arrow {
-            arrow(self.scene, &points, stroke)
+            arrow(self.scene, &points, stroke);
         } else {
-            polyline(self.scene, &points, stroke)
+            polyline(self.scene, &points, stroke);
         }
         // The text interrupts the line if it fits there, and otherwise stands to the right or the
         // left.
-        let before = start.x - self.area.x - 6.0;
-        let after = self.area.right() - right.x - 6.0;
-        let words = STRONG.fit(text, inside.max(before).max(after))?;
-        if words.width <= inside {
+        let room_left = start.x - self.area.x - 6.0;
+        let room_right = self.area.right() - right.x - 6.0;
+        let label = STRONG.fit(text, room_on_line.max(room_left).max(room_right))?;
+        if label.width <= room_on_line {
             let middle = at(start.x.midpoint(right.x), y);
-            let gap = Rect::from_center(middle, (words.width + 8.0, 6.0));
+            let gap = Rect::from_center(middle, (label.width + 8.0, 6.0));
             self.scene.rounded_rect(gap, 0.0, Some(Ink::Raised), None);
-            words.draw(self.scene, middle, Align::Middle);
-        } else if words.width <= after {
-            words.draw(self.scene, at(right.x + 6.0, y), Align::Start);
+            label.draw(self.scene, middle, Align::Middle);
+        } else if label.width <= room_right {
+            label.draw(self.scene, at(right.x + 6.0, y), Align::Start);
         } else {
-            words.draw(self.scene, start.offset(-6.0, 0.0), Align::End);
+            label.draw(self.scene, start.offset(-6.0, 0.0), Align::End);
         }
         Some(())
     }
@@ -274,6 +277,7 @@ fn polyline(scene: &mut Scene, points: &[Point], stroke: (Ink, f32)) {
 fn arrow(scene: &mut Scene, points: &[Point], stroke: (Ink, f32)) {
     polyline(scene, points, stroke);
     if let [.., before, tip] = *points {
+        // The head is 4.5 px long, and one and a half times as wide.
         let back = tip.lerp(before, 4.5 / tip.distance(before).max(0.1));
         let (x, y) = ((tip.x - back.x) * 0.75, (tip.y - back.y) * 0.75);
         polyline(

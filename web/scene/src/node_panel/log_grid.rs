@@ -55,18 +55,20 @@ impl PanelContent for LogGrid {
     fn place(&self, size: (f32, f32), top: f32, servers: usize) -> Option<StageDivision> {
         let (w, h) = size;
         let height_of = |rows: usize, row: f32| HEADER + rows as f32 * row + BOTTOM;
-        let least = height_of(servers.min(MIN_ROWS), MIN_ROW);
+        let min_height = height_of(servers.min(MIN_ROWS), MIN_ROW);
         let rows = servers.min(Self::MAX_ROWS);
-        let spare = (h - top - MIN_NODES_HEIGHT).min(0.36 * h);
+        let room_below = (h - top - MIN_NODES_HEIGHT).min(0.36 * h);
         // On a narrow or upright stage, the grid goes below the nodes if it fits. Otherwise it goes
         // at the right.
         let is_upright = w < ROOMY_WIDTH || h > w;
-        if is_upright && spare >= least && w >= MIN_WIDTH + 2.0 * MARGIN {
-            let height = (height_of(rows, LOW_ROW) + TITLE_HEIGHT).min(spare).floor();
-            let rest = h - height - MARGIN / 2.0;
+        if is_upright && room_below >= min_height && w >= MIN_WIDTH + 2.0 * MARGIN {
+            let height = (height_of(rows, LOW_ROW) + TITLE_HEIGHT)
+                .min(room_below)
+                .floor();
+            let nodes_height = h - height - MARGIN / 2.0;
             return Some(StageDivision {
-                nodes: (w, rest),
-                panel: rect(MARGIN, rest, w - 2.0 * MARGIN, height),
+                nodes: (w, nodes_height),
+                panel: rect(MARGIN, nodes_height, w - 2.0 * MARGIN, height),
             });
         }
         let width = (0.35 * w).clamp(MIN_WIDTH, 400.0).floor();
@@ -74,7 +76,7 @@ impl PanelContent for LogGrid {
         let room = h - top - MARGIN;
         let height = (height_of(rows, MAX_ROW) + TITLE_HEIGHT).min(room);
         let y = top + (h - top - height) / 2.0;
-        (left >= MIN_NODES.0 && room >= least).then_some(StageDivision {
+        (left >= MIN_NODES.0 && room >= min_height).then_some(StageDivision {
             nodes: (left, h),
             panel: rect(left, y, width, height),
         })
@@ -157,8 +159,8 @@ impl<'a> FittedGrid<'a> {
         let widest_name = names.map(|name| width(&name, SMALL, true));
         let name_width = widest_name.fold(17.0, f32::max).min(MAX_NAME_WIDTH);
         let round_noun = present.spec.words.round.map_or("", t);
-        let highest = rows.iter().map(|row| row.round).max().unwrap_or(0);
-        let number_width = width(&highest.to_string(), SMALL, true);
+        let highest_round = rows.iter().map(|row| row.round).max().unwrap_or(0);
+        let number_width = width(&highest_round.to_string(), SMALL, true);
         let round_width = number_width.max(width(round_noun, SMALL, false)) + 8.0;
         let left = area.x + SIGN_WIDTH + name_width + round_width;
         Self {
@@ -237,8 +239,8 @@ impl<'a> FittedGrid<'a> {
             return;
         }
         scene.line(start, start.offset(length, 0.0), Ink::Line, 1.0);
-        let all = Vec::from_iter(self.rows.iter().map(|row| &row.log));
-        columns.draw_log(scene, &row.log, &all, y, self.row_height);
+        let all_logs = Vec::from_iter(self.rows.iter().map(|row| &row.log));
+        columns.draw_log(scene, &row.log, &all_logs, y, self.row_height);
     }
 
     /// Writes the title, and beside it a note on the missing logs, or else a key to the boxes. A
@@ -284,11 +286,11 @@ impl<'a> FittedGrid<'a> {
 /// Returns the smallest of the `COLUMN_STEPS` that holds the logs. If those columns do not fit in
 /// `width`, returns as many of the last ones as do.
 fn fit_columns(grid: &LogGrid, left: f32, width: f32) -> Columns {
-    let used = grid.rows.first().map_or(0, |row| row.log.records.len());
+    let log_length = grid.rows.first().map_or(0, |row| row.log.records.len());
     let mut steps = COLUMN_STEPS.into_iter();
-    let wanted = steps.find(|step| *step >= used).unwrap_or(used);
-    let count = wanted.min((width / MIN_COLUMN) as usize).max(1);
-    let skipped = used.saturating_sub(count);
+    let wanted_columns = steps.find(|step| *step >= log_length).unwrap_or(log_length);
+    let count = wanted_columns.min((width / MIN_COLUMN) as usize).max(1);
+    let skipped = log_length.saturating_sub(count);
     Columns {
         first: grid.first + skipped as u64,
         skipped,

@@ -81,19 +81,20 @@ impl BoxGrid {
         let side = (picture_width * 0.16).clamp(54.0, 110.0);
         let columns = tally.voters.len().max(1) as f32;
         let pitch = ((picture_width - 2.0 * side - MARGIN) / columns).clamp(0.5, MAX_PITCH);
-        let above = NOTES
+        let header_height = NOTES
             + if picture_height < MIN_TITLED {
                 0.0
             } else {
                 TITLE
             };
-        let room = picture_height - above - MARGIN;
-        let most = ((room / ROW_HEIGHTS.0) as usize).max(2) - 1;
-        let rows = tally.rows.len().max(2).min(most);
+        let room = picture_height - header_height - MARGIN;
+        // The voters' names take one row, and at least one value is always shown.
+        let max_rows = ((room / ROW_HEIGHTS.0) as usize).max(2) - 1;
+        let rows = tally.rows.len().max(2).min(max_rows);
         let lines = (rows + 1) as f32;
-        let tallest = (pitch * 0.75).clamp(32.0, ROW_HEIGHTS.1);
-        let height = (room / lines).clamp(ROW_HEIGHTS.0, tallest).floor();
-        let top = ((picture_height + above - height * lines) / 2.0).floor();
+        let max_row_height = (pitch * 0.75).clamp(32.0, ROW_HEIGHTS.1);
+        let height = (room / lines).clamp(ROW_HEIGHTS.0, max_row_height).floor();
+        let top = ((picture_height + header_height - height * lines) / 2.0).floor();
         Self {
             head: rect(
                 (picture_width - pitch * columns) / 2.0,
@@ -176,8 +177,8 @@ impl TablePainter for TallyTable {
         let mut rows = Vec::from_iter(tally.rows.iter().enumerate());
         // If not all values have room, drop those with the fewest votes.
         while rows.len() > grid.rows {
-            let least = (0..rows.len()).rev().min_by_key(|row| rows[*row].1.votes);
-            rows.remove(least.unwrap_or(0));
+            let fewest_votes = (0..rows.len()).rev().min_by_key(|row| rows[*row].1.votes);
+            rows.remove(fewest_votes.unwrap_or(0));
         }
         for (line, (index, row)) in (1..).zip(&rows) {
             draw_row(
@@ -189,6 +190,7 @@ impl TablePainter for TallyTable {
                 line,
             );
         }
+        // Before the first vote, the table has one row of empty boxes.
         for column in (0..tally.voters.len()).filter(|_| rows.is_empty()) {
             draw_blank(&mut scene, grid.cell(1, column, 1));
         }
@@ -207,39 +209,41 @@ fn draw_names(scene: &mut Scene, present: &Present, tally: &Tally, grid: &BoxGri
     let forms = [names, numbers];
     let names = forms.iter().find(|names| names.iter().all(fits));
     let standing = |node: &NodeId| Standing::of(present, *node);
-    let mut first = 0;
-    let mut written_to = f32::MIN;
-    for alike in tally
+    let mut first_column = 0;
+    let mut notes_right_edge = f32::MIN;
+    for group in tally
         .voters
         .chunk_by(|one, next| standing(one) == standing(next))
     {
-        let own = standing(&alike[0]);
-        let whole = grid.cell(0, first, alike.len());
-        for (column, node) in (first..).zip(alike) {
+        let group_standing = standing(&group[0]);
+        let group_area = grid.cell(0, first_column, group.len());
+        for (column, node) in (first_column..).zip(group) {
             let area = grid.cell(0, column, 1);
             scene.hit_rect(area, Target::Node(*node));
             if let Some(names) = names {
-                draw_head(scene, &names[column], own, area, grid.text_size);
+                draw_head(scene, &names[column], group_standing, area, grid.text_size);
             }
         }
         if names.is_none() {
-            let name = ranges(alike, &present.membership);
-            draw_head(scene, &name, own, whole, SMALL);
+            let name = ranges(group, &present.membership);
+            draw_head(scene, &name, group_standing, group_area, SMALL);
         }
-        first += alike.len();
-        let note = match (own, alike.len()) {
+        first_column += group.len();
+        let note = match (group_standing, group.len()) {
             (Standing::Correct, _) => continue,
             (Standing::Down, _) => t!("crashed").into(),
             (Standing::Traitor, 1) => t!("traitor").into(),
             (Standing::Traitor, count) => t!("{count} traitors", count),
         };
-        let half = width(&note, SMALL, false) / 2.0;
-        let inset = half - grid.side;
-        let x = (whole.center().x.max(grid.head.x + inset)).min(grid.head.right() - inset);
+        let half_width = width(&note, SMALL, false) / 2.0;
+        // Centre the note over its group, but keep it within the picture. A note that would overlap
+        // the previous one is left out.
+        let inset = half_width - grid.side;
+        let x = (group_area.center().x.max(grid.head.x + inset)).min(grid.head.right() - inset);
         let middle = at(x, grid.head.y - NOTES / 2.0 + 2.0);
-        if middle.x - half > written_to {
+        if middle.x - half_width > notes_right_edge {
             scene.plain_text(middle, note, SMALL, false, Ink::Ink);
-            written_to = middle.x + half + 4.0;
+            notes_right_edge = middle.x + half_width + 4.0;
         }
     }
 }
@@ -268,6 +272,8 @@ fn hue_of(row: &Row, index: usize, tally: &Tally, present: &Present) -> Hue {
         return row.hue;
     }
     let conflict = present.board.conflict.as_ref();
+    // Without a look from a conflict, several values take the rival looks in the order of their
+    // rows.
     let rival = [Look::First, Look::Second].get(index).copied();
     let rival = (tally.rows.len() > 1).then(|| rival.unwrap_or(Look::Other));
     let look = conflict.and_then(|conflict| conflict.look_named(&row.name));

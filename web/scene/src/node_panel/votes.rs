@@ -75,9 +75,9 @@ impl PanelContent for VoteTable {
             background(drawing.scene, area);
             let inner = rect(area.x + PAD, area.y, area.w - 2.0 * PAD, area.h);
             if area.h > STRIP {
-                drawing.table(inner)
+                drawing.table(inner);
             } else {
-                drawing.strip(inner)
+                drawing.strip(inner);
             }
         }
     }
@@ -134,23 +134,24 @@ impl VotesDrawing<'_> {
         );
         let room = area.w - NAMES;
         let rounds = chosen_rounds(&self.table.rounds, (room / ROUND_WIDTHS.0) as usize);
-        let each = (room / rounds.len().max(1) as f32).min(ROUND_WIDTHS.1);
+        let round_width = (room / rounds.len().max(1) as f32).min(ROUND_WIDTHS.1);
         let rows = rect(area.x, area.y + HEAD, NAMES, area.h - HEAD - FOOT);
         self.voters(self.line(rows, true));
         for (index, round) in rounds.into_iter().enumerate() {
-            let x = rows.right() + each * index as f32;
+            let x = rows.right() + round_width * index as f32;
             if index > 0 {
                 let top = at(x, area.y + 29.0);
                 let bottom = at(x, rows.bottom() + 32.0);
                 self.scene.line(top, bottom, Ink::Line, 1.0);
             }
-            self.round(round, rect(x + 2.0, rows.y, each - 4.0, rows.h));
+            self.round(round, rect(x + 2.0, rows.y, round_width - 4.0, rows.h));
         }
+        // The node's lock and the note stand below a rule.
         let top = rows.bottom() + 37.0;
         (self.scene).line(at(area.x, top), at(area.right(), top), Ink::Line, 1.0);
         let lock = rect(area.x, top + 3.0, area.w, 18.0);
-        let below = self.lock(lock).map_or(0.0, |_| lock.h);
-        self.paragraph(rect(area.x, lock.y + below + 2.0, area.w, 28.0));
+        let lock_height = self.lock(lock).map_or(0.0, |_| lock.h);
+        self.paragraph(rect(area.x, lock.y + lock_height + 2.0, area.w, 28.0));
     }
 
     /// Draws one round. Its votes fill `rows`, with the title and the proposal above, and the bars
@@ -160,9 +161,14 @@ impl VotesDrawing<'_> {
         let heading = at(rows.center().x, rows.y - 51.0);
         centred(self.scene, pen, &round.title, heading, rows.w);
         self.proposal(round, rect(rows.x + 3.0, rows.y - 41.0, rows.w - 6.0, 19.0));
-        let each = rows.w / round.tallies.len().max(1) as f32;
+        let column_width = rows.w / round.tallies.len().max(1) as f32;
         for (index, tally) in round.tallies.iter().enumerate() {
-            let column = rect(rows.x + each * index as f32, rows.y, each, rows.h);
+            let column = rect(
+                rows.x + column_width * index as f32,
+                rows.y,
+                column_width,
+                rows.h,
+            );
             let x = column.center().x;
             let cells = column.x + 4.0;
             centred(
@@ -170,14 +176,19 @@ impl VotesDrawing<'_> {
                 Pen::NOTE,
                 &tally.title,
                 at(x, rows.y - 11.0),
-                each + 4.0,
+                column_width + 4.0,
             );
-            let cells = rect(cells, rows.y, each - 8.0, rows.h);
+            let cells = rect(cells, rows.y, column_width - 8.0, rows.h);
             let bar = rect(cells.x, rows.bottom() + 4.0, cells.w, 7.0);
-            let frame = rect(column.x + 1.0, rows.y - 2.0, each - 2.0, rows.h + 19.0);
+            let frame = rect(
+                column.x + 1.0,
+                rows.y - 2.0,
+                column_width - 2.0,
+                rows.h + 19.0,
+            );
             self.tally(tally, self.line(cells, true), [bar, frame]);
             let note = at(x, rows.bottom() + 26.0);
-            centred(self.scene, note_pen(tally), &tally.note, note, each);
+            centred(self.scene, note_pen(tally), &tally.note, note, column_width);
         }
     }
 
@@ -189,9 +200,10 @@ impl VotesDrawing<'_> {
         let Some(round) = chosen_rounds(&self.table.rounds, 1).pop() else {
             return;
         };
+        // The first line has the table's title at the left and the round's title at the right.
         let y = area.y + 12.0;
         let corner = at(area.right(), y);
-        let rest = area.w
+        let title_room = area.w
             - write(
                 self.scene,
                 STRONG,
@@ -207,8 +219,9 @@ impl VotesDrawing<'_> {
             &self.table.title,
             at(area.x, y),
             Align::Start,
-            rest,
+            title_room,
         );
+        // The second line names the voters, and shows the proposal above the bars.
         let names = rect(area.x + LABELS, area.y + 22.0, area.w - LABELS - BARS, 16.0);
         self.voters(self.line(names, false));
         let right = names.right() + PAD;
@@ -240,21 +253,22 @@ impl VotesDrawing<'_> {
                 room,
             );
         }
-        let last = rect(area.x, area.bottom() - 20.0, area.w, 18.0);
+        // The last line has the node's lock, followed by the note.
+        let last_line = rect(area.x, area.bottom() - 20.0, area.w, 18.0);
         let lock = self
             .lock(Rect {
-                w: last.w * 0.36,
-                ..last
+                w: last_line.w * 0.36,
+                ..last_line
             })
             .map_or(0.0, |lock| lock + PAD);
-        let start = at(last.x + lock, last.center().y + 1.0);
+        let start = at(last_line.x + lock, last_line.center().y + 1.0);
         write(
             self.scene,
             PLAIN,
             &self.table.note,
             start,
             Align::Start,
-            last.w - lock,
+            last_line.w - lock,
         );
     }
 
@@ -284,12 +298,12 @@ impl VotesDrawing<'_> {
 
     /// Names each voter, or the first and the last of many. A click on a name selects its node.
     fn voters(&mut self, line: Line) {
-        let has_all = line.has_cells();
+        let names_all = line.has_cells();
         let last = line.voters - 1;
-        for index in (0..=last).filter(|index| has_all || *index == 0 || *index == last) {
+        for index in (0..=last).filter(|index| names_all || *index == 0 || *index == last) {
             let node = NodeId(index as u16);
             let mut area = line.span(index, 1);
-            if !has_all {
+            if !names_all {
                 area = Rect::from_center(area.center(), (NAMES, 13.0)).clamp_to(line.area);
             }
             let is_own = node == self.table.node;
@@ -306,18 +320,18 @@ impl VotesDrawing<'_> {
     /// empty box.
     fn proposal(&mut self, round: &VoteRound, area: Rect) {
         let values = Vec::from_iter(round.proposals.iter().take(2).map(Some));
-        let names = values
+        let name_widths = values
             .iter()
             .flatten()
             .map(|value| width(&value.name, SMALL, true) + 6.0);
-        let needed = names.sum::<f32>().max(32.0).min(area.w);
-        let words = Pen::NOTE.fit(&round.proposer, area.w - needed - 3.0);
-        let before = words.as_ref().map_or(0.0, |word| word.width + 3.0);
-        let left = area.center().x - before.midpoint(needed);
-        if let Some(words) = words {
-            words.draw(self.scene, at(left, area.center().y), Align::Start);
+        let chip_width = name_widths.sum::<f32>().max(32.0).min(area.w);
+        let proposer = Pen::NOTE.fit(&round.proposer, area.w - chip_width - 3.0);
+        let proposer_width = proposer.as_ref().map_or(0.0, |word| word.width + 3.0);
+        let left = area.center().x - proposer_width.midpoint(chip_width);
+        if let Some(proposer) = proposer {
+            proposer.draw(self.scene, at(left, area.center().y), Align::Start);
         }
-        let chip = rect(left + before, area.y, needed, area.h);
+        let chip = rect(left + proposer_width, area.y, chip_width, area.h);
         tally::cell(self.scene, self.palette, &values, chip);
     }
 
@@ -345,14 +359,15 @@ impl VotesDrawing<'_> {
         let note = &self.table.note;
         let fits = |text: &str| width(text, SMALL, false) <= area.w;
         for form in [&note.full, &note.short] {
-            let ends = form
+            // Break after the last word that fits on the first line.
+            let word_ends = form
                 .match_indices(' ')
                 .map(|space| space.0)
                 .chain([form.len()]);
-            let end = ends.take_while(|end| fits(&form[..*end])).last();
-            let (first, second) = form.split_at(end.unwrap_or(0));
-            if fits(second) {
-                for (line, y) in [(first, 6.0), (second.trim_start(), 20.0)] {
+            let end = word_ends.take_while(|end| fits(&form[..*end])).last();
+            let (first_line, second_line) = form.split_at(end.unwrap_or(0));
+            if fits(second_line) {
+                for (line, y) in [(first_line, 6.0), (second_line.trim_start(), 20.0)] {
                     let text = Text::from(line).toned(note.tone);
                     let start = at(area.x, area.y + y);
                     write(self.scene, PLAIN, &text, start, Align::Start, area.w);

@@ -98,6 +98,7 @@ pub(crate) fn write_letters(scene: &mut Scene, ring: &Ring, track: Track) {
 /// Returns the outline of a segment that is shortened by `inset` pixels at each end.
 fn outline(track: Track, from: f32, to: f32, inset: f32) -> Vec<Seg> {
     let steps = ((to - from) / STEP).ceil().max(1.0) as u16;
+    // Returns the points of the outer edge for a `side` of 1, and of the inner edge for -1.
     let edge = |side: f32| -> Vec<Point> {
         let radius = track.radius + side * track.width / 2.0;
         let inset = (inset / (TAU * radius)).min((to - from) * 0.3);

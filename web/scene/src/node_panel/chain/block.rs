@@ -36,7 +36,7 @@ pub(super) fn draw(scene: &mut Scene, block: &ChainBlock, area: Rect, style: Blo
             shape.dashed();
         }
     };
-    let (name, caption) = match block.state {
+    let (name_ink, caption_ink) = match block.state {
         BlockState::Committed => {
             outline(Ink::Kind(hue), (Ink::Kind(hue), 1.0), false);
             (Ink::OnKind(hue), Ink::OnKind(hue))
@@ -60,10 +60,11 @@ pub(super) fn draw(scene: &mut Scene, block: &ChainBlock, area: Rect, style: Blo
             area.center().y,
         );
         if !qc.title.is_empty() {
-            let before = index
+            let previous_offset = index
                 .checked_sub(1)
                 .map(|previous| style.sizes.offset(block, previous));
-            let start = area.right() + before.map_or(0.0, |offset| offset + CERTIFICATE / 2.0);
+            let start =
+                area.right() + previous_offset.map_or(0.0, |offset| offset + CERTIFICATE / 2.0);
             scene.line(at(start, middle.y), middle, Ink::Faint, 1.0);
         }
         certificate(scene, qc, middle, hue, style.viewer);
@@ -79,14 +80,14 @@ pub(super) fn draw(scene: &mut Scene, block: &ChainBlock, area: Rect, style: Blo
     let has_caption = area.h >= HEIGHT && Pen::NOTE.fit(&block.caption, area.w - 3.0).is_some();
     let middle = area.center().offset(0.0, f32::from(has_caption) * -6.0);
     let pen = Pen {
-        ink: name,
+        ink: name_ink,
         ..STRONG
     };
     let value = block.value.name.as_str();
     centred(scene, pen, &value.into(), middle, area.w - 6.0);
     if has_caption {
         let pen = Pen {
-            ink: caption,
+            ink: caption_ink,
             ..Pen::NOTE
         };
         centred(scene, pen, &block.caption, middle.offset(0.0, 12.5), area.w);
@@ -103,6 +104,7 @@ fn certificate(
 ) {
     let radius = CERTIFICATE / 2.0;
     scene.sign(middle, Symbol::Certificate);
+    // From a node's viewpoint, the votes show only if that node is the one that collects them.
     let progress = qc
         .progress
         .filter(|progress| viewer.is_none_or(|node| node == progress.0));
@@ -114,12 +116,17 @@ fn certificate(
         };
         centred(scene, pen, &"QC".into(), middle, CERTIFICATE);
     } else if let Some((_, held, needed)) = progress {
-        let ring = radius - 1.5;
+        let ring_radius = radius - 1.5;
         let start = -TAU / 4.0;
-        scene.disc(middle, ring, Some(Ink::Raised), Some((Ink::Line, 3.0)));
+        scene.disc(
+            middle,
+            ring_radius,
+            Some(Ink::Raised),
+            Some((Ink::Line, 3.0)),
+        );
         let end = start + TAU * (held as f32 / needed.max(1) as f32).min(1.0);
         scene.path(
-            vec![Seg::Arc(middle, ring, start, end)],
+            vec![Seg::Arc(middle, ring_radius, start, end)],
             None,
             Some((Ink::Kind(hue), 3.0)),
         );

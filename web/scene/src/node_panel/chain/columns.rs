@@ -85,11 +85,13 @@ fn all(chain: &ChainDiagram) -> Vec<Column> {
             x: 0.0,
             w: 0.0,
         };
-        let next = columns.last().map_or(view, |column| column.views[1] + 1);
-        if next < view {
-            columns.push(column([next, view - 1], 0..0));
+        // Views that were skipped share one empty column. A view that already has a column gets no
+        // second one.
+        let next_view = columns.last().map_or(view, |column| column.views[1] + 1);
+        if next_view < view {
+            columns.push(column([next_view, view - 1], 0..0));
         }
-        if next <= view {
+        if next_view <= view {
             columns.push(column([view, view], blocks));
         }
     };
@@ -109,6 +111,7 @@ pub(super) fn fit(chain: &ChainDiagram, area: Rect) -> (Sizes, Vec<Column>) {
     const TITLED: f32 = 62.0;
     let mut columns = all(chain);
     let newest = chain.blocks.len().saturating_sub(1);
+    // The two blocks that must stay visible. Without an annotation, both are the newest block.
     let [oldest, newest] = match chain.annotation {
         Some(BlockRemark::Bracket(ends, _) | BlockRemark::Arrow(ends, _)) => ends,
         _ => [newest; 2],
@@ -151,8 +154,8 @@ pub(super) fn fit(chain: &ChainDiagram, area: Rect) -> (Sizes, Vec<Column>) {
         sizes = titled;
     }
     // Tighten the columns if that brings a fork into view along with the annotated blocks.
-    let last = columns.iter().rposition(|column| !column.blocks.is_empty());
-    let wanted = &columns[oldest..=last.unwrap_or(0).max(oldest)];
+    let last_with_block = columns.iter().rposition(|column| !column.blocks.is_empty());
+    let wanted = &columns[oldest..=last_with_block.unwrap_or(0).max(oldest)];
     let has_fork = chain.blocks.iter().any(|block| block.is_aside);
     if has_fork && !fits(sizes, wanted) && fits(Sizes::TIGHT, wanted) {
         sizes = Sizes::TIGHT;
@@ -162,8 +165,8 @@ pub(super) fn fit(chain: &ChainDiagram, area: Rect) -> (Sizes, Vec<Column>) {
     while columns.len() > newest + 1 && !fits(sizes, &columns[oldest..]) {
         columns.pop();
     }
-    let first = (0..columns.len()).find(|start| fits(sizes, &columns[*start..]));
-    columns.drain(..first.unwrap_or(0));
+    let first_shown = (0..columns.len()).find(|start| fits(sizes, &columns[*start..]));
+    columns.drain(..first_shown.unwrap_or(0));
     let mut x = area.x;
     for column in &mut columns {
         (column.x, column.w) = (x, width(sizes, column) - sizes.link);

@@ -39,24 +39,34 @@ const MAX_HEIGHT: f32 = 44.0;
 pub(super) fn grid(tally: &Tally, area: Rect) -> Option<BoxGrid> {
     tally.handover.as_ref()?;
     let is_roomy = area.w >= ROOMY_WIDTH;
-    let least = NOTES + LINES * ROW_HEIGHTS.0;
-    let is_stacked = !is_roomy && area.h >= least + TITLE + (LINES - 1.0) * CAPTION;
+    let min_height = NOTES + LINES * ROW_HEIGHTS.0;
+    let is_stacked = !is_roomy && area.h >= min_height + TITLE + (LINES - 1.0) * CAPTION;
     let (caption, (left, right)) = if is_stacked {
         (CAPTION, (0.0, 0.0))
     } else {
         (0.0, SIDES[usize::from(is_roomy)])
     };
-    let above = NOTES + if area.h < least + TITLE { 0.0 } else { TITLE };
-    let room = area.h - above - (LINES - 1.0) * caption;
+    let header_height = NOTES
+        + if area.h < min_height + TITLE {
+            0.0
+        } else {
+            TITLE
+        };
+    let room = area.h - header_height - (LINES - 1.0) * caption;
     let height = (room / LINES).min(MAX_HEIGHT).floor();
     let columns = tally.voters.len().max(1) as f32;
     let pitch = ((area.w - left - right) / columns).min(MAX_PITCH);
-    let spare = area.w - left - right - pitch * columns;
-    let top = area.y + above + ((room - height * LINES) / 2.0).floor();
-    (area.h >= least && (is_stacked || area.w >= MIN_WIDTH)).then(|| BoxGrid {
-        head: rect(area.x + left + spare / 2.0, top, pitch * columns, height),
+    let spare_width = area.w - left - right - pitch * columns;
+    let top = area.y + header_height + ((room - height * LINES) / 2.0).floor();
+    (area.h >= min_height && (is_stacked || area.w >= MIN_WIDTH)).then(|| BoxGrid {
+        head: rect(
+            area.x + left + spare_width / 2.0,
+            top,
+            pitch * columns,
+            height,
+        ),
         pitch,
-        side: left + spare / 2.0,
+        side: left + spare_width / 2.0,
         caption,
         rows: LINES as usize - 1,
         text_size: if is_roomy && height >= 24.0 {
@@ -75,31 +85,34 @@ pub(in crate::node_panel) fn draw(
     area: Rect,
     present: &Present,
 ) -> Option<()> {
-    let rows = tally.handover.as_ref()?;
+    let handover = tally.handover.as_ref()?;
     let grid = grid(tally, area)?;
     if grid.head.y - NOTES - TITLE >= area.y {
         let needed = t!("{count} needed", count = tally.quorum);
-        let title = Text::from(format!("{} · {needed}", rows.title)).or(t!("View change"));
+        let title = Text::from(format!("{} · {needed}", handover.title)).or(t!("View change"));
         let pen = Pen::new(grid.text_size.min(13.0), false, Ink::Muted);
-        let over = if area.w < ROOMY_WIDTH {
+        let title_span = if area.w < ROOMY_WIDTH {
             area
         } else {
             grid.head
         };
-        let middle = at(over.center().x, grid.head.y - NOTES - TITLE / 2.0);
+        let middle = at(title_span.center().x, grid.head.y - NOTES - TITLE / 2.0);
         centred(scene, pen, &title, middle, 2.0 * (area.right() - middle.x));
     }
     draw_names(scene, present, tally, &grid);
-    for (row, line) in (1..).zip([&rows.prepared, &rows.reports]) {
+    // Rows 1 and 2 show what was prepared and what was reported.
+    for (row, line) in (1..).zip([&handover.prepared, &handover.reports]) {
         draw_entries(scene, line, &grid, row);
-        let taken = draw_count(scene, line, tally.quorum, &grid, row, area);
-        draw_name(scene, &line.name, &grid, row, taken);
+        let count_width = draw_count(scene, line, tally.quorum, &grid, row, area);
+        draw_name(scene, &line.name, &grid, row, count_width);
     }
-    for neighbours in rows.witnesses.chunk_by(|one, next| one.0 + 1 == next.0) {
+    // Neighbouring voters that are in both quorums share one frame.
+    for neighbours in handover.witnesses.chunk_by(|one, next| one.0 + 1 == next.0) {
         let cells = [1, 2].map(|row| grid.cell(row, neighbours[0].index(), neighbours.len()));
         draw_frame(scene, cells, &grid);
     }
-    let (kind, entry) = &rows.opening;
+    // Row 3 is a single box for what carries over into the new view.
+    let (kind, entry) = &handover.opening;
     let bar = grid.cell(3, 0, tally.voters.len());
     draw_entry(scene, entry, bar, grid.text_size);
     draw_name(scene, &(*kind).into(), &grid, 3, 0.0);
@@ -147,15 +160,15 @@ fn draw_entry(scene: &mut Scene, entry: &Entry, area: Rect, size: f32) {
 /// Frames the columns in which the quorums of both rows overlap. If the names stand above the rows,
 /// each row gets its own frame, so that no frame crosses a name.
 fn draw_frame(scene: &mut Scene, [upper, lower]: [Rect; 2], grid: &BoxGrid) {
-    let both = rect(upper.x, upper.y, upper.w, lower.bottom() - upper.y);
+    let joint_frame = rect(upper.x, upper.y, upper.w, lower.bottom() - upper.y);
     let frames: &[Rect] = if grid.caption > 0.0 {
         &[upper, lower]
     } else {
-        &[both]
+        &[joint_frame]
     };
-    let distance = ((grid.pitch - grid.cell(1, 0, 1).w) / 2.0).min(3.0);
+    let padding = ((grid.pitch - grid.cell(1, 0, 1).w) / 2.0).min(3.0);
     for frame in frames {
-        scene.rounded_rect(frame.inflate(distance), 6.0, None, Some((Ink::Ink, 2.0)));
+        scene.rounded_rect(frame.inflate(padding), 6.0, None, Some((Ink::Ink, 2.0)));
     }
 }
 
@@ -198,17 +211,17 @@ fn draw_count(
 /// Writes a row's name, beside or above the row. Above the row, `taken` is the width that the count
 /// already uses.
 fn draw_name(scene: &mut Scene, name: &Text, grid: &BoxGrid, row: usize, taken: f32) {
-    let first = grid.cell(row, 0, 1);
+    let first_cell = grid.cell(row, 0, 1);
     let pen = Pen::new(grid.text_size, true, Ink::Ink);
     let (anchor, align, room) = if grid.caption > 0.0 {
         (
-            at(first.x, caption_y(grid, row)),
+            at(first_cell.x, caption_y(grid, row)),
             Align::Start,
             grid.head.w - taken - 12.0,
         )
     } else {
         (
-            at(grid.head.x - 4.0, first.center().y),
+            at(grid.head.x - 4.0, first_cell.center().y),
             Align::End,
             grid.side - 2.0,
         )

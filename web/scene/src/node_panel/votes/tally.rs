@@ -37,19 +37,22 @@ impl Line {
 
     /// Returns whether each voter has room for a cell.
     pub(super) fn has_cells(self) -> bool {
-        let one = self.span(0, 1);
-        one.w >= MIN_CELL.0 && one.h >= MIN_CELL.1
+        let single_span = self.span(0, 1);
+        single_span.w >= MIN_CELL.0 && single_span.h >= MIN_CELL.1
     }
 
     /// Returns the cell of a voter, with a gap to its neighbours.
     fn cell(self, index: usize) -> Rect {
-        let one = self.span(index, 1);
+        let single_span = self.span(index, 1);
         let size = if self.is_vertical {
-            (one.w, one.h - (one.h * 0.14).floor().max(1.0))
+            (
+                single_span.w,
+                single_span.h - (single_span.h * 0.14).floor().max(1.0),
+            )
         } else {
-            (one.w - 3.0, one.h)
+            (single_span.w - 3.0, single_span.h)
         };
-        Rect::from_center(one.center(), size)
+        Rect::from_center(single_span.center(), size)
     }
 }
 
@@ -73,11 +76,11 @@ pub(super) fn votes(
     for index in 0..line.voters {
         let voter = NodeId(index as u16);
         let area = line.cell(index);
-        let voters = tally
+        let cast_votes = tally
             .votes
             .iter()
             .filter(|vote| vote.1.binary_search(&voter).is_ok());
-        let values = Vec::from_iter(voters.map(|vote| vote.0.as_ref()).take(2));
+        let values = Vec::from_iter(cast_votes.map(|vote| vote.0.as_ref()).take(2));
         let lock = values.first().copied().flatten();
         let lock = lock.filter(|_| tally.has_lock && voter == own && area.h >= 14.0);
         // The padlock takes the end of the cell, if the name leaves room.
@@ -130,6 +133,8 @@ pub(super) fn cell(
         [only] => vote(only, area),
         [first, second, ..] => {
             let Rect { x, y, w, h } = area;
+            // Stack the halves if the cell has room for two lines. Otherwise divide its width in
+            // proportion to the names.
             if h >= 2.0 * SMALL + 2.0 {
                 vote(first, rect(x, y, w, h / 2.0 - 0.5));
                 vote(second, rect(x, y + h / 2.0 + 0.5, w, h / 2.0 - 0.5));
@@ -154,6 +159,7 @@ fn stripes(scene: &mut Scene, palette: Palette<'_>, tally: &VoteTally, line: Lin
     let lanes = tally.votes.len().min(MAX_VALUES);
     for (lane, (value, voters)) in tally.votes[..lanes].iter().enumerate() {
         let mut segs = Vec::new();
+        // Consecutive voters form one rectangle, which takes this value's lane of the line.
         for run in voters.chunk_by(|a, b| a.0 + 1 == b.0) {
             let across = Line {
                 area: line.span(run[0].index(), run.len()),
@@ -184,10 +190,10 @@ pub(super) fn bar(
     voters: usize,
 ) {
     scene.rounded_rect(area, 1.0, Some(Ink::Line), None);
-    let each = area.w / voters as f32;
+    let vote_width = area.w / voters as f32;
     let mut x = area.x;
     for (value, voters) in &tally.votes {
-        let w = (each * voters.len() as f32).min(area.right() - x);
+        let w = (vote_width * voters.len() as f32).min(area.right() - x);
         if w > 0.0 {
             let fill = ink(palette, value.as_ref());
             let gap = (Ink::Raised, 0.75);
@@ -195,8 +201,11 @@ pub(super) fn bar(
         }
         x += w;
     }
-    let mark = area.x + (each * quorum as f32).min(area.w);
-    let ends = (at(mark, area.y - 2.0), at(mark, area.bottom() + 2.0));
+    let quorum_x = area.x + (vote_width * quorum as f32).min(area.w);
+    let ends = (
+        at(quorum_x, area.y - 2.0),
+        at(quorum_x, area.bottom() + 2.0),
+    );
     scene.line(ends.0, ends.1, Ink::Ink, 2.0);
 }
 
