@@ -18,22 +18,22 @@ pub fn sentence_band(sentence: &str, (width, height): (f32, f32)) -> Scene {
     let bounds = Rect::from_center(at(width / 2.0, height / 2.0), (width, height));
     scene.rounded_rect(bounds, 0.0, Some(Ink::Raised), None);
     let (size, lines) = fitted(sentence, width - 2.0 * MARGIN);
-    let step = size * 1.3;
-    let top = (height - ROW + MARGIN - step * (lines.len() as f32 - 1.0)) / 2.0;
+    let line_height = size * 1.3;
+    let top = (height - ROW + MARGIN - line_height * (lines.len() as f32 - 1.0)) / 2.0;
     for (index, line) in lines.into_iter().enumerate() {
-        let middle = at(width / 2.0, top + step * index as f32);
+        let middle = at(width / 2.0, top + line_height * index as f32);
         scene.text(middle, line, size, Ink::Ink, Align::Middle);
     }
-    let row = height - ROW / 2.0;
+    let invitation_y = height - ROW / 2.0;
     let triangle = [(-0.6, -0.8), (0.9, 0.0), (-0.6, 0.8)];
     scene.polygon(
-        at(MARGIN + 6.0, row),
+        at(MARGIN + 6.0, invitation_y),
         7.0,
         &triangle,
         Some(Ink::Accent),
         None,
     );
-    let start = at(MARGIN + 20.0, row);
+    let start = at(MARGIN + 20.0, invitation_y);
     scene.text(
         start,
         t!("Open the live figure"),
@@ -49,13 +49,13 @@ fn fitted(sentence: &str, room: f32) -> (f32, Vec<String>) {
     let count = |size: f32, room: f32| wrap(sentence, size, false, room).len();
     let fitting = SIZES
         .iter()
-        .find(|(size, most)| count(*size, room) <= *most);
+        .find(|(size, max_lines)| count(*size, room) <= *max_lines);
     let size = fitting.map_or(SIZES[0].0, |(size, _)| *size);
-    let lines = count(size, room);
+    let line_count = count(size, room);
     // Balance the lines by narrowing the room for as long as that adds no line.
-    let mut least = room;
-    while least > room / 2.0 && count(size, least - MARGIN) == lines {
-        least -= MARGIN;
+    let mut narrowed_room = room;
+    while narrowed_room > room / 2.0 && count(size, narrowed_room - MARGIN) == line_count {
+        narrowed_room -= MARGIN;
     }
-    (size, wrap(sentence, size, false, least))
+    (size, wrap(sentence, size, false, narrowed_room))
 }

@@ -42,8 +42,8 @@ pub fn colour(kind: u8) -> u8 {
 #[must_use]
 pub fn style(spec: &Spec, kind: u8) -> (u8, u8) {
     let hue = colour(spec.kind_hue(kind).0);
-    let own = spec.kinds.get(usize::from(kind));
-    let shape = own.and_then(|own| own.shape).unwrap_or(kind);
+    let declared = spec.kinds.get(usize::from(kind));
+    let shape = declared.and_then(|declared| declared.shape).unwrap_or(kind);
     Look::of_kind(spec, kind).map_or((hue, shape), |look| (look.hue().0, look.shape()))
 }
 
@@ -78,6 +78,7 @@ pub(crate) fn polygon(corners: usize, turn: f32, radius: f32) -> Vec<(f32, f32)>
 
 /// Returns a diagonal cross with broad arms.
 fn cross() -> Vec<(f32, f32)> {
+    // Each of the four arms has three corners: the notch before it, and the two ends of its tip.
     let corner = |index: u8| {
         let (turn, radius) = [(0.0, 0.42), (0.085, 1.2), (0.165, 1.2)][usize::from(index % 3)];
         on_circle(f32::from(index / 3) / 4.0 + turn, radius)

@@ -108,6 +108,7 @@ impl Window {
     /// Creates the initial window of a run whose typical message delay is `latency`.
     #[must_use]
     pub fn initial(scenario: &Scenario, latency: Span) -> Self {
+        // The window's width, in message delays.
         let delays = if scenario.spec.uses.events { 8.5 } else { 7.0 };
         let span = latency.0 as f64 * delays;
         Self {
@@ -366,9 +367,10 @@ pub fn spacetime_with(
     let footnotes = notes::wrap(&Vec::from_iter(footnotes), size);
     let grid = shorter(notes::height(&footnotes));
     sketch.grid = grid.clone();
+    // Draw the layers from back to front.
     let mut scene = Scene::default();
     let mut labels = Labels::new(&grid);
-    let names = sketch.draw_bands(&mut scene);
+    let band_names = sketch.draw_bands(&mut scene);
     highlight_selection(&mut scene, sources, &grid);
     draw_lanes(&mut scene, &mut labels, sources, &grid);
     if let Some(cone) = &cone {
@@ -383,9 +385,11 @@ pub fn spacetime_with(
     // The playhead is inserted here later, above the arrows and below all labels.
     let playhead_layer = scene.marks.len();
     if let Some(overlay) = overlay {
-        let first = scene.marks.len();
+        let first_overlay_mark = scene.marks.len();
         overlay.on_diagram(&mut scene, &|at, node| grid.point(at, node), grid.left());
-        let texts = scene.marks[first..].iter().filter_map(Mark::text_bounds);
+        let texts = scene.marks[first_overlay_mark..]
+            .iter()
+            .filter_map(Mark::text_bounds);
         texts.for_each(|text| labels.reserve(text.inflate(3.0)));
     }
     let intervals = exhibits::intervals(&mut scene, &mut labels, sources.exhibits, &grid);
@@ -398,7 +402,7 @@ pub fn spacetime_with(
     }
     markers::label_stages(&mut scene, &mut labels, &sketch);
     markers::label_events(&mut scene, &mut labels, &sketch);
-    bands::draw_labels(&mut scene, &names, &intervals);
+    bands::draw_labels(&mut scene, &band_names, &intervals);
     notes::draw(&mut scene, &footnotes, size);
     playhead::draw(&mut scene, playhead_layer, sources.now, &grid);
     scene
@@ -409,9 +413,17 @@ fn highlight_selection(scene: &mut Scene, sources: &Sources<'_>, grid: &Grid) {
     let focus = &sources.focus;
     let ends = focus.link.map(|(from, to)| [Some(from), Some(to)]);
     for node in ends.unwrap_or([focus.node, None]).into_iter().flatten() {
-        let half = (grid.lane_height() / 2.0).clamp(2.0, 13.0);
+        let half_height = (grid.lane_height() / 2.0).clamp(2.0, 13.0);
         let y = grid.y(node);
-        bands::rect(scene, 0.0, y - half, grid.size.0, y + half, Ink::Wash, 1.0);
+        bands::rect(
+            scene,
+            0.0,
+            y - half_height,
+            grid.size.0,
+            y + half_height,
+            Ink::Wash,
+            1.0,
+        );
     }
     if let Some((_, when)) = focus.event {
         let x = grid.x(when);
@@ -428,8 +440,8 @@ fn draw_lanes(scene: &mut Scene, labels: &mut Labels, sources: &Sources<'_>, gri
     let stride = (3.0 / grid.lane_height()).ceil().max(1.0) as usize;
     let mut last_label_y = f32::NEG_INFINITY;
     // If one column has too little room for all names, every second name stands further left.
-    let column = (grid.left() - 2.0) / 2.0;
-    let fits = |actor| width(&sources.present.short(actor), SMALL, false) <= column;
+    let column_width = (grid.left() - 2.0) / 2.0;
+    let fits = |actor| width(&sources.present.short(actor), SMALL, false) <= column_width;
     let is_staggered =
         (LINE / 2.0..LINE).contains(&grid.lane_height()) && sources.present.actors.iter().all(fits);
     for (row, node) in sources
@@ -445,7 +457,7 @@ fn draw_lanes(scene: &mut Scene, labels: &mut Labels, sources: &Sources<'_>, gri
         lifeline(scene, sources, grid, actor);
         let y = grid.y(node);
         if is_staggered {
-            let end = at(grid.left() - 1.0 - column * (row % 2) as f32, y);
+            let end = at(grid.left() - 1.0 - column_width * (row % 2) as f32, y);
             scene
                 .line(end, at(grid.left(), y), Ink::Edge, 1.0)
                 .faded(0.5);
@@ -466,8 +478,8 @@ fn draw_lanes(scene: &mut Scene, labels: &mut Labels, sources: &Sources<'_>, gri
                 (SMALL, 3.0)
             };
             let room = grid.left() - margin;
-            let given = sources.present.membership.given_name(node);
-            let name = given
+            let given_name = sources.present.membership.given_name(node);
+            let name = given_name
                 .and_then(|name| abridged(name, size, false, room - 2.0))
                 .unwrap_or(name);
             scene.text(at(room, y), name, size, Ink::Ink, Align::End);
@@ -480,25 +492,27 @@ fn draw_lanes(scene: &mut Scene, labels: &mut Labels, sources: &Sources<'_>, gri
 fn lifeline(scene: &mut Scene, sources: &Sources<'_>, grid: &Grid, actor: &Actor) {
     let y = grid.y(actor.id);
     let end = grid.size.0;
-    let known = sources.visibility.shows_node(actor.id);
-    let crash = actor.status.crashed.filter(|_| known);
+    let is_known = sources.visibility.shows_node(actor.id);
+    let crash = actor.status.crashed.filter(|_| is_known);
     let crash = crash.and_then(|id| sources.event_log.event(id));
-    let down = crash.map_or(end, |event| grid.x(event.at).clamp(grid.left(), end));
+    let crash_x = crash.map_or(end, |event| grid.x(event.at).clamp(grid.left(), end));
     // The denser the lanes are, the more they fade into the background.
     let alpha = (grid.lane_height() / 20.0).clamp(0.2, 0.6);
-    if down > grid.left() {
+    if crash_x > grid.left() {
         scene
-            .line(at(grid.left(), y), at(down, y), Ink::Edge, 1.0)
+            .line(at(grid.left(), y), at(crash_x, y), Ink::Edge, 1.0)
             .faded(alpha);
     }
-    if down < end {
-        let line = scene.line(at(down, y), at(end, y), Ink::Edge, 1.0);
+    if crash_x < end {
+        let line = scene.line(at(crash_x, y), at(end, y), Ink::Edge, 1.0);
         line.dashed().faded(alpha);
     }
-    let half = (grid.lane_height() / 2.0).clamp(3.0, 12.0);
+    let half_height = (grid.lane_height() / 2.0).clamp(3.0, 12.0);
     scene.hit_disc(
         at(grid.left() / 2.0, y),
-        half.max(grid.left() / 2.0 - 4.0).min(half + 6.0),
+        half_height
+            .max(grid.left() / 2.0 - 4.0)
+            .min(half_height + 6.0),
         Target::Node(actor.id),
     );
 }

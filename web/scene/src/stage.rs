@@ -35,8 +35,14 @@ pub fn draw_stage(present: &Present, layout: &Layout, view: &StageView<'_>) -> S
     card::draw_frames(&mut scene, layout);
     let texts = scene.marks.iter().chain(&top.marks);
     let mut taken: Vec<Rect> = texts.filter_map(Mark::text_bounds).collect();
-    let mut front = Scene::default();
-    draw_backdrop([&mut scene, &mut front], present, layout, view, &mut taken);
+    let mut front_layer = Scene::default();
+    draw_backdrop(
+        [&mut scene, &mut front_layer],
+        present,
+        layout,
+        view,
+        &mut taken,
+    );
     let mut messages = Scene::default();
     let drawn = draw_nodes(
         [&mut scene, &mut messages, &mut top],
@@ -47,7 +53,7 @@ pub fn draw_stage(present: &Present, layout: &Layout, view: &StageView<'_>) -> S
     );
     if let Some(painter) = conflict::painter().filter(|_| view.viewpoint.is_none()) {
         painter.causes(
-            [&mut scene, &mut top, &mut front],
+            [&mut scene, &mut top, &mut front_layer],
             present,
             layout,
             view,
@@ -85,9 +91,10 @@ pub fn draw_stage(present: &Present, layout: &Layout, view: &StageView<'_>) -> S
     scene.append(&mut highlight);
     traffic::selected_path(&mut scene, present, layout, view);
     links::labels(&mut scene, present, layout, &mut taken);
+    // Join the layers from back to front.
     scene.append(&mut messages);
     scene.append(&mut top);
-    scene.append(&mut front);
+    scene.append(&mut front_layer);
     if !drawn.details {
         card::draw_expanded(&mut scene, present, layout, view);
     }
@@ -132,12 +139,12 @@ fn draw_nodes(
     taken: &mut Vec<Rect>,
 ) -> Drawn {
     let mut drawn = Drawn::default();
-    let first = top.marks.len();
+    let first_node_mark = top.marks.len();
     // Hide a schematic from a node's viewpoint, because it shows what only the observer knows.
     let is_hidden = view.viewpoint.is_some() && present.board.schematic.is_some();
     let picture = picture::current_picture(present).filter(|_| !is_hidden);
-    let has_placed = layout.schematic.or(layout.panel).is_some();
-    if let Some(picture) = picture.filter(|_| has_placed) {
+    let has_placed_nodes = layout.schematic.or(layout.panel).is_some();
+    if let Some(picture) = picture.filter(|_| has_placed_nodes) {
         let mut canvas = schematic::Canvas {
             below: scene,
             messages,
@@ -165,7 +172,7 @@ fn draw_nodes(
         taken.extend(layout.cards.iter().copied().map(card::outline::sign_area));
     }
     if let Some(quiet) = hooks::installed().quiet_nodes {
-        quiet(top, first, present, layout, view);
+        quiet(top, first_node_mark, present, layout, view);
     }
     if let Some(panel) = node_panel::own(present, view.viewer()) {
         panel.draw(top, present, layout, view);

@@ -57,10 +57,10 @@ pub fn svg(scene: &Scene, style: &Style) -> String {
     for mark in &scene.marks {
         draw_portably(&mut out, mark, colour);
     }
-    let size = (w / width(style.caption, 1.0, true)).min(15.0).floor();
+    let caption_size = (w / width(style.caption, 1.0, true)).min(15.0).floor();
     let _ = writeln!(
         out,
-        "<text x=\"{}\" y=\"{}\" font-size=\"{size}\" text-anchor=\"middle\" fill=\"{}\">{}</text>\n</svg>",
+        "<text x=\"{}\" y=\"{}\" font-size=\"{caption_size}\" text-anchor=\"middle\" fill=\"{}\">{}</text>\n</svg>",
         w / 2.0,
         h + CAPTION_HEIGHT * 0.6,
         colour(Ink::Ink),
@@ -73,14 +73,17 @@ pub fn svg(scene: &Scene, style: &Style) -> String {
 #[must_use]
 pub fn side_by_side(documents: &[String], w: f32, h: f32) -> String {
     let total_width = documents.len() as f32 * w;
-    let mut all = String::new();
+    let mut groups = String::new();
     for (index, document) in documents.iter().enumerate() {
         let left = index as f32 * w;
-        let _ = writeln!(all, "<g transform=\"translate({left})\">\n{document}</g>");
+        let _ = writeln!(
+            groups,
+            "<g transform=\"translate({left})\">\n{document}</g>"
+        );
     }
     format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{total_width}\" height=\"{h}\" viewBox=\"0 0 {total_width} {h}\">\n\
-         {all}</svg>\n"
+         {groups}</svg>\n"
     )
 }
 
@@ -195,12 +198,21 @@ fn xy(point: Point) -> String {
 /// Returns the SVG tag and the geometry attributes of a path. Four quarter circles become a rounded
 /// `rect`.
 fn element(segs: &[Seg]) -> String {
-    let [Seg::Arc(last, r, ..), _, Seg::Arc(first, ..), _, Seg::Close] = *segs else {
+    // A rounded rectangle has its arcs clockwise from the bottom right, as `Scene::rounded_rect`
+    // adds them.
+    let [
+        Seg::Arc(bottom_right, r, ..),
+        _,
+        Seg::Arc(top_left, ..),
+        _,
+        Seg::Close,
+    ] = *segs
+    else {
         return format!("path d=\"{}\"", path(segs));
     };
-    let w = last.x - first.x + 2.0 * r;
-    let h = last.y - first.y + 2.0 * r;
-    let [x, y, w, h, r] = [first.x - r, first.y - r, w, h, r].map(round_to_hundredths);
+    let w = bottom_right.x - top_left.x + 2.0 * r;
+    let h = bottom_right.y - top_left.y + 2.0 * r;
+    let [x, y, w, h, r] = [top_left.x - r, top_left.y - r, w, h, r].map(round_to_hundredths);
     format!("rect x=\"{x}\" y=\"{y}\" width=\"{w}\" height=\"{h}\" rx=\"{r}\"")
 }
 
@@ -228,17 +240,17 @@ fn arc(d: &mut String, middle: Point, radius: f32, from: f32, to: f32) {
         let (sine, cosine) = sin_cos(angle);
         middle.offset(cosine * radius, sine * radius)
     };
-    let first = on(from);
-    let begin = if d.is_empty() { 'M' } else { 'L' };
-    let _ = write!(d, "{begin}{}", xy(first));
-    let turn = if to - from >= TAU {
+    let start = on(from);
+    let command = if d.is_empty() { 'M' } else { 'L' };
+    let _ = write!(d, "{command}{}", xy(start));
+    let sweep = if to - from >= TAU {
         TAU
     } else {
         (to - from).rem_euclid(TAU)
     };
     // Use two halves: SVG omits an arc whose endpoints coincide.
     for half in [0.5, 1.0] {
-        let end = on(from + turn * half);
+        let end = on(from + sweep * half);
         let _ = write!(d, "A{radius} {radius} 0 0 1 {}", xy(end));
     }
 }

@@ -11,12 +11,13 @@ use std::ops::Range;
 /// Formats a length with at most two decimals; more would not be visible.
 #[must_use]
 pub fn hundredths(value: f32) -> String {
-    let all = (value * 100.0).round() as i64;
-    let integer = all / 100;
-    let fraction = (all % 100).abs();
+    let scaled = (value * 100.0).round() as i64;
+    let integer = scaled / 100;
+    let fraction = (scaled % 100).abs();
+    // A negative number gets its sign separately, because the integer part of -0.5 is 0.
     match fraction {
         0 => integer.to_string(),
-        _ if all < 0 => format!("-{}.{fraction:02}", -integer),
+        _ if scaled < 0 => format!("-{}.{fraction:02}", -integer),
         _ => format!("{integer}.{fraction:02}"),
     }
 }
@@ -35,6 +36,7 @@ pub fn quantity(unit: Unit, value: f64) -> String {
 #[must_use]
 pub fn times_in(text: &str) -> Vec<Range<usize>> {
     let is_of_number = |letter: char| letter.is_ascii_digit() || matches!(letter, '.' | ',');
+    // A space belongs to a time if a digit precedes it and a unit follows it.
     let time_around = |(space, _): (usize, &str)| {
         let before = &text[..space];
         let after = &text[space + 1..];

@@ -27,6 +27,7 @@ pub(super) fn pie(scene: &mut Scene, centre: Point, radius: f32, left: f32) {
     let edge = Some((Ink::Warn, (radius / 6.0).min(1.25)));
     scene.disc(centre, radius, Some(Ink::Node), edge);
     let top = -TAU / 4.0;
+    // The arc stops just short of a full turn, so that its ends stay apart.
     let wedge = vec![
         Seg::Move(centre),
         Seg::Line(centre.offset(0.0, -radius)),

@@ -49,10 +49,10 @@ fn spread(tokens: &mut [Token<'_>], radius: f32, taken: &[Rect]) {
         // Try places alternately ahead and behind, at growing distances.
         let shifts = (0..16_i8).map(|step| f32::from(if step % 2 == 0 { -step } else { step }));
         let mut places = shifts.map(|shift| token.fraction + 0.03 * shift);
-        let free = places.find(|place| {
+        let free_place = places.find(|place| {
             (0.1..0.9).contains(place) && !taken.iter().any(|other| other.intersects(area(*place)))
         });
-        let fraction = free.filter(|_| is_moving(token.flight));
+        let fraction = free_place.filter(|_| is_moving(token.flight));
         taken.push(area(fraction.unwrap_or(token.fraction)));
         token.fraction = fraction.unwrap_or(token.fraction);
     }
@@ -69,9 +69,9 @@ fn label_of(present: &Present, index: usize) -> Option<&MessageLabel> {
 /// Returns the colour of the message with this index. The colours of conflicting values take
 /// priority over the colour of its label.
 fn token_hue(present: &Present, conflict: Option<&Conflict>, index: usize) -> u8 {
-    let own = label_of(present, index).and_then(|label| label.hue);
-    let own = own.filter(|_| !conflict.is_some_and(Conflict::has_values));
-    own.map_or_else(|| flight_hue(present, index), |hue| colour(hue.0))
+    let label_hue = label_of(present, index).and_then(|label| label.hue);
+    let label_hue = label_hue.filter(|_| !conflict.is_some_and(Conflict::has_values));
+    label_hue.map_or_else(|| flight_hue(present, index), |hue| colour(hue.0))
 }
 
 /// Returns the indices of the messages to draw, and how many messages each stands for.
@@ -87,18 +87,19 @@ fn sample(present: &Present, view: &StageView<'_>) -> (Vec<usize>, usize) {
         let is_vote = present.kinds[usize::from(flight.transit.kind)].about == About::Number;
         (is_vote && present.spec.numbers_requests).then_some(flight.transit.label.sequence)
     };
+    // The highest request number among the votes in flight, if there are any.
     let newest = present.flights.iter().map(number).max().flatten();
-    let mut first = Vec::new();
+    let mut current = Vec::new();
     let mut older = Vec::new();
     for (index, flight) in shown {
-        if number(flight).is_some_and(|own| Some(own) < newest) {
+        if number(flight).is_some_and(|sequence| Some(sequence) < newest) {
             older.push(index);
         } else {
-            first.push(index);
+            current.push(index);
         }
     }
-    first.append(&mut older);
-    (first, stride)
+    current.append(&mut older);
+    (current, stride)
 }
 
 /// Returns whether a rectangle lies within the stage and overlaps nothing in `taken`.

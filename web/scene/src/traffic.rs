@@ -33,8 +33,8 @@ fn lane(layout: &Layout, transit: &Transit) -> Option<Lane> {
 
 /// Returns the colour of the message in flight with this index.
 pub(super) fn flight_hue(present: &Present, index: usize) -> u8 {
-    let own = present.board.hues.get(index);
-    own.map_or_else(
+    let board_hue = present.board.hues.get(index);
+    board_hue.map_or_else(
         || style(present.spec, present.flights[index].transit.kind).0,
         |hue| colour(hue.0),
     )
@@ -104,6 +104,8 @@ fn wall(lane: &Lane, present: &Present, layout: &Layout, view: &StageView<'_>) -
 /// Returns the fraction of its lane that a message has covered, ignoring the line of a partition. A
 /// moving message goes no further than `max_progress`.
 fn unblocked_progress(flight: &InFlight, max_progress: f32, view: &StageView<'_>) -> f32 {
+    // The message's ID picks one of five offsets, so that messages that stand still rarely
+    // coincide.
     let stagger = (flight.transit.message.0 % 5) as f32;
     if flight.arrives_at == Time::NEVER {
         // A message that waits for a paused node has arrived, and stands at the end. A message that
@@ -235,16 +237,18 @@ pub(super) fn flashes(
         let Some(lane) = lane(layout, &transit) else {
             continue;
         };
-        let weight = if view.is_faint(&transit, false) {
+        let opacity = if view.is_faint(&transit, false) {
             0.35
         } else {
             1.0
         };
-        let fade = weight * (1.0 - view.age(at));
-        let r = if is_large { 5.0 } else { 2.5 };
+        let fade = opacity * (1.0 - view.age(at));
+        let radius = if is_large { 5.0 } else { 2.5 };
+        // The cross stands at the line of a partition, or else where the user dropped the message,
+        // or else at the usual place for the reason.
         let place = manual_drop_progress(present, at, &transit);
         let wall = (reason == DropReason::Partition).then(|| wall(&lane, present, layout, view));
-        let usual = || lane.inset(place.unwrap_or_else(|| drop_progress(reason)), r);
+        let usual = || lane.inset(place.unwrap_or_else(|| drop_progress(reason)), radius);
         let place = wall.flatten().unwrap_or_else(usual);
         if is_large {
             let ink = Ink::Kind(style(present.spec, transit.kind).0);
@@ -253,13 +257,13 @@ pub(super) fn flashes(
         }
         let centre = lane.at(place);
         scene.sign(centre, Symbol::Loss);
-        taken.push(Rect::from_center(centre, (2.0 * r, 2.0 * r)));
-        for y in [r, -r] {
+        taken.push(Rect::from_center(centre, (2.0 * radius, 2.0 * radius)));
+        for y in [radius, -radius] {
             let line = scene.line(
-                centre.offset(-r, -y),
-                centre.offset(r, y),
+                centre.offset(-radius, -y),
+                centre.offset(radius, y),
                 Ink::Bad,
-                r / 2.0,
+                radius / 2.0,
             );
             line.faded(fade);
         }

@@ -57,14 +57,14 @@ impl Halves {
     /// Divides a picture between two runs. With `has_verdicts`, the room for the verdicts is kept
     /// from the start, so that nothing moves when they appear.
     pub fn of((width, height): (f32, f32), content: TwinContent, has_verdicts: bool) -> Self {
-        let stacks = content == TwinContent::Plot;
-        let used = match content {
+        let is_stacked = content == TwinContent::Plot;
+        let used_height = match content {
             TwinContent::Table => height.min(TABLE_HEIGHT),
             _ => height,
         };
         let is_wide = width >= WIDE;
-        let is_beside = is_wide && !stacks;
-        let (text_size, line) = match (is_beside, is_wide) {
+        let is_beside = is_wide && !is_stacked;
+        let (text_size, line_height) = match (is_beside, is_wide) {
             (true, _) => (15.0, 36.0),
             (false, true) => (14.0, 26.0),
             (false, false) => (13.0, 22.0),
@@ -73,31 +73,36 @@ impl Halves {
             let area = if is_beside {
                 rect(
                     index * width / 2.0,
-                    (height - used) / 2.0,
+                    (height - used_height) / 2.0,
                     width / 2.0,
-                    used,
+                    used_height,
                 )
             } else {
                 rect(0.0, index * height / 2.0, width, height / 2.0)
             };
-            let head = rect(area.x + MARGIN, area.y, area.w - 2.0 * MARGIN, line);
-            let shares_line = is_wide && stacks;
-            let foot = if has_verdicts && !shares_line {
-                line
+            let header = rect(area.x + MARGIN, area.y, area.w - 2.0 * MARGIN, line_height);
+            let shares_line = is_wide && is_stacked;
+            let footer_height = if has_verdicts && !shares_line {
+                line_height
             } else {
                 0.0
             };
-            let picture = rect(area.x, area.y + line, area.w, area.h - line - foot);
+            let picture = rect(
+                area.x,
+                area.y + line_height,
+                area.w,
+                area.h - line_height - footer_height,
+            );
             let (title, verdict) = match (shares_line, has_verdicts) {
                 (true, true) => {
-                    let left = rect(head.x, head.y, head.w / 2.0, line);
-                    let right = rect(left.right(), head.y, left.w, line);
+                    let left = rect(header.x, header.y, header.w / 2.0, line_height);
+                    let right = rect(left.right(), header.y, left.w, line_height);
                     ((left, Align::Start), (right, Align::End))
                 }
-                (true, false) => ((head, Align::Start), (head, Align::End)),
+                (true, false) => ((header, Align::Start), (header, Align::End)),
                 (false, _) => {
-                    let below = rect(head.x, picture.bottom(), head.w, line);
-                    ((head, Align::Middle), (below, Align::Middle))
+                    let below = rect(header.x, picture.bottom(), header.w, line_height);
+                    ((header, Align::Middle), (below, Align::Middle))
                 }
             };
             Half {

@@ -16,24 +16,25 @@ use quorumscope_session::present::Present;
 
 impl Picture for Arrows {
     fn values_sent_by(&self, present: &Present, sender: NodeId) -> Option<Vec<SentValue>> {
-        let mut all = Vec::new();
+        let mut sent_values = Vec::new();
         for (index, kind) in (0..).zip(present.kinds) {
-            let own = self.received.iter();
-            let own = own.filter(|(from, _, sent)| *from == sender && *sent == index);
-            let mut to = Vec::from_iter(own.map(|(_, to, _)| *to));
-            if to.is_empty() {
+            let of_this_kind = self.received.iter();
+            let of_this_kind =
+                of_this_kind.filter(|(from, _, sent_kind)| *from == sender && *sent_kind == index);
+            let mut recipients = Vec::from_iter(of_this_kind.map(|(_, recipients, _)| *recipients));
+            if recipients.is_empty() {
                 continue;
             }
-            to.sort_unstable();
+            recipients.sort_unstable();
             let title = t(kind.title);
-            all.push(SentValue {
+            sent_values.push(SentValue {
                 look: Look::of_kind(present.spec, index).unwrap_or(Look::Other),
                 name: Text::from(title).or(String::from_iter(title.chars().take(1))),
-                to,
+                to: recipients,
                 value: index.into(),
             });
         }
-        Some(all)
+        Some(sent_values)
     }
 
     /// Returns no sentences, because the description of the conflict already says what each

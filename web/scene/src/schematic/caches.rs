@@ -52,6 +52,8 @@ impl Picture for Caches {
         let plan = CachePlan::of(self, present, layout.area());
         arrange(present, layout, Flow::Across, &mut |_, slot| {
             let node = slot.nodes[0];
+            // Readers form the first tier, caches the second and the origin the last. The caches
+            // have the IDs from 1 onwards.
             match plan.readers.iter().find(|(first, _)| *first == node) {
                 Some((_, bounds)) => (*bounds, 0),
                 None if node == ORIGIN => (plan.origin, 1 + plan.caches.len().min(1)),
@@ -64,9 +66,9 @@ impl Picture for Caches {
     fn draw(&self, canvas: &mut Canvas<'_>) {
         for node in canvas.nodes() {
             if canvas.present.membership.is_client(node.ids[0]) {
-                draw_reader(canvas, &node, self)
+                draw_reader(canvas, &node, self);
             } else {
-                draw_server(canvas, &node, self.has_many_keys)
+                draw_server(canvas, &node, self.has_many_keys);
             }
         }
         canvas.versioned_messages();
@@ -176,16 +178,16 @@ fn draw_reader(canvas: &mut Canvas<'_>, node: &Node<'_>, caches: &Caches) {
     let reads = latest(caches, node.ids, ((node.bounds.w - 8.0) / READ) as usize);
     let is_usual = |read: &Read| read.version == Some(Hue::BLUE) && !read.is_stale;
     let has_room = node.bounds.h >= 2.0 * LINE + HISTORY + 6.0;
-    let last = reads.last().filter(|_| has_room);
-    let source = last.and_then(|read| source(canvas.present, read));
+    let last_read = reads.last().filter(|_| has_room);
+    let source = last_read.and_then(|read| source(canvas.present, read));
     let source = source.and_then(|text| SOURCE.fit(&text, node.bounds.w - 4.0));
     let has_history = has_room && source.is_none() && !reads.iter().all(is_usual);
-    let footer = HISTORY * f32::from(has_history || source.is_some());
-    let height = 2.0 * LINE + 10.0 + footer;
+    let footer_height = HISTORY * f32::from(has_history || source.is_some());
+    let height = 2.0 * LINE + 10.0 + footer_height;
     let bounds = at_most(node.bounds, node.bounds.w, height);
     canvas.frame(node, bounds);
     let mut header = bounds.inflate(-3.0);
-    header.h -= footer;
+    header.h -= footer_height;
     let note = reads.last().map_or_else(Text::default, |read| {
         let latency = duration(read.latency);
         match read.version {
@@ -199,13 +201,17 @@ fn draw_reader(canvas: &mut Canvas<'_>, node: &Node<'_>, caches: &Caches) {
     });
     let title = canvas.present.names().title(node.ids);
     canvas.name(node, &title, &note, header);
-    let line = rect(header.x, header.bottom(), header.w, HISTORY);
+    let footer_area = rect(header.x, header.bottom(), header.w, HISTORY);
     if let Some(source) = source {
-        source.draw(canvas.above, line.center().offset(0.0, -2.0), Align::Middle);
+        source.draw(
+            canvas.above,
+            footer_area.center().offset(0.0, -2.0),
+            Align::Middle,
+        );
     }
-    let line = at_most(line, READ * reads.len() as f32, HISTORY);
+    let footer_area = at_most(footer_area, READ * reads.len() as f32, HISTORY);
     for (index, read) in reads.iter().enumerate().filter(|_| has_history) {
-        draw_read(canvas.above, read, column(line, index, reads.len()));
+        draw_read(canvas.above, read, column(footer_area, index, reads.len()));
     }
 }
 
@@ -230,10 +236,11 @@ fn draw_server(canvas: &mut Canvas<'_>, node: &Node<'_>, has_many_keys: bool) {
     let id = node.ids[0];
     let mut cells = &[][..];
     let mut note = Text::default();
-    let mut more = 0;
+    let mut omitted_cells = 0;
+    // Take the stored versions and the note from the rows of the node's card.
     for row in &node.card.rows {
         match row {
-            Row::Cells(entries) => (cells, more) = (&entries.cells, entries.more),
+            Row::Cells(entries) => (cells, omitted_cells) = (&entries.cells, entries.more),
             Row::Line(_, status) if status.tone != Tone::Plain || has_many_keys => {
                 note = status.clone();
             }
@@ -267,7 +274,7 @@ fn draw_server(canvas: &mut Canvas<'_>, node: &Node<'_>, has_many_keys: bool) {
     chip::entries(
         canvas.above,
         cells,
-        more,
+        omitted_cells,
         rect(inner.x, header.bottom(), inner.w, inner.h - header.h + 1.0),
     );
 }

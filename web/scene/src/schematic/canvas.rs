@@ -132,14 +132,14 @@ impl<'a> Canvas<'a> {
         let pen = Pen::new(if room.w < 70.0 { SMALL } else { 12.0 }, true, Ink::Ink);
         let note = node.status.tags.first().unwrap_or(note);
         let is_tall = room.h >= 2.0 * LINE - 2.0;
-        let is_long = self.has_longer_peer(node, pen, room.w);
+        let needs_shortening = self.has_longer_peer(node, pen, room.w);
         let fits = |word: &str| word.len() > 2 && width(word, pen.size, pen.bold) <= room.w;
         // Try to break at the last space first, so that "Server 1 ×0.5" keeps its number.
         let breaks = [title.full.rsplit_once(' '), title.full.split_once(' ')];
         let mut breaks = breaks.into_iter().flatten();
         let halves = breaks.find(|(first, second)| fits(first) && fits(second));
         // Two lines of words read better than an abbreviation.
-        if let Some(halves) = halves.filter(|_| is_long && is_tall && note.is_empty()) {
+        if let Some(halves) = halves.filter(|_| needs_shortening && is_tall && note.is_empty()) {
             let lines = super::at_most(room, room.w, 2.0 * LINE);
             for (index, word) in <[&str; 2]>::from(halves).into_iter().enumerate() {
                 let middle = row(lines, index, 2).center();
@@ -148,7 +148,7 @@ impl<'a> Canvas<'a> {
             }
             return;
         }
-        let name = if is_long && !title.short.is_empty() {
+        let name = if needs_shortening && !title.short.is_empty() {
             fitted(
                 pen,
                 &Text::from(title.short.as_str()).or(&title.short),
@@ -157,14 +157,14 @@ impl<'a> Canvas<'a> {
         } else {
             fitted(pen, title, room.w)
         };
-        let left = if is_tall {
+        let note_room = if is_tall {
             room.w
         } else {
             room.w - name.as_ref().map_or(0.0, |name| name.width + 5.0)
         };
         let middle = room.center();
         let lines = super::at_most(room, room.w, 2.0 * LINE);
-        match (name, Pen::TAG.fit(note, left)) {
+        match (name, Pen::TAG.fit(note, note_room)) {
             (None, _) => {}
             (Some(name), None) => name.draw(self.above, middle, Align::Middle),
             (Some(name), Some(note)) if is_tall => {
@@ -183,8 +183,8 @@ impl<'a> Canvas<'a> {
     fn has_longer_peer(&self, node: &Node<'_>, pen: Pen, room: f32) -> bool {
         let board = &self.present.board;
         let role = |id| self.present.membership.role_index(id);
-        let mut all = board.arrangement.slots().zip(&board.cards);
-        all.any(|(slot, card)| {
+        let mut cards = board.arrangement.slots().zip(&board.cards);
+        cards.any(|(slot, card)| {
             role(slot.nodes[0]) == role(node.ids[0])
                 && width(&card.title.full, pen.size, pen.bold) > room
         })
@@ -195,14 +195,17 @@ impl<'a> Canvas<'a> {
     fn buffers(&mut self, node: &Node<'_>) {
         const PLACE: f32 = 20.0;
         let bounds = node.bounds;
-        for (line, (name, held)) in (0_u8..).zip(&node.status.buffers) {
-            let label = width(name, SMALL, true) + 8.0;
-            let places = PLACE * held.1.clamp(1, 6) as f32;
-            let beside = [bounds.y - PLACE, bounds.bottom() + PLACE].map(|y| {
-                Rect::from_center(at(bounds.center().x, y), (label + places, PLACE))
-                    .clamp_to(self.layout.area())
+        for (line, (name, occupancy)) in (0_u8..).zip(&node.status.buffers) {
+            let label_width = width(name, SMALL, true) + 8.0;
+            let places_width = PLACE * occupancy.1.clamp(1, 6) as f32;
+            let candidates = [bounds.y - PLACE, bounds.bottom() + PLACE].map(|y| {
+                Rect::from_center(
+                    at(bounds.center().x, y),
+                    (label_width + places_width, PLACE),
+                )
+                .clamp_to(self.layout.area())
             });
-            let Some(room) = beside
+            let Some(room) = candidates
                 .into_iter()
                 .find(|room| is_free(*room, self.layout, self.taken))
             else {
@@ -210,22 +213,22 @@ impl<'a> Canvas<'a> {
                 queue::buffer(
                     self.above,
                     rect(bounds.x + 4.0, y, bounds.w - 8.0, 10.0),
-                    *held,
+                    *occupancy,
                 );
                 continue;
             };
             self.taken.push(room);
             self.above.rounded_rect(room, 4.0, Some(Ink::Paper), None);
             self.above.bold(
-                at(room.x + label / 2.0, room.center().y),
+                at(room.x + label_width / 2.0, room.center().y),
                 *name,
                 SMALL,
                 Ink::Ink,
             );
             queue::buffer(
                 self.above,
-                rect(room.x + label, room.y, places, PLACE),
-                *held,
+                rect(room.x + label_width, room.y, places_width, PLACE),
+                *occupancy,
             );
         }
     }
@@ -251,12 +254,12 @@ impl<'a> Canvas<'a> {
                 self.buffers(&node);
             }
         }
-        let all = present
+        let labelled_flights = present
             .flights
             .iter()
             .zip(&present.board.labels)
             .enumerate();
-        Vec::from_iter(all.filter_map(|(index, (flight, label))| {
+        Vec::from_iter(labelled_flights.filter_map(|(index, (flight, label))| {
             let lane = Lane::between(layout, flight.transit.from, flight.transit.to)?;
             let fraction = progress(flight, &lane, present, layout, view);
             let shape = style(present.spec, flight.transit.kind).1;
@@ -304,31 +307,28 @@ impl<'a> Canvas<'a> {
 
     /// Draws a message as the shape of its kind.
     pub(super) fn glyph(&mut self, message: &Message<'_>, middle: Point, radius: f32) {
-        let own = message.ink;
+        let message_ink = message.ink;
         let radius = if message.is_faint {
             (radius / 2.0).min(3.5)
         } else {
             radius
         };
         self.mark(message, middle, radius);
-        glyph(self.messages, message.shape, own, middle, radius).faded(if message.is_faint {
-            0.5
-        } else {
-            1.0
-        });
+        glyph(self.messages, message.shape, message_ink, middle, radius)
+            .faded(if message.is_faint { 0.5 } else { 1.0 });
     }
 
     /// Draws all messages with their trails. A message that carries a version is drawn as a chip.
     pub(super) fn versioned_messages(&mut self) {
-        let all = self.begin_messages();
-        self.versioned(&all);
+        let messages = self.begin_messages();
+        self.versioned(&messages);
     }
 
     /// Draws messages like [`Self::versioned_messages`], for a caller that has already called
     /// [`Self::begin_messages`].
-    pub(super) fn versioned(&mut self, all: &[Message<'_>]) {
+    pub(super) fn versioned(&mut self, messages: &[Message<'_>]) {
         let mut chips = Vec::new();
-        for message in all {
+        for message in messages {
             let colour = message.label.hue.map_or(Ink::Edge, ink);
             let fraction = message.lane.inset(message.fraction, 14.0);
             let trail = message.lane.up_to(if self.view.reduced_motion {
@@ -412,10 +412,10 @@ pub(super) fn kind_keys(present: &Present, is_glyph: &dyn Fn(u8) -> bool) -> Vec
 /// Returns the longest form of a name that fits, abbreviating it as a last resort.
 fn fitted(pen: Pen, name: &Text, room: f32) -> Option<FittedText> {
     pen.fit(name, room).or_else(|| {
-        let first = name.short.split(' ').next().filter(|word| !word.is_empty());
+        let first_word = name.short.split(' ').next().filter(|word| !word.is_empty());
         Some(pen.measure(
             name,
-            &abridged(first.unwrap_or(&name.full), pen.size, pen.bold, room)?,
+            &abridged(first_word.unwrap_or(&name.full), pen.size, pen.bold, room)?,
         ))
     })
 }

@@ -65,22 +65,25 @@ impl Chip {
             Fill::Tentative => (Some(ink(self.hue)), None, 0.22, Ink::Ink),
             Fill::Empty => (None, Some((Ink::Edge, 1.0)), 0.6, Ink::Muted),
         };
-        let w = bounds.w / 2.0;
-        let h = bounds.h / 2.0;
+        let half_width = bounds.w / 2.0;
+        let half_height = bounds.h / 2.0;
+        // A version is a rectangle, a pill or a hexagon, depending on its colour.
         let outline = match self.hue {
             Hue::BLUE | Hue::PURPLE if self.is_shaped => {
                 scene.rounded_rect(bounds, 1.0, fill, edge)
             }
-            Hue::ORANGE | Hue::SKY if self.is_shaped => scene.rounded_rect(bounds, h, fill, edge),
+            Hue::ORANGE | Hue::SKY if self.is_shaped => {
+                scene.rounded_rect(bounds, half_height, fill, edge)
+            }
             Hue::GREEN | Hue::YELLOW if self.is_shaped => {
-                let side = (w - h * 0.7).max(0.0);
+                let side = (half_width - half_height * 0.7).max(0.0);
                 let corners = [
-                    (-w, 0.0),
-                    (-side, -h),
-                    (side, -h),
-                    (w, 0.0),
-                    (side, h),
-                    (-side, h),
+                    (-half_width, 0.0),
+                    (-side, -half_height),
+                    (side, -half_height),
+                    (half_width, 0.0),
+                    (side, half_height),
+                    (-side, half_height),
                 ];
                 scene.polygon(bounds.center(), 1.0, &corners, fill, edge)
             }
@@ -108,31 +111,36 @@ impl Chip {
 /// out.
 pub(super) fn entries(scene: &mut Scene, cells: &[Cell], more: usize, room: Rect) {
     const MIN_WIDTH: f32 = 15.0;
-    let all = cells.len() + more;
-    let shortest = cells.iter().map(|Cell { text, .. }| {
+    let total = cells.len() + more;
+    let short_texts = cells.iter().map(|Cell { text, .. }| {
         if text.short.is_empty() {
             &text.full
         } else {
             &text.short
         }
     });
-    let widest = shortest
+    let widest = short_texts
         .map(|text| width(text, SMALL, true) + 5.5)
         .fold(MIN_WIDTH, f32::max);
-    let columns = all.min((room.w / widest) as usize).max(1);
-    let lines = all.div_ceil(columns).min((room.h / HEIGHT) as usize).max(1);
+    let columns = total.min((room.w / widest) as usize).max(1);
+    let lines = total
+        .div_ceil(columns)
+        .min((room.h / HEIGHT) as usize)
+        .max(1);
     let place = |index| column(row(room, index / columns, lines), index % columns, columns);
     let mut shown = cells.len().min(columns * lines);
-    let needed = (width(&format!("+{all}"), SMALL, false) / place(0).w).ceil() as usize;
-    if shown < all && needed < columns {
-        let first = columns * lines - needed;
-        shown = shown.min(first);
-        let middle = place(first)
-            .center()
-            .lerp(place(first + needed - 1).center(), 0.5);
+    let places_for_count = (width(&format!("+{total}"), SMALL, false) / place(0).w).ceil() as usize;
+    // The count takes the last places of the grid.
+    if shown < total && places_for_count < columns {
+        let first_count_place = columns * lines - places_for_count;
+        shown = shown.min(first_count_place);
+        let middle = place(first_count_place).center().lerp(
+            place(first_count_place + places_for_count - 1).center(),
+            0.5,
+        );
         scene.plain_text(
             middle.offset(0.0, -2.0),
-            format!("+{}", all - shown),
+            format!("+{}", total - shown),
             SMALL,
             false,
             Ink::Muted,

@@ -86,6 +86,7 @@ impl Picture for Job {
             canvas.frame(&node, node.bounds);
             let index = node.ids[0].index();
             let inner = node.bounds.inflate(-1.5);
+            // The NameNodes have the lowest IDs, followed by the DataNodes and the client.
             if let Some(note) = self.masters.get(index) {
                 canvas.name(&node, &node.card.title, note, inner);
             } else if let Some(worker) = self.workers.get(index - self.masters.len()) {
@@ -111,19 +112,19 @@ impl Picture for Job {
     }
 
     fn describe(&self, present: &Present) -> Vec<String> {
-        Vec::from_iter(self.tasks.iter().map(|own| {
-            let counts = own
+        Vec::from_iter(self.tasks.iter().map(|attempt| {
+            let counts = attempt
                 .counts
                 .iter()
                 .map(|(word, count)| format!("{} {count}", self.words[*word]));
-            let state = match own.state {
-                TaskState::Done if own.counts.is_empty() => t!("no words").into(),
+            let state = match attempt.state {
+                TaskState::Done if attempt.counts.is_empty() => t!("no words").into(),
                 TaskState::Done => Vec::from_iter(counts).join(", "),
                 TaskState::Running(_) => t!("in progress").into(),
                 _ => t!("lost").into(),
             };
-            let task = &own.name;
-            let node = present.membership.short(own.node);
+            let task = &attempt.name;
+            let node = present.membership.short(attempt.node);
             format!("{}: {state}.", t!("{task} on {node}", task, node))
         }))
     }
@@ -170,10 +171,10 @@ impl Picture for Job {
 
 /// Returns the index of the previous attempt at the same task, if there is one.
 fn predecessor(job: &Job, index: usize) -> Option<usize> {
-    let own = &job.tasks[index];
+    let attempt = &job.tasks[index];
     job.tasks[..index]
         .iter()
-        .rposition(|other| (other.is_reduce, other.number) == (own.is_reduce, own.number))
+        .rposition(|other| (other.is_reduce, other.number) == (attempt.is_reduce, attempt.number))
 }
 
 /// Draws a DataNode's lane and its blocks. A block whose map task read another replica is pale, as
@@ -198,14 +199,15 @@ fn draw_lane(
         Target::Node(id),
     );
     let replicas = &job.workers[id.index() - job.masters.len()].replicas;
-    let share = (job.blocks.len() * job.replication).div_ceil(job.workers.len());
+    let blocks_per_node = (job.blocks.len() * job.replication).div_ceil(job.workers.len());
     let grid = ItemGrid::of(
         plan.cell(id, plan::STORE),
-        share.max(replicas.len()),
+        blocks_per_node.max(replicas.len()),
         words::block_width(job),
     );
+    // Dashed outlines show the blocks that are still to come, and the places for tasks.
     if !is_down {
-        let awaited = (replicas.len()..share).filter(|_| job.is_storing);
+        let awaited = (replicas.len()..blocks_per_node).filter(|_| job.is_storing);
         let blocks = awaited.map(|index| grid.chip(index));
         for place in blocks.chain(idle_columns(job, plan, id)) {
             let edge = Some((Ink::Faint, 1.0));
@@ -215,15 +217,15 @@ fn draw_lane(
     }
     let mut reads = Vec::new();
     for (index, replica) in replicas.iter().enumerate() {
-        let maps = job
+        let map_tasks = job
             .tasks
             .iter()
             .zip(places)
             .filter(|(task, _)| !task.is_reduce && task.number == replica.block)
             .filter(|(task, _)| task.state != TaskState::Lost);
-        let is_mapped = maps.clone().next().is_some();
+        let is_mapped = map_tasks.clone().next().is_some();
         let bounds = grid.chip(index);
-        let readers = maps.filter(|(task, _)| task.source == Some(id));
+        let readers = map_tasks.filter(|(task, _)| task.source == Some(id));
         let is_read = readers.clone().next().is_some();
         words::draw_block(
             canvas.above,
@@ -238,8 +240,9 @@ fn draw_lane(
                 .rounded_rect(bounds, 3.5, None, Some((Ink::Bad, 2.0)));
             observer_icon(canvas.above, at(bounds.right(), bounds.y));
         }
-        let drawn = readers.filter(|(task, _)| task.node != id || grid.is_one_column());
-        reads.extend(drawn.map(|(task, map)| (bounds, map.bounds, task.node != id)));
+        // A local read gets a line only if the blocks stand in one column.
+        let visible_readers = readers.filter(|(task, _)| task.node != id || grid.is_one_column());
+        reads.extend(visible_readers.map(|(task, map)| (bounds, map.bounds, task.node != id)));
     }
     // Draw the lines last, because a line that passed behind a block would seem to begin at that
     // block.
@@ -352,6 +355,8 @@ fn draw_lost(scene: &mut Scene, name: &str, place: Rect) {
 /// the warning colour if the next is a backup.
 fn draw_move(scene: &mut Scene, from: Rect, to: Rect, first: TaskState) {
     let [from, to] = [from, to].map(|task| at(task.x - 2.0, task.center().y));
+    // Dividing by the vertical distance makes the arrow bulge equally far whatever its length, and
+    // always to the same side.
     let lane = Lane::bent(from, to, 34.0 / (to.y - from.y));
     arrow(
         scene,

@@ -229,13 +229,13 @@ fn draw_machine(canvas: &mut Canvas<'_>, node: &Node<'_>, machine: &ServiceMachi
     let body = part.body();
     let cores = part.cores();
     canvas.frame(node, body);
-    let name = rect(
+    let name_area = rect(
         cores.right(),
         body.y,
         body.right() - cores.right() - 3.0,
         body.h,
     );
-    canvas.name(node, &node.card.title, &machine.note, name);
+    canvas.name(node, &node.card.title, &machine.note, name_area);
     if node.status.down {
         let mouth = at(part.bounds.x, body.center().y);
         canvas
@@ -278,9 +278,10 @@ fn draw_queue(canvas: &mut Canvas<'_>, machine: &ServiceMachine, part: &Part) {
     let is_full = is_full(machine);
     // A queue with more entries than places gives its last places to a count of those that are not
     // drawn.
-    let room = ((machine.length.max(1).ilog10() as f32 * 7.5 + 19.0) / part.pitch).ceil() as usize;
+    let places_for_count =
+        ((machine.length.max(1).ilog10() as f32 * 7.5 + 19.0) / part.pitch).ceil() as usize;
     let shown = if machine.length > queue.places {
-        queue.places.saturating_sub(room)
+        queue.places.saturating_sub(places_for_count)
     } else {
         queue.places
     };
@@ -289,16 +290,16 @@ fn draw_queue(canvas: &mut Canvas<'_>, machine: &ServiceMachine, part: &Part) {
         &|index| machine.waiting.get(index).copied().map(ink),
         is_full,
     );
-    if machine.length > queue.places && room <= queue.places {
-        let count = Rect {
-            w: room as f32 * part.pitch,
+    if machine.length > queue.places && places_for_count <= queue.places {
+        let count_area = Rect {
+            w: places_for_count as f32 * part.pitch,
             ..queue.bounds
         };
         canvas
             .above
-            .rounded_rect(count.inflate(-1.0), 0.0, Some(Ink::BadWash), None);
+            .rounded_rect(count_area.inflate(-1.0), 0.0, Some(Ink::BadWash), None);
         canvas.above.bold(
-            count.center(),
+            count_area.center(),
             format!("+{}", machine.length - shown),
             SMALL,
             Ink::Bad,
@@ -334,9 +335,10 @@ fn core(scene: &mut Scene, middle: Point, radius: f32, task: Option<(Hue, f32)>)
         scene.disc(middle, radius, Some(Ink::Paper), Some((Ink::Edge, 1.0)));
         return;
     };
-    let left = Seg::Arc(middle, radius, (done.max(0.001) - 0.25) * TAU, 0.75 * TAU);
+    // The lower bound keeps the arc from being a full turn, whose ends would coincide.
+    let remaining_arc = Seg::Arc(middle, radius, (done.max(0.001) - 0.25) * TAU, 0.75 * TAU);
     scene.path(
-        vec![Seg::Move(middle), left, Seg::Close],
+        vec![Seg::Move(middle), remaining_arc, Seg::Close],
         Some(ink(hue)),
         None,
     );
@@ -369,13 +371,16 @@ fn position(message: &Message<'_>, from: End<'_>, to: End<'_>) -> Point {
     let is_hindered = flight.lost.is_some() || flight.waits || flight.arrives_at == Time::NEVER;
     match (message.shape, from, to) {
         (DOT, _, Some((machine, part))) if !is_hindered && !is_full(machine) => {
-            let inside = part.pitch * (part.places as f32 - machine.length as f32 - 0.5).max(0.0);
-            let covered = fraction * (length + inside);
+            // The message covers the lane and then the free places of the queue, at one speed.
+            let distance_in_queue =
+                part.pitch * (part.places as f32 - machine.length as f32 - 0.5).max(0.0);
+            let covered = fraction * (length + distance_in_queue);
             lane.at((covered / length).min(1.0))
                 .offset((covered - length).max(0.0), 0.0)
         }
         (DIAMOND, Some((machine, part)), _) if !is_hindered && machine.has_queue => {
             let queue = part.queue().bounds;
+            // This distance is negative while the response is still passing the queue.
             let covered = fraction * (length + queue.w) - queue.w;
             let along = (covered / length).max(0.0);
             lane.at(along)

@@ -46,20 +46,20 @@ impl Picture for QuorumOperation {
 
     fn place(&self, present: &Present, layout: &mut Layout) -> Option<()> {
         let area = layout.area();
-        let replicas = self.replicas.len();
-        let clients = present.board.cards.len() - replicas;
+        let replica_count = self.replicas.len();
+        let client_count = present.board.cards.len() - replica_count;
         let h = (area.h * 0.21).clamp(38.0, 62.0);
         let area = at_most(area, area.w, 340.0);
-        let top = at_most(
+        let replica_row = at_most(
             Rect {
                 y: area.y + LINE + FAR,
                 h,
                 ..area
             },
-            replica_room(self) * replicas as f32,
+            replica_room(self) * replica_count as f32,
             h,
         );
-        let bottom = Rect {
+        let client_row = Rect {
             y: area.bottom() - h,
             h,
             ..area
@@ -69,14 +69,14 @@ impl Picture for QuorumOperation {
             layout,
             Flow::Down,
             &mut |index, slot| match slot.nodes[0].index() {
-                replica if replica < replicas => {
-                    let room = column(top, replica, replicas);
+                replica if replica < replica_count => {
+                    let room = column(replica_row, replica, replica_count);
                     (at_most(room, room.w * 0.74, h), 1)
                 }
                 _ => (
                     at_most(
-                        column(bottom, index, clients),
-                        (bottom.w / clients as f32 - 10.0).min(MAX_CLIENT),
+                        column(client_row, index, client_count),
+                        (client_row.w / client_count as f32 - 10.0).min(MAX_CLIENT),
                         h,
                     ),
                     2,
@@ -181,13 +181,13 @@ fn replica_room(quorums: &QuorumOperation) -> f32 {
 /// Draws the messages. Colours stand for versions, so a message that carries none is grey.
 fn draw_messages(canvas: &mut Canvas<'_>) {
     let membership = canvas.present.membership;
-    let names = canvas.taken.clone();
-    let all = Vec::from_iter(canvas.begin_messages().into_iter().map(|mut message| {
-        message.fraction = clear_of(&names, &message);
+    let name_areas = canvas.taken.clone();
+    let messages = Vec::from_iter(canvas.begin_messages().into_iter().map(|mut message| {
+        message.fraction = clear_of(&name_areas, &message);
         let is_reply = membership.is_client(message.flight.transit.to);
         message.plain(if is_reply { DIAMOND } else { DOT })
     }));
-    canvas.versioned(&all);
+    canvas.versioned(&messages);
 }
 
 /// Returns the fraction of its lane, near its true one, at which no name covers a message.
@@ -197,9 +197,10 @@ fn clear_of(names: &[Rect], message: &Message<'_>) -> f32 {
         let bounds = Rect::from_center(middle, (18.0, 13.0));
         (0.0..=1.0).contains(fraction) && !names.iter().any(|name| name.intersects(bounds))
     };
+    // Try up to 30% of the lane in both directions, in steps of 2%.
     let shifts = (0..16_u8).map(|step| f32::from(step) / 50.0);
-    let mut near = shifts.flat_map(|shift| [message.fraction - shift, message.fraction + shift]);
-    near.find(is_clear).unwrap_or(message.fraction)
+    let mut nearby = shifts.flat_map(|shift| [message.fraction - shift, message.fraction + shift]);
+    nearby.find(is_clear).unwrap_or(message.fraction)
 }
 
 /// Returns the replicas that are in both quorums.
@@ -218,25 +219,25 @@ fn are_disjoint(quorums: &QuorumOperation) -> bool {
 
 /// Draws a client's operation in the colour of its version, and the responses that it still lacks.
 fn draw_client(canvas: &mut Canvas<'_>, node: &Node<'_>, header: Rect, body: Rect) {
-    let own = &canvas.present.board.main_values[node.ids[0].index()];
-    let none = Text::default();
+    let main_value = &canvas.present.board.main_values[node.ids[0].index()];
+    let no_note = Text::default();
     let note = node.card.rows.iter().find_map(|row| match row {
         Row::Value(_, warning) if !warning.is_empty() => Some(warning),
-        Row::Cells(responses) if own.level < 1.0 => Some(&responses.note),
+        Row::Cells(responses) if main_value.level < 1.0 => Some(&responses.note),
         _ => None,
     });
-    let is_shown = node.ids.len() == 1 && !own.text.is_empty();
+    let has_chip = node.ids.len() == 1 && !main_value.text.is_empty();
     canvas.name(
         node,
         &node.card.title,
-        note.unwrap_or(&none),
-        if is_shown {
+        note.unwrap_or(&no_note),
+        if has_chip {
             header
         } else {
             node.bounds.inflate(-3.0)
         },
     );
-    if is_shown {
+    if has_chip {
         let bounds = at_most(
             Rect {
                 h: body.h - 5.0,
@@ -245,8 +246,13 @@ fn draw_client(canvas: &mut Canvas<'_>, node: &Node<'_>, header: Rect, body: Rec
             (body.w - 4.0).min(110.0),
             chip::HEIGHT,
         );
-        let chip = Chip::version(own.hue.unwrap_or(Hue::SLATE)).solid_if(own.level >= 1.0);
-        chip.draw(canvas.above, bounds, &[&own.text.full, &own.text.short]);
+        let chip =
+            Chip::version(main_value.hue.unwrap_or(Hue::SLATE)).solid_if(main_value.level >= 1.0);
+        chip.draw(
+            canvas.above,
+            bounds,
+            &[&main_value.text.full, &main_value.text.short],
+        );
     }
 }
 
@@ -310,18 +316,19 @@ fn write_name(quorums: &QuorumOperation) -> &'static str {
 /// Draws the outlines of both quorums and of their overlap, with their names.
 fn draw_quorums(canvas: &mut Canvas<'_>, quorums: &QuorumOperation) {
     let layout = canvas.layout;
-    let line = layout.nodes[0].bounds();
-    let side = layout.nodes[0].bounds().w * 0.06 + 1.0;
-    let above = line.y - FAR - 9.0;
-    let below = line.bottom() + FAR + 10.0;
+    let first_replica = layout.nodes[0].bounds();
+    let side_padding = layout.nodes[0].bounds().w * 0.06 + 1.0;
+    let above = first_replica.y - FAR - 9.0;
+    let below = first_replica.bottom() + FAR + 10.0;
+    // The names are collected first and written last, each where there is still room.
     let mut names = Vec::new();
     for run in runs(&quorums.written, layout) {
         outline(
             canvas.below,
             rect(
-                run.x - side,
+                run.x - side_padding,
                 run.y - FAR,
-                run.w + 2.0 * side,
+                run.w + 2.0 * side_padding,
                 run.h + FAR + NEAR,
             ),
             Some(quorums.version),
@@ -332,30 +339,30 @@ fn draw_quorums(canvas: &mut Canvas<'_>, quorums: &QuorumOperation) {
             vec![at(run.center().x, above)],
         ));
     }
-    let both = runs(&common(quorums), layout);
+    let common_runs = runs(&common(quorums), layout);
     for run in runs(&quorums.read, layout) {
         outline(
             canvas.below,
             rect(
-                run.x - 1.6 * side,
+                run.x - 1.6 * side_padding,
                 run.y - NEAR,
-                run.w + 3.2 * side,
+                run.w + 3.2 * side_padding,
                 run.h + FAR + NEAR,
             ),
             None,
         );
         // Put the name at an end that is not in the write quorum, leaving the room below the common
         // replicas for their own name.
-        let is_left_common = both.iter().any(|common| common.x == run.x);
+        let is_left_common = common_runs.iter().any(|common| common.x == run.x);
         let x = if is_left_common {
-            run.right() - line.w / 2.0
+            run.right() - first_replica.w / 2.0
         } else {
-            run.x + line.w / 2.0
+            run.x + first_replica.w / 2.0
         };
         names.push((t!("read quorum"), Ink::Ink, vec![at(x, below)]));
     }
     let two_lines = |x| vec![at(x, below), at(x, below + LINE + 2.0)];
-    for run in both {
+    for run in common_runs {
         canvas
             .below
             .rounded_rect(run.inflate(2.0), 9.0, None, Some((Ink::Good, 2.5)));

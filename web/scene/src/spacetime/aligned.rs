@@ -56,12 +56,12 @@ impl Sheet {
 
     /// Returns the grid of the strip with this index, whose left edge is at the time `from`.
     fn grid(self, index: usize, from: Time, membership: Membership) -> Grid {
-        let (left, above) = if self.is_wide() {
+        let (left, top_margin) = if self.is_wide() {
             (TITLES + NAMES, 4.0)
         } else {
             (NAMES + 4.0, LINE + 8.0)
         };
-        let gap = (self.strip_height() - above - 4.0).max(1.0)
+        let gap = (self.strip_height() - top_margin - 4.0).max(1.0)
             / f32::from(membership.services().end.max(1));
         let from = from.0 as f64;
         let span = self.span.0 as f64;
@@ -71,7 +71,7 @@ impl Sheet {
                 span,
                 left: left.into(),
                 width: (self.size.0 - left).max(1.0).into(),
-                top: (self.strip_height() * index as f32 + above + gap / 2.0).into(),
+                top: (self.strip_height() * index as f32 + top_margin + gap / 2.0).into(),
                 gap: gap.into(),
                 membership,
             },
@@ -152,18 +152,23 @@ impl Sheet {
         let right = if self.is_wide() { TITLES } else { self.size.0 };
         let title = abridged(&strip.title, TITLE_SIZE, true, right - MARGIN).unwrap_or_default();
         let mut anchor = at(MARGIN, top + 11.0);
-        let mut last = width(&title, TITLE_SIZE, true);
-        scene.bold(anchor.offset(last / 2.0, 0.0), title, TITLE_SIZE, Ink::Ink);
+        let mut previous_width = width(&title, TITLE_SIZE, true);
+        scene.bold(
+            anchor.offset(previous_width / 2.0, 0.0),
+            title,
+            TITLE_SIZE,
+            Ink::Ink,
+        );
         for text in &strip.figures {
             let next = if self.is_wide() {
                 anchor.offset(0.0, 14.0)
             } else {
-                anchor.offset(last + 10.0, 0.0)
+                anchor.offset(previous_width + 10.0, 0.0)
             };
-            let needed = width(text, SMALL, false);
-            if next.x + needed <= right && next.y + SMALL / 2.0 <= top + self.strip_height() {
+            let text_width = width(text, SMALL, false);
+            if next.x + text_width <= right && next.y + SMALL / 2.0 <= top + self.strip_height() {
                 scene.text(next, text, SMALL, Ink::Muted, Align::Start);
-                (anchor, last) = (next, needed);
+                (anchor, previous_width) = (next, text_width);
             }
         }
     }
@@ -172,14 +177,14 @@ impl Sheet {
 /// Draws a line for each node, with its name where there is room.
 fn draw_lanes(scene: &mut Scene, sources: &Sources<'_>, grid: &Grid) {
     let present = sources.present;
-    let mut free = f32::MIN;
+    let mut next_free_y = f32::MIN;
     let stride = (3.0 / grid.lane_height()).ceil().max(1.0) as usize;
     let lanes = present.membership.lanes().step_by(stride);
     for actor in lanes.filter_map(|node| present.actors.get(node.index())) {
         lifeline(scene, sources, grid, actor);
         let y = grid.y(actor.id);
         let name = abridged(&present.short(actor), SMALL, false, NAMES);
-        if let Some(name) = name.filter(|_| y >= free) {
+        if let Some(name) = name.filter(|_| y >= next_free_y) {
             scene.text(
                 at(grid.left() - 4.0, y),
                 name,
@@ -187,7 +192,7 @@ fn draw_lanes(scene: &mut Scene, sources: &Sources<'_>, grid: &Grid) {
                 Ink::Muted,
                 Align::End,
             );
-            free = y + SMALL;
+            next_free_y = y + SMALL;
         }
     }
 }

@@ -29,14 +29,14 @@ const STUB: f32 = 0.4;
 
 /// Draws all arrows of the sketch.
 pub(super) fn draw(scene: &mut Scene, sketch: &Sketch<'_>) {
-    let dense = sketch.arrows.len() > MAX_ARROWHEADS
+    let is_dense = sketch.arrows.len() > MAX_ARROWHEADS
         || sketch.stride > 1 && sketch.grid.lane_height() < MIN_LANE_HEIGHT;
     // Translucent lines show density where many overlap.
     let max_alpha = if sketch.stride > 1 { 0.6 } else { 1.0 };
     let opacity = (MAX_OPAQUE / sketch.arrows.len() as f32).clamp(0.3, max_alpha);
     // Draw dense arrows one colour at a time, because consecutive lines of one style are cheap to
     // paint.
-    let passes = if dense { COLOURS as u8 } else { 1 };
+    let passes = if is_dense { COLOURS as u8 } else { 1 };
     let hues: Vec<u8> = sketch
         .arrows
         .iter()
@@ -44,8 +44,8 @@ pub(super) fn draw(scene: &mut Scene, sketch: &Sketch<'_>) {
         .collect();
     for hue in 0..passes {
         for (arrow, &arrow_hue) in sketch.arrows.iter().zip(&hues) {
-            if !dense || arrow_hue == hue {
-                draw_arrow(scene, sketch, arrow, dense.then_some(opacity));
+            if !is_dense || arrow_hue == hue {
+                draw_arrow(scene, sketch, arrow, is_dense.then_some(opacity));
             }
         }
     }
@@ -91,12 +91,12 @@ fn draw_arrow(scene: &mut Scene, sketch: &Sketch<'_>, arrow: &Arrow, opacity: Op
         return;
     };
     let focus = &sketch.sources.focus;
-    let dense = opacity.is_some();
+    let is_dense = opacity.is_some();
     let ink = Ink::Kind(hue(sketch, arrow));
     let (width, alpha) = match () {
         () if focus.is_copy(&arrow.transit) => (4.0, 1.0),
         () if focus.is_related(&arrow.transit) => (2.8, arrow.alpha.max(0.5)),
-        () if dense => (1.0, arrow.alpha * opacity.unwrap_or(1.0)),
+        () if is_dense => (1.0, arrow.alpha * opacity.unwrap_or(1.0)),
         () => (1.6, arrow.alpha),
     };
     let segs = vec![Seg::Move(from), Seg::Line(to)];
@@ -112,11 +112,12 @@ fn draw_arrow(scene: &mut Scene, sketch: &Sketch<'_>, arrow: &Arrow, opacity: Op
                 .line(to.offset(-x, -y), to.offset(x, y), Ink::Bad, 2.0)
                 .faded(alpha);
         }
-    } else if !dense && arrives(sources, arrow) {
-        let before_dot = event_radius(sketch) / from.distance(to).max(1.0);
-        arrowhead(scene, from, to.lerp(from, before_dot), ink, alpha);
+    } else if !is_dense && arrives(sources, arrow) {
+        // The head stops at the edge of the event's dot, if there is one.
+        let dot_fraction = event_radius(sketch) / from.distance(to).max(1.0);
+        arrowhead(scene, from, to.lerp(from, dot_fraction), ink, alpha);
     }
-    if arrow.transit.forged && !dense && sources.shows_faults() {
+    if arrow.transit.forged && !is_dense && sources.shows_faults() {
         let middle = from.lerp(to, 0.5);
         let spikes = star(8, 1.2, 0.6);
         scene
@@ -132,9 +133,9 @@ fn draw_arrow(scene: &mut Scene, sketch: &Sketch<'_>, arrow: &Arrow, opacity: Op
 
 /// Returns whether a message has arrived, and the viewer may know that.
 fn arrives(sources: &Sources<'_>, arrow: &Arrow) -> bool {
-    let hidden = sources.visibility.viewpoint() == Some(arrow.transit.from)
+    let is_hidden = sources.visibility.viewpoint() == Some(arrow.transit.from)
         || arrow.lost.is_some() && !sources.visibility.allows(Fact::Faults);
-    arrow.arrival <= sources.now && !hidden
+    arrow.arrival <= sources.now && !is_hidden
 }
 
 /// Returns the visible ends of an arrow, or `None` if it lies outside the window. A lost message
@@ -158,6 +159,8 @@ pub(super) fn endpoints(sketch: &Sketch<'_>, arrow: &Arrow) -> Option<(Point, Po
     if to.x < grid.left() || from.x > grid.size.0 {
         return None;
     }
+    // A viewpoint sees only a stub at its own end. A hidden loss is a stub too, which does not
+    // reveal where the message was lost.
     let (from, to) = match sketch.sources.visibility.viewpoint() {
         Some(node) if arrow.transit.from == node => (from, from.lerp(to, STUB)),
         Some(_) => (to.lerp(from, STUB), to),
@@ -178,10 +181,10 @@ fn drop_point(
     from: Point,
     to_y: f32,
 ) -> Point {
-    let off = (sketch.grid.lane_height() * 0.3).min(9.0) * (to_y - from.y).signum();
-    let end = at(sketch.grid.x(arrow.arrival), to_y - off);
+    let lane_offset = (sketch.grid.lane_height() * 0.3).min(9.0) * (to_y - from.y).signum();
+    let end = at(sketch.grid.x(arrow.arrival), to_y - lane_offset);
     if arrow.arrival == arrow.transit.sent || reason.place() < 0.1 {
-        return from.offset(6.0, off);
+        return from.offset(6.0, lane_offset);
     }
     match reason {
         // A manually dropped message was in flight until the time of the drop.
@@ -201,6 +204,7 @@ pub(super) fn clip(from: Point, to: Point, left: f32) -> Point {
 /// Draws a solid arrowhead with its tip at `to`, pointing away from `from`.
 pub(super) fn arrowhead(scene: &mut Scene, from: Point, to: Point, ink: Ink, alpha: f32) {
     let length = from.distance(to).max(1.0);
+    // The head is 7 px long.
     let (dx, dy) = (
         (to.x - from.x) / length * 7.0,
         (to.y - from.y) / length * 7.0,

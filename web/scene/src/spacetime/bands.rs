@@ -36,14 +36,14 @@ type PhaseBand = (PhaseKey, Time, Time, &'static str);
 
 /// Draws the bands and their bars. Returns the labels, which the caller draws last.
 pub(super) fn draw(scene: &mut Scene, sketch: &Sketch<'_>) -> Vec<PhaseLabel> {
-    let mut names: Vec<PhaseLabel> = Vec::new();
+    let mut labels: Vec<PhaseLabel> = Vec::new();
     let mut label_end = sketch.grid.left();
-    let mut lanes = [0.0_f32; 3];
+    let mut row_ends = [0.0_f32; 3];
     let bands = bands(sketch);
     // Systems whose events are scripted one by one, such as logical clocks, have no protocol
     // phases.
     if bands.len() > MAX_BANDS || sketch.sources.scenario.spec.uses.events {
-        return names;
+        return labels;
     }
     for ((kind, ..), from, to, title) in bands {
         let left = sketch.grid.x(from).max(sketch.grid.left());
@@ -57,25 +57,25 @@ pub(super) fn draw(scene: &mut Scene, sketch: &Sketch<'_>) -> Vec<PhaseLabel> {
         let top = HEADER;
         let bottom = sketch.grid.size.1 - FOOTER;
         // Phases may overlap, so their bars are stacked in up to three rows.
-        let free = lanes.iter().position(|end| *end <= left);
-        let lane = free.unwrap_or(0);
+        let free = row_ends.iter().position(|end| *end <= left);
+        let row = free.unwrap_or(0);
         // A band without a free row gets no tint. The tints of many concurrent requests would add
         // up, and hide the arrows.
         if free.is_some() {
             rect(scene, left, top, right, bottom, ink, 0.07);
-            lanes[lane] = right;
+            row_ends[row] = right;
         }
-        let bar = top - BAR_HEIGHT * (lane + 1) as f32;
-        rect(scene, left, bar, right, bar + BAR_HEIGHT, ink, 0.95);
+        let bar_top = top - BAR_HEIGHT * (row + 1) as f32;
+        rect(scene, left, bar_top, right, bar_top + BAR_HEIGHT, ink, 0.95);
         let text = t(title);
         // Each title is written once. Its label may move right to clear the previous one, but must
         // stay on its bar.
         let free = left.max(label_end);
         let end = free + SWATCH + width(text, 11.0, false);
         let is_on_bar = free == left || free + 2.0 * SWATCH <= right;
-        if is_on_bar && end <= sketch.grid.size.0 && names.iter().all(|name| name.text != text) {
+        if is_on_bar && end <= sketch.grid.size.0 && labels.iter().all(|name| name.text != text) {
             label_end = end + 6.0;
-            names.push(PhaseLabel {
+            labels.push(PhaseLabel {
                 text,
                 left: free,
                 ink,
@@ -83,7 +83,7 @@ pub(super) fn draw(scene: &mut Scene, sketch: &Sketch<'_>) -> Vec<PhaseLabel> {
             });
         }
     }
-    names
+    labels
 }
 
 /// Draws the phase labels, except those that would overlap an area in `taken`.
@@ -118,29 +118,31 @@ pub(super) fn draw_labels(scene: &mut Scene, names: &[PhaseLabel], taken: &[Rect
 pub(super) fn bands(sketch: &Sketch<'_>) -> Vec<PhaseBand> {
     let sources = &sketch.sources;
     let mut bands = Vec::<PhaseBand>::new();
-    let index = &sources.marks.phases;
+    let phase_index = &sources.marks.phases;
     let present = sources.present;
-    if sources.shows_faults() && !index.stretches.is_empty() {
+    if sources.shows_faults() && !phase_index.stretches.is_empty() {
         let phases = registry::system(present.spec.name).phases();
-        let begun = &index.stretches[..index.begun(present.position())];
-        let first = begun
+        let begun = &phase_index.stretches[..phase_index.begun(present.position())];
+        let first_visible = begun
             .partition_point(|begun| sketch.grid.x(begun.to.min(sources.now)) < sketch.grid.left());
-        let visible = begun[first..]
+        let visible = begun[first_visible..]
             .iter()
             .take_while(|begun| sketch.grid.x(begun.from) < sketch.grid.size.0);
         for stretch in visible {
             let title = phases[stretch.phase].title;
             let to = stretch.to.min(sources.now);
+            // A stretch that continues the previous band under the same title extends that band.
             match bands
                 .last_mut()
-                .filter(|last| (last.2, last.3) == (stretch.from, title))
+                .filter(|previous| (previous.2, previous.3) == (stretch.from, title))
             {
-                Some(last) => last.2 = to,
+                Some(previous) => previous.2 = to,
                 None => bands.push(((stretch.kind, 0, 0), stretch.from, to, title)),
             }
         }
         return bands;
     }
+    // Otherwise a band spans the past messages that share a kind, a sequence number and a view.
     let happened = |arrow: &&super::sketch::Arrow| {
         arrow.alpha == 1.0 && !arrow.is_ghost && arrow.arrival != Time::NEVER
     };

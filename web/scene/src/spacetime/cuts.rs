@@ -36,7 +36,7 @@ pub(super) fn has_cut(sketch: &Sketch<'_>) -> bool {
 
 /// Returns the footnotes that explain the line styles in use.
 pub(super) fn legend(cuts: &Cuts) -> impl Iterator<Item = String> {
-    let all = [
+    let notes = [
         (!cuts.all.is_empty(), t!("dashed: the cut")),
         (
             cuts.has(Crossing::Forward),
@@ -47,7 +47,8 @@ pub(super) fn legend(cuts: &Cuts) -> impl Iterator<Item = String> {
             t!("red: sent after the cut, received before it"),
         ),
     ];
-    all.into_iter()
+    notes
+        .into_iter()
         .filter(|note| note.0)
         .map(|note| note.1.into())
 }

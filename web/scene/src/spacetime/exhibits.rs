@@ -103,9 +103,10 @@ impl Window {
     /// zoomed.
     #[must_use]
     pub fn including(self, positions: impl Iterator<Item = f64>) -> Self {
-        let own = (self.from, self.from + self.span);
-        let (first, last) = positions.fold(own, |(first, last), at| (first.min(at), last.max(at)));
-        if (first, last) == own || self.default_span.is_none() || !self.follow {
+        let edges = (self.from, self.from + self.span);
+        let (first, last) =
+            positions.fold(edges, |(first, last), at| (first.min(at), last.max(at)));
+        if (first, last) == edges || self.default_span.is_none() || !self.follow {
             return self;
         }
         let margin = |is_moved: bool| {
@@ -115,8 +116,8 @@ impl Window {
                 0.0
             }
         };
-        let from = (first - margin(first < own.0)).max(0.0);
-        let span = last + margin(last > own.1) - from;
+        let from = (first - margin(first < edges.0)).max(0.0);
+        let span = last + margin(last > edges.1) - from;
         Self { from, span, ..self }
     }
 }
@@ -193,6 +194,7 @@ pub(super) fn intervals(
             at(middle, HEADER / 2.0 - 2.0),
             (label_width.max(right - left - 2.0), ROW - 1.0),
         );
+        // Move down, row by row, until the line is clear of the earlier ones.
         while taken.iter().any(|other| other.intersects(row)) {
             row.y += ROW;
         }

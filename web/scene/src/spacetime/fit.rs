@@ -72,15 +72,17 @@ impl Extent {
                 MESSAGES
             };
             let fill_time = arrivals().nth(messages).or(visible.get(MAX_SCAN).map(time));
-            let latest = past.iter().rev().take(MAX_SCAN).filter_map(flight);
-            let sent = latest.take(RECENT_MESSAGES).map(|(sent, _)| (sent, sent));
-            let last = visible.last().filter(|_| is_complete && !hide_future);
+            let latest_flights = past.iter().rev().take(MAX_SCAN).filter_map(flight);
+            let sent = latest_flights
+                .take(RECENT_MESSAGES)
+                .map(|(sent, _)| (sent, sent));
+            let final_event = visible.last().filter(|_| is_complete && !hide_future);
             Self {
                 fill_time: fill_time.unwrap_or(f64::INFINITY) - visible.first().map_or(0.0, time),
                 first: arrivals().next().unwrap_or(0.0),
-                recent: sent.reduce(|all, times| (all.0.min(times.0), all.1.max(times.1))),
-                end: last.map_or(f64::INFINITY, time),
-                usual_end: last.map_or(f64::INFINITY, time),
+                recent: sent.reduce(|range, times| (range.0.min(times.0), range.1.max(times.1))),
+                end: final_event.map_or(f64::INFINITY, time),
+                usual_end: final_event.map_or(f64::INFINITY, time),
             }
         })
     }
@@ -114,31 +116,31 @@ impl Window {
     /// Fits the window to these runs at `now`, unless the user has panned or zoomed.
     #[must_use]
     pub fn fitted(self, runs: &[Extent], now: Time, paused: bool) -> Self {
-        let Some(base) = self.default_span.filter(|_| self.follow) else {
+        let Some(default_width) = self.default_span.filter(|_| self.follow) else {
             return self;
         };
-        let max_of = |of: fn(&Extent) -> f64| runs.iter().map(of).fold(0.0, f64::max);
+        let max_of = |field: fn(&Extent) -> f64| runs.iter().map(field).fold(0.0, f64::max);
         let now = now.0 as f64;
         let end = max_of(|run| run.end);
         let fill_time = max_of(|run| run.fill_time);
-        let base = base.max(SPAN_LIMITS.0);
-        let width = fill_time.clamp(base, base * MAX_GROWTH);
-        let ahead = base * (1.0 - Self::PLAYHEAD);
+        let default_width = default_width.max(SPAN_LIMITS.0);
+        let width = fill_time.clamp(default_width, default_width * MAX_GROWTH);
+        let lookahead = default_width * (1.0 - Self::PLAYHEAD);
         let usual_end = max_of(|run| run.usual_end);
         let with_margin = |time: f64| time + time.min(width) * MARGIN;
         // The playhead stays in view for a while after the last event.
-        let limit = with_margin(end.max(now.min(end * 1.5)).max(usual_end.min(width)));
+        let max_right = with_margin(end.max(now.min(end * 1.5)).max(usual_end.min(width)));
         // A short run fills the window from the start. A longer one begins with the default width.
-        let is_short = usual_end <= (base * 1.5).min(width);
-        let least = if is_short {
+        let is_short = usual_end <= (default_width * 1.5).min(width);
+        let min_right = if is_short {
             with_margin(usual_end)
         } else {
-            base
+            default_width
         };
         let mut right = if end > 0.0 {
-            (now + ahead).max(least).min(limit)
+            (now + lookahead).max(min_right).min(max_right)
         } else {
-            base
+            default_width
         };
         let mut from = (right - width * (1.0 + MARGIN)).max(0.0);
         // While paused, reach back to the recent messages, or forward to the first, so that the

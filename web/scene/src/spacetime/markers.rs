@@ -71,11 +71,11 @@ pub(super) fn draw(scene: &mut Scene, sketch: &Sketch<'_>, item: &LaneMarker) {
         (false, true) => (ink, 2.0),
         (false, false) => (Ink::Paper, 1.0),
     };
-    let grown = if is_selected { radius + 2.0 } else { radius };
+    let drawn_radius = if is_selected { radius + 2.0 } else { radius };
     scene
         .polygon(
             point,
-            grown,
+            drawn_radius,
             &corners,
             (!is_hollow).then_some(ink),
             Some(edge),
@@ -136,8 +136,8 @@ pub(super) fn label_stages(scene: &mut Scene, labels: &mut Labels, sketch: &Sket
         .iter()
         .filter(|item| item.is_own_event() && item.marker.event < sources.present.events);
     let mut events = past.filter_map(|marker| sources.event_log.event(marker.marker.event));
-    let all = space_time::stage_labels(&mut events, sources.scenario);
-    for (index, (event, text)) in all.iter().enumerate() {
+    let milestones = space_time::stage_labels(&mut events, sources.scenario);
+    for (index, (event, text)) in milestones.iter().enumerate() {
         let point = grid.point(event.at, event.node);
         let width = width(text, 11.0, false);
         // Between low lanes, a crowd of equal labels would hide the arrows, so only the first is
@@ -146,8 +146,8 @@ pub(super) fn label_stages(scene: &mut Scene, labels: &mut Labels, sketch: &Sket
             other.1 == *text && (grid.x(other.0.at) - point.x).abs() < CROWD_WIDTH
         };
         if grid.lane_height() < LOW_LANE
-            && all[..index].iter().any(|earlier| is_twin(&earlier))
-            && all.iter().filter(is_twin).count() > 3
+            && milestones[..index].iter().any(|earlier| is_twin(&earlier))
+            && milestones.iter().filter(is_twin).count() > 3
         {
             continue;
         }
@@ -174,12 +174,12 @@ pub(super) fn label_stages(scene: &mut Scene, labels: &mut Labels, sketch: &Sket
                 (at.x - candidate.x).abs() > offset - 1.0 || (at.y - candidate.y).abs() > 11.0
             })
         };
-        let mut visible = candidates
+        let mut places = candidates
             .into_iter()
             .filter(is_clear)
             .chain(candidates)
             .filter(|candidate| point.x >= grid.left() && candidate.x - width / 2.0 >= grid.left());
-        if let Some(middle) = visible.find(|candidate| {
+        if let Some(middle) = places.find(|candidate| {
             labels.try_reserve(Rect::from_center(*candidate, (width + 2.0, 11.0)))
         }) {
             scene.text(middle, text, 11.0, Ink::Ink, Align::Middle);
@@ -190,19 +190,19 @@ pub(super) fn label_stages(scene: &mut Scene, labels: &mut Labels, sketch: &Sket
 /// Labels the markers of faults, and then those of new rounds, where there is room.
 pub(super) fn label_events(scene: &mut Scene, labels: &mut Labels, sketch: &Sketch<'_>) {
     let sources = sketch.sources;
-    for faults in [true, false] {
-        let room = if faults {
+    for is_fault_pass in [true, false] {
+        let has_room = if is_fault_pass {
             sketch.labels_actions()
         } else {
             sketch.grid.lane_height() > 11.0
         };
-        for LaneMarker { marker, .. } in sketch.markers.iter().filter(|_| room) {
-            let wanted = match marker.kind {
-                MarkerKind::Action => faults,
-                MarkerKind::Entered(_) => !faults,
+        for LaneMarker { marker, .. } in sketch.markers.iter().filter(|_| has_room) {
+            let is_wanted = match marker.kind {
+                MarkerKind::Action => is_fault_pass,
+                MarkerKind::Entered(_) => !is_fault_pass,
                 _ => false,
             };
-            let event = sources.event_log.event(marker.event).filter(|_| wanted);
+            let event = sources.event_log.event(marker.event).filter(|_| is_wanted);
             let properties = &sources.present.properties;
             let texts = event
                 .and_then(|event| space_time::marker_texts(event, sources.scenario, properties));
@@ -210,8 +210,8 @@ pub(super) fn label_events(scene: &mut Scene, labels: &mut Labels, sketch: &Sket
                 continue;
             };
             let width = width(&text, 11.0, false);
-            let up = if marker.node.is_some() { -8.0 } else { 0.0 };
-            let middle = point.offset(9.0 + width / 2.0, up);
+            let offset_y = if marker.node.is_some() { -8.0 } else { 0.0 };
+            let middle = point.offset(9.0 + width / 2.0, offset_y);
             if labels.try_reserve(Rect::from_center(middle, (width + 2.0, 11.0))) {
                 scene.text(
                     middle,

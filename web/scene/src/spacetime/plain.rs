@@ -45,29 +45,29 @@ const REACH: f32 = 12.0;
 /// because it is about timestamps, cuts or critical sections.
 pub fn draw(sources: &Sources<'_>, replay: Range<Time>, size: (f32, f32)) -> Option<Scene> {
     let axis = time_axis(sources, &replay);
-    let left = names_width(sources, size);
-    draw_on(sources, &replay, replay.end, axis, left, size)
+    let names_column = names_width(sources, size);
+    draw_on(sources, &replay, replay.end, axis, names_column, size)
 }
 
 /// Draws two runs that a figure compares, with one shared linear time axis. Returns `None` if
 /// either needs the full diagram.
 pub fn draw_twins(
-    both: &[Sources<'_>; 2],
+    twins: &[Sources<'_>; 2],
     replay: &Range<Time>,
     size: (f32, f32),
 ) -> Option<[Scene; 2]> {
-    let [first, second] = both.each_ref().map(|sources| time_axis(sources, replay));
+    let [first, second] = twins.each_ref().map(|sources| time_axis(sources, replay));
     let shared = TimeAxis {
         from: first.from.min(second.from),
         to: first.to.max(second.to),
         scale: TimeScale::default(),
     };
-    let left = names_width(&both[0], size).max(names_width(&both[1], size));
+    let left = names_width(&twins[0], size).max(names_width(&twins[1], size));
     // Draw no timeout before it expires. One that expires in only one run would set the runs apart
     // before their nodes can tell them apart.
     let draw =
         |sources: &Sources<'_>| draw_on(sources, replay, sources.now, shared.clone(), left, size);
-    Some([draw(&both[0])?, draw(&both[1])?])
+    Some([draw(&twins[0])?, draw(&twins[1])?])
 }
 
 /// Draws a run on a time axis that begins `left` pixels from the edge. A timeout that expires by
@@ -87,6 +87,7 @@ fn draw_on(
         ..*sources
     };
     let mut sketch = Sketch::new(grid(sources, axis, left, size), sources);
+    // A run that is sampled, or that has marks of its own, needs the full diagram.
     let is_crowded = sketch.stride > 1 || sketch.grid.lane_height() < LINE;
     let has_own_marks = spec.uses.events || spec.stays.is_some() || super::cuts::has_cut(&sketch);
     if is_crowded || has_own_marks {
@@ -148,8 +149,9 @@ fn time_axis(sources: &Sources<'_>, replay: &Range<Time>) -> TimeAxis {
             scale: TimeScale::default(),
         };
     }
+    // A run that is already crowded before the replay starts is shown only from that start.
     let from = match crowded_from {
-        Some(crowded) if crowded < replay.start => replay.start,
+        Some(crowded_at) if crowded_at < replay.start => replay.start,
         _ => Time::ZERO,
     };
     TimeAxis {
@@ -192,6 +194,8 @@ fn draw_lane(scene: &mut Scene, sketch: &Sketch<'_>, node: NodeId) {
         .map(|past| (grid.x(past.at), past.annotation == Annotation::Up));
     let mut from = grid.left();
     let mut is_up = true;
+    // Draw one piece up to each crash or restart. The extra entry ends the last piece at the right
+    // edge.
     for (x, will_be_up) in changes.chain([(grid.size.0, true)]) {
         let to = x.clamp(from, grid.size.0);
         if to > from {

@@ -24,6 +24,7 @@ pub(super) fn draw(scene: &mut Scene, layer: usize, now: Time, grid: &Grid) {
     let head = rect(x - 5.0, TOP - 4.0, 10.0, 8.0);
     let has_room_for_head = gaps.iter().all(|gap| !gap.intersects(head));
     let bottom = grid.size.1 - FOOTER;
+    // An empty gap at the bottom ends the last piece of the line.
     gaps.push(rect(x, bottom, 0.0, 0.0));
 
     let mut above = scene.marks.split_off(layer);

@@ -124,9 +124,12 @@ impl<'a> Sketch<'a> {
     /// Fades the other messages if the current sentence names some.
     fn quiet_unnamed(&mut self) {
         let sources = self.sources;
-        if let Some(named) = sources.spotlight.filter(|named| !named.messages.is_empty()) {
+        if let Some(spotlight) = sources
+            .spotlight
+            .filter(|spotlight| !spotlight.messages.is_empty())
+        {
             for arrow in &mut self.arrows {
-                if named.is_faint(&arrow.transit, false) {
+                if spotlight.is_faint(&arrow.transit, false) {
                     arrow.alpha *= QUIET_ALPHA;
                 }
             }
@@ -149,8 +152,8 @@ impl<'a> Sketch<'a> {
     fn add_ghost(&mut self, ghost: &EventLog) {
         let mut window = self.window(ghost);
         let diverged_at = self.sources.diverged_at;
-        let after = ghost.events.partition_point(|event| event.at < diverged_at);
-        window.start = window.start.max(after).min(window.end);
+        let first_diverged = ghost.events.partition_point(|event| event.at < diverged_at);
+        window.start = window.start.max(first_diverged).min(window.end);
         for event in sample(&ghost.events, window, MAX_GHOST_EVENTS) {
             // The comparison run may have used a service that has no lane in this run.
             if let EventKind::Delivered(transit) = event.kind
@@ -216,6 +219,7 @@ impl<'a> Sketch<'a> {
                 is_ghost,
                 alpha,
             } = self.markers[index];
+            // Look for a delivery among the step's nearest causes at the same instant.
             let causes = self
                 .sources
                 .event_log
@@ -238,13 +242,13 @@ impl<'a> Sketch<'a> {
         }
         let event_log = self.sources.event_log;
         let window = self.window(event_log);
-        let max = if window.len() > MAX_EVENTS {
+        let max_events = if window.len() > MAX_EVENTS {
             SAMPLE_SIZE
         } else {
             MAX_EVENTS
         };
-        self.stride = stride(window.len(), max);
-        let mut events = Vec::from_iter(sample(&event_log.events, window, max));
+        self.stride = stride(window.len(), max_events);
+        let mut events = Vec::from_iter(sample(&event_log.events, window, max_events));
         if self.stride > 1 {
             let from = Time(self.grid.lanes.from as u64);
             let causes = rare_causes(event_log, &events, from);
@@ -262,15 +266,15 @@ impl<'a> Sketch<'a> {
         let event_log = self.sources.event_log;
         let window = self.window(event_log);
         let visible = &event_log.events[window];
-        let first = visible.first().map_or(0, |event| event.id);
-        let after = first + visible.len() as u64;
+        let first_id = visible.first().map_or(0, |event| event.id);
+        let end_id = first_id + visible.len() as u64;
         // With several lanes to a pixel, more markers would only cover each other.
-        let max = if self.grid.lane_height() < 0.5 {
+        let max_markers = if self.grid.lane_height() < 0.5 {
             MAX_MARKERS / 3
         } else {
             MAX_MARKERS
         };
-        for id in self.sources.marks.within(first, after, max) {
+        for id in self.sources.marks.within(first_id, end_id, max_markers) {
             let Some(event) = event_log.event(id) else {
                 continue;
             };
@@ -297,7 +301,7 @@ impl<'a> Sketch<'a> {
         let sources = self.sources;
         let from = Time(self.grid.lanes.from as u64);
         let events = &sources.event_log.events;
-        let all = sources
+        let violations = sources
             .marks
             .violations(sources.event_log, from..self.grid.end() + Span(1));
         let logged = self
@@ -306,7 +310,9 @@ impl<'a> Sketch<'a> {
             .filter(|marker| marker.marker.kind == MarkerKind::Violated);
         let logged = Vec::from_iter(logged.map(|logged| logged.marker.at));
         let mut last_x = f32::NEG_INFINITY;
-        for (at, node) in all.filter(|(at, _)| sources.shows_faults() && !logged.contains(at)) {
+        for (at, node) in
+            violations.filter(|(at, _)| sources.shows_faults() && !logged.contains(at))
+        {
             let x = self.grid.x(at);
             let is_past = at <= sources.now;
             // A click on the marker selects the last event up to that time.
@@ -361,7 +367,7 @@ impl<'a> Sketch<'a> {
         }
         let flights = &self.sources.present.flights;
         // Sample by identity, not index, so that the sample is stable between frames.
-        let max = if self.stride > 1 {
+        let max_flights = if self.stride > 1 {
             SAMPLE_SIZE / 2
         } else {
             MAX_EVENTS
@@ -372,9 +378,10 @@ impl<'a> Sketch<'a> {
         } else {
             1
         };
-        let every = stride(flights.len(), max).max(min_stride) as u64;
-        let is_sampled =
-            |transit: &Transit| (transit.message.0 + u64::from(transit.to.0)).is_multiple_of(every);
+        let flight_stride = stride(flights.len(), max_flights).max(min_stride) as u64;
+        let is_sampled = |transit: &Transit| {
+            (transit.message.0 + u64::from(transit.to.0)).is_multiple_of(flight_stride)
+        };
         for flight in flights.iter().filter(|flight| is_sampled(&flight.transit)) {
             self.add_arrow(flight.transit, flight.arrives_at, None, false, 1.0);
         }
@@ -441,6 +448,7 @@ fn rare_causes<'a>(event_log: &'a EventLog, sample: &[&Event], from: Time) -> Ve
         EventKind::Delivered(transit) => Some(usize::from(transit.kind)),
         _ => None,
     };
+    // A kind is a `u8`, so 256 counters cover all kinds.
     let mut counts = [0_usize; 256];
     for kind in sample.iter().filter_map(|event| kind_of(event)) {
         counts[kind] += 1;
@@ -451,6 +459,7 @@ fn rare_causes<'a>(event_log: &'a EventLog, sample: &[&Event], from: Time) -> Ve
     for event in sample {
         let chain = event_log.causal_chain(event.id).take(DEPTH);
         for cause in chain.take_while(|cause| cause.at >= from).filter(is_rare) {
+            // Both lists are sorted by ID. Insert the cause unless either list has it.
             let find = |events: &[&Event]| events.binary_search_by_key(&cause.id, |known| known.id);
             if find(sample).is_err()
                 && let Err(index) = find(&causes)

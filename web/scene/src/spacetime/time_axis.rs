@@ -24,22 +24,22 @@ const ZIGZAG: f32 = 9.0;
 /// Returns the breaks that reach into the window.
 pub(super) fn breaks(grid: &Grid) -> impl Iterator<Item = Break> {
     let from = Time(grid.lanes.from as u64);
-    let all = grid.scale.breaks();
-    all.filter(move |gap| gap.to > from && gap.from < grid.end())
+    let all_breaks = grid.scale.breaks();
+    all_breaks.filter(move |gap| gap.to > from && gap.from < grid.end())
 }
 
 /// Draws each break with its length, and ticks at round times between the breaks. A label that
 /// would touch an earlier one is left out.
 pub(super) fn draw(scene: &mut Scene, grid: &Grid) {
     let top = HEADER.min(grid.lanes.top as f32);
-    let base = grid.size.1 - FOOTER;
-    let mut taken: Vec<(f32, f32)> = Vec::new();
+    let axis_y = grid.size.1 - FOOTER;
+    let mut label_spans: Vec<(f32, f32)> = Vec::new();
     let mut label = |scene: &mut Scene, x: f32, text: String| {
-        let half = width(&text, SIZE, false) / 2.0;
-        let is_clear = |other: &(f32, f32)| (other.0 - x).abs() >= other.1 + half + ROOM;
-        if x + half <= grid.size.0 && taken.iter().all(is_clear) {
-            taken.push((x, half));
-            scene.text(at(x, base + 10.0), text, SIZE, Ink::Muted, Align::Middle);
+        let half_width = width(&text, SIZE, false) / 2.0;
+        let is_clear = |other: &(f32, f32)| (other.0 - x).abs() >= other.1 + half_width + ROOM;
+        if x + half_width <= grid.size.0 && label_spans.iter().all(is_clear) {
+            label_spans.push((x, half_width));
+            scene.text(at(x, axis_y + 10.0), text, SIZE, Ink::Muted, Align::Middle);
         }
     };
     let mut from = grid.lanes.from;
@@ -50,8 +50,10 @@ pub(super) fn draw(scene: &mut Scene, grid: &Grid) {
         let left = grid.x(gap.from).max(grid.left());
         let right = grid.x(gap.to);
         let middle = left.midpoint(right.min(grid.size.0));
-        bands::rect(scene, left, HEADER, right, base, Ink::Line, 0.35);
-        zigzag(scene, middle, base);
+        bands::rect(scene, left, HEADER, right, axis_y, Ink::Line, 0.35);
+        zigzag(scene, middle, axis_y);
+        // A break's length is formatted as for ticks a tenth of that length apart, and never in
+        // microseconds.
         let span = gap.span().0 as f64;
         label(
             scene,
@@ -71,7 +73,7 @@ pub(super) fn draw(scene: &mut Scene, grid: &Grid) {
         for tick in ticks {
             let x = grid.x(tick);
             scene
-                .line(at(x, top), at(x, base + 3.0), Ink::Line, 1.0)
+                .line(at(x, top), at(x, axis_y + 3.0), Ink::Line, 1.0)
                 .faded(0.7);
             label(scene, x, format_time(tick.0 as f64, step as f64));
         }

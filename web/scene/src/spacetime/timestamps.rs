@@ -65,24 +65,27 @@ impl Detail {
         } else {
             1.0
         };
-        let mut count = 0;
-        let mut vectors = grid.lane_height() >= ONE_SIDE;
+        let mut visible_count = 0;
+        let mut vectors_fit = grid.lane_height() >= ONE_SIDE;
         for actor in &sources.present.actors {
             let lane = visible_timestamps(stamps, grid, actor.id);
-            count += lane.partition_point(|stamp| stamp.at <= sources.now);
-            if let Some(last) = lane.last().filter(|_| vectors) {
+            visible_count += lane.partition_point(|stamp| stamp.at <= sources.now);
+            if let Some(last_stamp) = lane.last().filter(|_| vectors_fit) {
                 // Events are not evenly spread, so assume that only 60% of a lane's room can be
                 // used.
                 let room = 0.6 * sides * (grid.size.0 - grid.left()) / lane.len() as f32;
-                let label =
-                    TimestampLabel::new(last, cached_vector_text(stamps, actor.id, last), grid);
-                vectors = !label.vector.is_empty() && label.size().0 <= room;
+                let label = TimestampLabel::new(
+                    last_stamp,
+                    cached_vector_text(stamps, actor.id, last_stamp),
+                    grid,
+                );
+                vectors_fit = !label.vector.is_empty() && label.size().0 <= room;
             }
         }
-        let is_crowded = count > MAX_TIMESTAMPS || grid.lane_height() < MIN_LANE_HEIGHT;
+        let is_crowded = visible_count > MAX_TIMESTAMPS || grid.lane_height() < MIN_LANE_HEIGHT;
         Some(if is_crowded {
             Self::Crowded
-        } else if vectors {
+        } else if vectors_fit {
             Self::Vectors
         } else {
             Self::Lamport
@@ -173,8 +176,10 @@ impl TimestampLabel {
         let max_shift = (width / 2.0 - 7.0).max(0.0);
         for shift in [0.0, max_shift, -max_shift] {
             for offset in anchor.offsets {
-                let side = offset.signum();
-                let middle = anchor.event.offset(shift, offset + side * height / 2.0);
+                let direction = offset.signum();
+                let middle = anchor
+                    .event
+                    .offset(shift, offset + direction * height / 2.0);
                 let area = Rect::from_center(middle, (width, height));
                 if !labels.try_reserve(area) {
                     continue;
@@ -186,7 +191,7 @@ impl TimestampLabel {
                     let bottom = area.bottom();
                     bands::rect(scene, x - 1.5, top, x + 1.5, bottom, Ink::Paper, 1.0);
                 }
-                self.write_at(scene, middle, shift, side, ink);
+                self.write_at(scene, middle, shift, direction, ink);
                 return true;
             }
         }
@@ -196,19 +201,19 @@ impl TimestampLabel {
     /// Draws the label around `middle`. `shift` is its horizontal distance from the event, and
     /// `side` is -1 above the lane or 1 below.
     fn write_at(&self, scene: &mut Scene, middle: Point, shift: f32, side: f32, ink: Ink) {
-        let (number, vector) = self.widths();
+        let (number_width, vector_width) = self.widths();
         let (number_at, vector_at) = match (self.stacked, self.vector.is_empty()) {
             // Keep the Lamport timestamp next to its event, even if the vector is shifted.
             (true, _) => {
-                let slack = (vector - number).max(0.0) / 2.0;
+                let slack = (vector_width - number_width).max(0.0) / 2.0;
                 let x = middle.x - shift.clamp(-slack, slack);
-                let half = side * LINE / 2.0;
-                (at(x, middle.y - half), middle.offset(0.0, half))
+                let half_line = side * LINE / 2.0;
+                (at(x, middle.y - half_line), middle.offset(0.0, half_line))
             }
             (_, true) => (middle, middle),
             _ => (
-                middle.offset(-(vector + GAP) / 2.0, 0.0),
-                middle.offset(f32::midpoint(number, GAP), 0.0),
+                middle.offset(-(vector_width + GAP) / 2.0, 0.0),
+                middle.offset(f32::midpoint(number_width, GAP), 0.0),
             ),
         };
         scene.text(
@@ -266,6 +271,7 @@ pub(super) fn draw(
     if let Some((node, stamp)) = selected {
         let nodes = sources.present.actors.len();
         let mut vector = cached_vector_text(stamps, node, stamp);
+        // A vector that is not cached is computed from the event's causal past.
         if vector.is_empty() && nodes <= MAX_NODES {
             let past = cone(&sources.event_log.events, stamp.event, nodes);
             vector = past.map_or(vector, |past| format_vector(&stamps.vector(&past)));
@@ -296,6 +302,7 @@ fn offsets(
     stamp: &LamportTimestamp,
 ) -> &'static [f32] {
     let event = sources.event_log.event(stamp.event);
+    // The other end of the event's arrow, or the node itself if the event has none.
     let peer = match event.map(|event| &event.kind) {
         Some(EventKind::Delivered(transit)) => transit.from,
         Some(EventKind::Sent {
@@ -326,6 +333,7 @@ fn selected<'a>(
     let focus = &sources.focus;
     let (id, _) = focus.event.filter(|_| focus.transit.is_none())?;
     let event = sources.event_log.event(id)?;
+    // A claim, a rule or a new timer takes the timestamp of the step that caused it.
     let step = match event.kind {
         EventKind::Claimed(_) | EventKind::RuleApplied(..) | EventKind::TimerSet { .. } => {
             event.cause

@@ -47,7 +47,7 @@ fn sample_states(scenario: &Scenario) -> ([Present; 6], Vec<String>) {
     });
     let end = session.horizon().0.0;
     let mut marks = Marks::default();
-    let mut found = Vec::new();
+    let mut problems = Vec::new();
     let states = [5, 17, 40, 63, 90, 100].map(|percent| {
         let present = seek(&mut session, Time(end / 100 * percent));
         marks.update(&session.reader());
@@ -55,11 +55,11 @@ fn sample_states(scenario: &Scenario) -> ([Present; 6], Vec<String>) {
         for size in DIAGRAMS {
             let faults = text_problems(&diagram(&session, &marks, &present, size), size);
             let place = format!("diagram at {} on {size:?}", present.now);
-            found.extend(faults.iter().map(|fault| format!("{place}: {fault}")));
+            problems.extend(faults.iter().map(|fault| format!("{place}: {fault}")));
         }
         present
     });
-    (states, found)
+    (states, problems)
 }
 
 /// Draws the diagram of a paused run, in the window that the page would fit to it.

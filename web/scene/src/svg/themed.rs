@@ -99,6 +99,8 @@ pub fn image_url(drawings: &[Drawing], theme: Option<Theme>) -> String {
         );
         sheet.draw_all(&mut body, &drawing.scenes);
         body.push_str("</svg>");
+        // Each drawing after the first starts hidden, and replaces the previous one below a certain
+        // width.
         if let Some(wider) = wider.replace(width) {
             let before = index - 1;
             let limit = (wider * LEAST_SCALE).round();
@@ -156,11 +158,11 @@ struct StyleSheet {
 }
 
 /// Returns the index of an item in a list, adding the item if it is new.
-fn intern<T: PartialEq>(all: &mut Vec<T>, item: T) -> usize {
-    let known = all.iter().position(|other| *other == item);
-    known.unwrap_or_else(|| {
-        all.push(item);
-        all.len() - 1
+fn intern<T: PartialEq>(items: &mut Vec<T>, item: T) -> usize {
+    let existing = items.iter().position(|other| *other == item);
+    existing.unwrap_or_else(|| {
+        items.push(item);
+        items.len() - 1
     })
 }
 
@@ -188,7 +190,7 @@ impl StyleSheet {
 
     /// Returns the number of the class that gives a mark its style.
     fn class_of(&mut self, mark: &Mark) -> usize {
-        let mut all = Vec::new();
+        let mut declarations = Vec::new();
         match *mark {
             Mark::Path {
                 fill,
@@ -197,14 +199,14 @@ impl StyleSheet {
                 alpha,
                 ..
             } => {
-                all.extend(fill.map(|ink| format!("fill:{}", self.fill(ink))));
+                declarations.extend(fill.map(|ink| format!("fill:{}", self.fill(ink))));
                 if let Some((ink, width)) = stroke {
-                    all.push(format!("stroke:{}", self.stroke(ink)));
-                    all.push(format!("stroke-width:{}", tenths(width)));
+                    declarations.push(format!("stroke:{}", self.stroke(ink)));
+                    declarations.push(format!("stroke-width:{}", tenths(width)));
                 }
-                all.extend(dash.then(|| "stroke-dasharray:4".into()));
+                declarations.extend(dash.then(|| "stroke-dasharray:4".into()));
                 let opacity = super::round_to_hundredths(alpha);
-                all.extend((opacity < 1.0).then(|| format!("opacity:{opacity}")));
+                declarations.extend((opacity < 1.0).then(|| format!("opacity:{opacity}")));
             }
             Mark::Text {
                 size,
@@ -214,15 +216,15 @@ impl StyleSheet {
                 halo,
                 ..
             } => {
-                all.push(format!("fill:{}", self.fill(ink)));
-                all.push(format!("font-size:{}px", tenths(size)));
-                all.extend(bold.then(|| "font-weight:600".into()));
+                declarations.push(format!("fill:{}", self.fill(ink)));
+                declarations.push(format!("font-size:{}px", tenths(size)));
+                declarations.extend(bold.then(|| "font-weight:600".into()));
                 let is_anchored = align != Align::Start;
-                all.extend(is_anchored.then(|| format!("text-anchor:{}", anchor(align))));
-                all.extend(halo.then(|| format!("stroke:{}", self.fill(Ink::Paper))));
+                declarations.extend(is_anchored.then(|| format!("text-anchor:{}", anchor(align))));
+                declarations.extend(halo.then(|| format!("stroke:{}", self.fill(Ink::Paper))));
             }
         }
-        self.class(all.join(";"))
+        self.class(declarations.join(";"))
     }
 
     fn background(&mut self) -> String {
@@ -270,12 +272,12 @@ impl StyleSheet {
     /// to dark.
     fn css(&self, theme: Option<Theme>) -> String {
         let variables = |theme: Theme| {
-            let mut all = String::new();
-            for (index, both) in self.colours.iter().enumerate() {
-                let value = both[usize::from(theme == Theme::Dark)];
-                let _ = write!(all, "--{index}:{value};");
+            let mut declared = String::new();
+            for (index, light_and_dark) in self.colours.iter().enumerate() {
+                let value = light_and_dark[usize::from(theme == Theme::Dark)];
+                let _ = write!(declared, "--{index}:{value};");
             }
-            all
+            declared
         };
         let mut css = format!(
             ":root{{{}fill:none;stroke-linecap:round;stroke-linejoin:round;font-family:{FONT};{FONT_FIT}}}\

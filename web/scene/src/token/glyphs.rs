@@ -75,7 +75,7 @@ pub(crate) fn draw(
     for (index, token) in indices.iter().zip(&mut tokens).rev() {
         let approach = token.aim_at_slot(*index, rings, present, layout, view);
         token.draw_tail(layers.below, view, radius, approach);
-        let first = layers.messages.marks.len();
+        let first_mark = layers.messages.marks.len();
         let size = radius * (1.0 - 0.4 * approach);
         token.draw(layers.messages, view, size);
         let look = conflict.and_then(|conflict| *conflict.flights.get(*index)?);
@@ -92,9 +92,10 @@ pub(crate) fn draw(
             layers
                 .front
                 .marks
-                .extend(layers.messages.marks.drain(first..));
+                .extend(layers.messages.marks.drain(first_mark..));
         }
     }
+    // Reserve the area of every glyph, and then name each different message once.
     let side = 2.2 * radius;
     let glyphs = tokens
         .iter()
@@ -107,20 +108,22 @@ pub(crate) fn draw(
     };
     // In a figure with rings, the name of a heartbeat would distract from the votes.
     let names_routine = tokens.len() <= MAX_NAMED_ROUTINE && !(view.is_figure && layout.has_rings);
-    let mut named: Vec<&str> = Vec::new();
+    let mut written_names: Vec<&str> = Vec::new();
     for (index, token) in indices.iter().zip(&tokens) {
         let label = label_of(present, *index).map(|label| &label.text);
         let kind = t(present.kinds[usize::from(token.flight.transit.kind)].title);
         let forms = label.map_or([kind, ""], |text| [&*text.full, &*text.short]);
-        let is_worth_it = !token.faint || names_routine;
-        if is_worth_it && named.len() < max_names && !named.contains(&forms[0]) {
+        let deserves_name = !token.faint || names_routine;
+        if deserves_name && written_names.len() < max_names && !written_names.contains(&forms[0]) {
             // A later copy may have room for the full name, so only the last copy falls back to the
             // short one.
-            let is_same = |other: &usize| label_of(present, *other).map(|own| &own.text) == label;
+            let is_same = |other: &usize| {
+                label_of(present, *other).map(|other_label| &other_label.text) == label
+            };
             let is_last = indices.iter().rfind(|other| is_same(other)) == Some(index);
             let mut texts = forms.into_iter().take(1 + usize::from(is_last));
             if texts.any(|text| token.write_name(layers.messages, text, radius, layout, taken)) {
-                named.push(forms[0]);
+                written_names.push(forms[0]);
             }
         }
     }
@@ -151,21 +154,22 @@ fn sort_out_crowd<'a>(
         view.is_faint(&flights[index].transit, is_routine || is_aside)
     };
     let (shown, stride) = sample(present, view);
-    let all = shown.len() * stride;
-    let notable = shown.iter().filter(|index| !is_faint(**index)).count() * stride;
-    let room = (layout.size.0 * layout.size.1 / AREA_PER_GLYPH) as usize;
-    let max_glyphs = room.clamp(MIN_CROWD, MAX_GLYPHS);
+    let total_count = shown.len() * stride;
+    let notable_count = shown.iter().filter(|index| !is_faint(**index)).count() * stride;
+    let glyph_capacity = (layout.size.0 * layout.size.1 / AREA_PER_GLYPH) as usize;
+    let max_glyphs = glyph_capacity.clamp(MIN_CROWD, MAX_GLYPHS);
+    // A broadcast to all servers is not a crowd, up to `MAX_BROADCAST` copies.
     let max_glyphs = present.servers().clamp(max_glyphs, MAX_BROADCAST);
     // Follow a server only if it has rings, which its messages can be seen to fill.
     let follows = layout.has_rings && present.servers() <= MAX_BROADCAST;
     let followed = followed_server(present, view).filter(|_| follows);
     let conflict = conflict::shown(present, view);
-    let mut crowd = Crowd::new(all, view.reduced_motion && !view.is_resting);
+    let mut crowd = Crowd::new(total_count, view.reduced_motion && !view.is_resting);
     let mut indices = Vec::new();
     let mut tokens = Vec::new();
     // Notable messages are a crowd only if they alone are too many. Faint ones are a crowd as soon
     // as all messages together are.
-    for (faint, count) in [(false, notable), (true, all)] {
+    for (faint, count) in [(false, notable_count), (true, total_count)] {
         for &index in shown.iter().filter(|index| is_faint(**index) == faint) {
             let hue = token_hue(present, conflict, index);
             let Some(mut token) = Token::new(&flights[index], hue, present, layout, view) else {
@@ -223,13 +227,14 @@ fn adds_vote(index: usize, rings: &Rings, round: usize, present: &Present) -> bo
     let label_hue = label_of(present, index).and_then(|label| label.hue);
     let hues = label_hue.zip(rings.rounds[round].hue);
     awaited.is_none_or(|senders| senders.contains(&sender))
-        && hues.is_none_or(|(own, ring)| own == ring)
+        && hues.is_none_or(|(of_label, of_ring)| of_label == of_ring)
 }
 
 /// Returns the slot that the flight with this index will fill in a ring that is waiting for it.
-fn slot_of(index: usize, own: &Rings, round: usize, present: &Present) -> Option<u32> {
-    let ring = &own.rounds[round];
+fn slot_of(index: usize, rings: &Rings, round: usize, present: &Present) -> Option<u32> {
+    let ring = &rings.rounds[round];
     let transit = present.flights[index].transit;
+    // If the ring reserves a slot for each sender, the message goes to the slot of its sender.
     if ring.inputs.iter().any(|input| input.from.is_some()) {
         let mut inputs = ring.inputs.iter();
         let reserved = inputs.position(|input| {
@@ -250,7 +255,7 @@ fn slot_of(index: usize, own: &Rings, round: usize, present: &Present) -> Option
         other.transit.to == transit.to
             && other.lost.is_none()
             && takes_a_slot(&other.transit)
-            && adds_vote(*position, own, round, present)
+            && adds_vote(*position, rings, round, present)
     });
     let slot = ring.held + earlier.count() as u32;
     (slot < ring.needed).then_some(slot)
@@ -280,18 +285,20 @@ impl Token<'_> {
         if self.fraction <= TURN || !is_arriving || !shows_rings || view.is_resting {
             return 0.0;
         }
-        let Some(own) = rings.get(transit.to.index()) else {
+        let Some(recipient_rings) = rings.get(transit.to.index()) else {
             return 0.0;
         };
-        let rounds = &own.rounds;
+        let rounds = &recipient_rings.rounds;
         let kind = present.kinds[usize::from(transit.kind)].name;
-        let found = rounds.iter().enumerate().position(|(round, ring)| {
+        let awaiting_round = rounds.iter().enumerate().position(|(round, ring)| {
             ring.counts_kind(kind)
                 && ring.awaits(transit.label)
-                && adds_vote(index, own, round, present)
+                && adds_vote(index, recipient_rings, round, present)
         });
-        let Some(round) = found else { return 0.0 };
-        let Some(slot) = slot_of(index, own, round, present) else {
+        let Some(round) = awaiting_round else {
+            return 0.0;
+        };
+        let Some(slot) = slot_of(index, recipient_rings, round, present) else {
             return 0.0;
         };
         let place = layout.nodes[transit.to.index()];
@@ -309,6 +316,7 @@ impl Token<'_> {
             start.y + goal.y - start.x * 0.01,
         );
         let halfway = direction(at(0.0, 0.0), sum);
+        // The vote reaches its slot at 96% of its path, just before it arrives.
         let approach = ((self.fraction - TURN) / (0.96 - TURN)).min(1.0);
         let curve = start
             .lerp(halfway, approach)
@@ -327,14 +335,15 @@ impl Token<'_> {
         }
         let head = self.position();
         let length = self.lane.at(0.0).distance(self.lane.at(1.0)).max(1.0);
-        let back = (self.fraction - TAIL * radius * (1.0 - approach) / length).max(0.0);
-        let tip = self.lane.at(back).lerp(head, approach);
-        let along = direction(tip, head);
-        let half = radius * if self.faint { 0.25 } else { 0.5 };
+        // The tail shrinks to nothing as a vote approaches its slot.
+        let tip_fraction = (self.fraction - TAIL * radius * (1.0 - approach) / length).max(0.0);
+        let tip = self.lane.at(tip_fraction).lerp(head, approach);
+        let heading = direction(tip, head);
+        let half_width = radius * if self.faint { 0.25 } else { 0.5 };
         let outline = vec![
             Seg::Move(tip),
-            Seg::Line(head.offset(-along.y * half, along.x * half)),
-            Seg::Line(head.offset(along.y * half, -along.x * half)),
+            Seg::Line(head.offset(-heading.y * half_width, heading.x * half_width)),
+            Seg::Line(head.offset(heading.y * half_width, -heading.x * half_width)),
             Seg::Close,
         ];
         let tail = scene.path(outline, Some(Ink::Kind(self.hue)), None);
@@ -353,7 +362,7 @@ impl Token<'_> {
         let size = (width(text, SMALL, !self.faint) + 2.0, SMALL + 3.0);
         let sideways = radius * 1.3 + 2.0 + size.0 / 2.0;
         let upwards = radius * 1.3 + 2.0 + size.1 / 2.0;
-        let along = direction(self.lane.at(0.0), self.lane.at(1.0));
+        let heading = direction(self.lane.at(0.0), self.lane.at(1.0));
         let mut shifts = vec![
             (0.0, -upwards),
             (0.0, upwards),
@@ -361,7 +370,7 @@ impl Token<'_> {
             (-sideways, 0.0),
         ];
         // Beside a nearly vertical lane, try left and right first.
-        if along.y.abs() > 0.8 {
+        if heading.y.abs() > 0.8 {
             shifts.rotate_left(2);
         }
         // Next to a node, the name fits only if it reaches away from that node.

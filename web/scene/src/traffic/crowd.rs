@@ -36,6 +36,8 @@ pub(crate) struct Crowd {
 impl Crowd {
     /// Returns an empty crowd, with dots of the right size for this many messages.
     pub(crate) fn new(messages: usize, shows_lanes: bool) -> Self {
+        // The radius falls with the square root of the count, so that the dots' total area stays
+        // the same between the limits.
         Self {
             radius: (19.0 / (messages.max(1) as f32).sqrt()).clamp(1.3, 3.0),
             shows_lanes,
@@ -52,8 +54,8 @@ impl Crowd {
         style: PathStyle,
         is_square: bool,
     ) -> Point {
-        let known = self.groups.iter().position(|group| group.style == style);
-        let index = known.unwrap_or_else(|| {
+        let existing = self.groups.iter().position(|group| group.style == style);
+        let index = existing.unwrap_or_else(|| {
             self.groups.push(Group {
                 style,
                 lanes: Vec::new(),
@@ -63,17 +65,25 @@ impl Crowd {
         });
         let Group { lanes, dots, .. } = &mut self.groups[index];
         let head = lane.at(fraction);
-        let r = self.radius * if style.is_faint { 0.7 } else { 1.0 };
+        let radius = self.radius * if style.is_faint { 0.7 } else { 1.0 };
         if self.shows_lanes {
             lanes.extend(lane.part(0.0, 1.0));
         }
         if is_square {
-            dots.push(Seg::Move(head.offset(r, r)));
-            for (x, y) in [(-r, r), (-r, -r), (r, -r), (r, r)] {
+            dots.push(Seg::Move(head.offset(radius, radius)));
+            for (x, y) in [
+                (-radius, radius),
+                (-radius, -radius),
+                (radius, -radius),
+                (radius, radius),
+            ] {
                 dots.push(Seg::Line(head.offset(x, y)));
             }
         } else {
-            dots.extend([Seg::Move(head.offset(r, 0.0)), Seg::Arc(head, r, 0.0, TAU)]);
+            dots.extend([
+                Seg::Move(head.offset(radius, 0.0)),
+                Seg::Arc(head, radius, 0.0, TAU),
+            ]);
         }
         head
     }

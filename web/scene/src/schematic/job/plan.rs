@@ -49,18 +49,28 @@ pub(super) fn lane_rows(job: &Job) -> usize {
 /// holds the [widths that whole words need](words::whole_widths).
 fn widths(job: &Job, whole: Option<(f32, f32)>, w: f32, h: f32) -> [f32; 4] {
     let usual = COLUMNS.map(|(_, share)| share * w);
-    let Some((block, count)) = whole else {
+    let Some((block_width, count_width)) = whole else {
         return usual;
     };
+    // Returns widths that hold this many chips side by side in the map and reduce columns, if the
+    // spare room suffices. Each column gives up the same fraction of its spare room.
     let shared = |(mapped, reduced): (usize, usize)| {
-        let tasks = |chips: usize| (count + GAP) * chips as f32 + GAP;
-        let least = [block + GAP, tasks(mapped), MIN_SHUFFLE, tasks(reduced)];
-        let spare: [f32; 4] = std::array::from_fn(|index| usual[index] - least[index]);
-        let lacking: f32 = spare.iter().map(|own| (-own).max(0.0)).sum();
-        let offered: f32 = spare.iter().map(|own| own.max(0.0)).sum();
+        let tasks = |chips: usize| (count_width + GAP) * chips as f32 + GAP;
+        let min_widths = [
+            block_width + GAP,
+            tasks(mapped),
+            MIN_SHUFFLE,
+            tasks(reduced),
+        ];
+        let spare: [f32; 4] = std::array::from_fn(|index| usual[index] - min_widths[index]);
+        let lacking: f32 = spare
+            .iter()
+            .map(|column_spare| (-column_spare).max(0.0))
+            .sum();
+        let offered: f32 = spare.iter().map(|column_spare| column_spare.max(0.0)).sum();
         (lacking < offered).then(|| {
-            let kept = 1.0 - lacking / offered;
-            std::array::from_fn(|index| least[index] + spare[index].max(0.0) * kept)
+            let kept_fraction = 1.0 - lacking / offered;
+            std::array::from_fn(|index| min_widths[index] + spare[index].max(0.0) * kept_fraction)
         })
     };
     // In a low lane, words stand side by side, and one reduce task may get all of them. Try to fit
@@ -68,8 +78,8 @@ fn widths(job: &Job, whole: Option<(f32, f32)>, w: f32, h: f32) -> [f32; 4] {
     let maps = job.blocks.len().div_ceil(job.workers.len().max(1));
     let mapped = longest_output(job).div_ceil(text_rows(h / maps.max(1) as f32));
     let reduced = job.words.len().div_ceil(text_rows(h));
-    let wishes = [(mapped, reduced), (mapped, 1), (1, reduced), (1, 1)];
-    wishes.into_iter().find_map(shared).unwrap_or(usual)
+    let chip_counts = [(mapped, reduced), (mapped, 1), (1, reduced), (1, 1)];
+    chip_counts.into_iter().find_map(shared).unwrap_or(usual)
 }
 
 /// Returns the largest number of distinct words in any block.
@@ -91,9 +101,13 @@ fn usual_gap(h: f32) -> f32 {
 /// Returns the gap between two lanes of this height. The gap shrinks if that lets each word have
 /// its own row.
 fn lane_gap(job: &Job, h: f32) -> f32 {
-    let usual = usual_gap(h);
+    let default_gap = usual_gap(h);
     let spare = h - GAP - (MIN_HEIGHT + GAP) * lane_rows(job) as f32 - 0.1;
-    if spare < 0.0 { usual } else { usual.min(spare) }
+    if spare < 0.0 {
+        default_gap
+    } else {
+        default_gap.min(spare)
+    }
 }
 
 /// Returns the number of rows that the client can use, first for its blocks and later for the
@@ -118,31 +132,40 @@ impl JobPlan {
     /// Lays out a job in an area, or returns `None` if the area is too small.
     pub(super) fn of(job: &Job, area: Rect) -> Option<Self> {
         let whole = words::whole_widths(job);
-        let (name, client) = if area.w >= 560.0 {
+        let (name_width, client) = if area.w >= 560.0 {
             // The client holds the blocks at first, so its box grows a little if that lets them be
             // spelt out.
-            let spelled = whole.map_or(0.0, |(block, _)| block + CLIENT_PADDING);
-            let is_modest = spelled <= area.w * 0.2;
+            let spelt_width = whole.map_or(0.0, |(block, _)| block + CLIENT_PADDING);
+            let is_modest = spelt_width <= area.w * 0.2;
             (
                 92.0,
-                (area.w * 0.13).max(if is_modest { spelled } else { 0.0 }),
+                (area.w * 0.13).max(if is_modest { spelt_width } else { 0.0 }),
             )
         } else {
             (36.0, area.w * 0.16)
         };
-        let top = job.masters.len() as f32 * if area.h >= 240.0 { 35.0 } else { 23.0 };
-        let lane = ROW * lane_rows(job) as f32 + LANE_MARGIN;
-        let used = at_most(area, area.w, top + lane * job.workers.len() as f32);
+        let masters_height = job.masters.len() as f32 * if area.h >= 240.0 { 35.0 } else { 23.0 };
+        let lane_height = ROW * lane_rows(job) as f32 + LANE_MARGIN;
+        let used = at_most(
+            area,
+            area.w,
+            masters_height + lane_height * job.workers.len() as f32,
+        );
         // On a phone, the words of the blocks need all the room there is.
-        let share = if area.w < 360.0 { 0.98 } else { 0.97 };
-        let lanes = rect(used.x, used.y + top, used.w * share - client, used.h - top);
+        let width_share = if area.w < 360.0 { 0.98 } else { 0.97 };
+        let lanes = rect(
+            used.x,
+            used.y + masters_height,
+            used.w * width_share - client,
+            used.h - masters_height,
+        );
         // Leave a gap after the servers' names, where the messages between servers pass.
-        let left = name + (area.w - 340.0).clamp(0.0, 400.0) * 0.07;
+        let left = name_width + (area.w - 340.0).clamp(0.0, 400.0) * 0.07;
         let count = job.workers.len();
         let inner = lanes.w - left;
-        let each = lanes.h / count as f32;
-        let gap = lane_gap(job, each);
-        let widths = widths(job, whole, inner, each - gap - GAP);
+        let row_height = lanes.h / count as f32;
+        let gap = lane_gap(job, row_height);
+        let widths = widths(job, whole, inner, row_height - gap - GAP);
         let mut right = lanes.x + left;
         let columns = std::array::from_fn(|index| {
             let x = right + inner * COLUMNS[index].0;
@@ -153,8 +176,11 @@ impl JobPlan {
         let height = ROW * client_rows(job) as f32 + CLIENT_MARGIN;
         let middle = at(area.right() - client / 2.0, lanes.center().y);
         let client = Rect::from_center(middle, (client, height.min(area.h))).clamp_to(area);
-        (each >= MIN_LANE && area.w >= 280.0).then_some(Self {
-            masters: (rect(used.x, used.y, name, top), job.masters.len()),
+        (row_height >= MIN_LANE && area.w >= 280.0).then_some(Self {
+            masters: (
+                rect(used.x, used.y, name_width, masters_height),
+                job.masters.len(),
+            ),
             lanes,
             count,
             gap,
@@ -176,14 +202,14 @@ impl JobPlan {
     /// Returns the row of a server.
     pub(super) fn lane(&self, node: NodeId) -> Rect {
         let (room, masters) = self.masters;
-        let (own, gap) = match node.index().checked_sub(masters) {
+        let (lane_row, gap) = match node.index().checked_sub(masters) {
             Some(index) => (row(self.lanes, index, self.count), self.gap),
             None => (
                 row(room, node.index(), masters),
                 usual_gap(room.h / masters as f32),
             ),
         };
-        at_most(own, own.w, own.h - gap)
+        at_most(lane_row, lane_row.w, lane_row.h - gap)
     }
 
     /// Returns the box with a server's name.
@@ -211,7 +237,7 @@ impl JobPlan {
         Vec::from_iter(job.tasks.iter().enumerate().map(|(index, task)| {
             let is_beside =
                 |other: &&TaskAttempt| (other.node, other.is_reduce) == (task.node, task.is_reduce);
-            let (column, all) = if task.is_reduce {
+            let (column, phase_tasks) = if task.is_reduce {
                 (REDUCE, job.reduces)
             } else {
                 (MAP, job.blocks.len())
@@ -221,7 +247,7 @@ impl JobPlan {
                 .iter()
                 .filter(is_beside)
                 .count()
-                .max(all.div_ceil(self.count));
+                .max(phase_tasks.div_ceil(self.count));
             let cell = self.cell(task.node, column);
             let room = ItemGrid::of(cell, count, cell.w)
                 .cell(job.tasks[..index].iter().filter(is_beside).count());
@@ -279,8 +305,8 @@ impl ItemGrid {
     /// Returns the y coordinate at which a line meets a chip. Chips in the same row get different
     /// heights, so that their lines stay apart.
     pub(super) fn level(self, index: usize) -> f32 {
-        let within = row(self.chip(index), index % self.columns, self.columns);
-        within.center().y
+        let band = row(self.chip(index), index % self.columns, self.columns);
+        band.center().y
     }
 
     fn cell(self, index: usize) -> Rect {

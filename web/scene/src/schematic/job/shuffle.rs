@@ -24,6 +24,7 @@ pub(super) struct ShuffleCurve(pub(super) Point, pub(super) Point);
 
 impl ShuffleCurve {
     fn at(self, fraction: f32) -> Point {
+        // The vertical motion accelerates over the first half and slows over the second.
         let rise = if fraction < 0.5 {
             2.0 * fraction * fraction
         } else {
@@ -38,6 +39,8 @@ impl ShuffleCurve {
         let mut path = vec![Seg::Move(self.0)];
         for (from, to) in [(0.0, fraction.min(0.5)), (0.5, fraction)] {
             if from < to {
+                // A quadratic curve passes halfway between the middle of its chord and its control
+                // point.
                 let chord = self.at(from).lerp(self.at(to), 0.5);
                 path.push(Seg::Quad(
                     chord.lerp(self.at(f32::midpoint(from, to)), 2.0),
@@ -52,7 +55,10 @@ impl ShuffleCurve {
 /// Returns the point at which a word leaves a task: at the right of its chip, or of the stripes.
 fn exit(job: &Job, places: &[AttemptPlace], task: usize, word: usize) -> Point {
     let counts = &job.tasks[task].counts;
-    let index = counts.iter().position(|(own, _)| *own == word).unwrap_or(0);
+    let index = counts
+        .iter()
+        .position(|(counted_word, _)| *counted_word == word)
+        .unwrap_or(0);
     let AttemptPlace { bounds, words } = places[task];
     match words {
         Some(grid) => at(grid.chip(index).right(), grid.level(index)),
@@ -139,10 +145,12 @@ pub(super) fn draw_messages(canvas: &mut Canvas<'_>, job: &Job, places: &[Attemp
     for message in canvas.begin_messages() {
         let message = message.plain(DOT);
         let middle = message.lane.at(message.lane.inset(message.fraction, 10.0));
+        // A message without cargo is a control message.
         let Some(cargo) = &job.cargo[message.index] else {
             canvas.glyph(&message, middle, 4.5);
             continue;
         };
+        // Cargo that does not travel between two tasks is drawn as stripes on the message's lane.
         let Some(ends) = cargo.between else {
             canvas.mark(&message, middle, 9.0);
             words::stripes(
@@ -153,6 +161,8 @@ pub(super) fn draw_messages(canvas: &mut Canvas<'_>, job: &Job, places: &[Attemp
             );
             continue;
         };
+        // A fetch without words is a dot on the shuffle's path. A request travels backwards, from
+        // the reduce task.
         if cargo.counts.is_empty() {
             let is_request = message.flight.transit.from == job.tasks[ends.1].node;
             let along = if is_request {

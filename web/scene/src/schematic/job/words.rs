@@ -91,24 +91,25 @@ fn fitted_words(job: &Job, text: &[usize], room: f32) -> Option<Vec<(String, f32
     /// The minimum width to which a word is abridged.
     const ABRIDGED: f32 = 40.0;
     let words = text.iter().map(|word| job.words[*word]);
-    let longest = if words.clone().map(needed).sum::<f32>() <= room {
+    let max_word_width = if words.clone().map(needed).sum::<f32>() <= room {
         room
     } else {
         (room / text.len() as f32).max(ABRIDGED)
     };
     let mut spare = room;
-    let mut all = Vec::new();
+    let mut fitted = Vec::new();
     for word in words {
-        let most = longest.min(spare) - PADDING - 1.0;
-        let form = abridged(word, SMALL, true, most + 0.01)?;
-        let own = needed(&form);
-        spare -= own;
-        all.push((form, own));
+        let text_room = max_word_width.min(spare) - PADDING - 1.0;
+        let form = abridged(word, SMALL, true, text_room + 0.01)?;
+        let word_width = needed(&form);
+        spare -= word_width;
+        fitted.push((form, word_width));
     }
-    for (_, own) in &mut all {
-        *own += spare / text.len() as f32;
+    // Share the remaining room equally among the words.
+    for (_, word_width) in &mut fitted {
+        *word_width += spare / text.len() as f32;
     }
-    (!all.is_empty()).then_some(all)
+    (!fitted.is_empty()).then_some(fitted)
 }
 
 /// Draws a block as its words, or as stripes if they do not fit. The block is pale unless it
@@ -178,16 +179,16 @@ fn draw_summary(
 /// Draws a stripe for each word, as wide as the word's share. Stripes under two pixels wide are
 /// left out.
 pub(super) fn stripes(scene: &mut Scene, counts: &[(usize, u32)], bounds: Rect, alpha: f32) {
-    let all: u32 = counts.iter().map(|(_, count)| count).sum();
+    let total: u32 = counts.iter().map(|(_, count)| count).sum();
     let visible = || {
         counts
             .iter()
-            .filter(|(_, count)| *count as f32 * bounds.w >= 2.0 * all.max(1) as f32)
+            .filter(|(_, count)| *count as f32 * bounds.w >= 2.0 * total.max(1) as f32)
     };
     let mut x = bounds.x;
-    let shown = visible().map(|(_, count)| count).sum::<u32>();
+    let visible_total = visible().map(|(_, count)| count).sum::<u32>();
     for (word, count) in visible() {
-        let w = bounds.w * *count as f32 / shown as f32;
+        let w = bounds.w * *count as f32 / visible_total as f32;
         let h = bounds.h;
         let corners = [(0.0, 0.0), (w, 0.0), (w, h), (0.0, h)];
         scene
@@ -229,12 +230,13 @@ pub(super) fn draw_task(scene: &mut Scene, job: &Job, task: &TaskAttempt, place:
     let Some(grid) = place.words else {
         // A bare number would read as a count, and a name must leave room for the stripes.
         let number = format!("#{}", task.number + 1);
-        let stripes = if task.counts.is_empty() {
+        let stripes_width = if task.counts.is_empty() {
             0.0
         } else {
             MIN_WIDTH
         };
-        let has_room = width(&task.name, SMALL, true) + NAME_PADDING + stripes <= place.bounds.w;
+        let has_room =
+            width(&task.name, SMALL, true) + NAME_PADDING + stripes_width <= place.bounds.w;
         let name = if has_room { &task.name } else { &number };
         return draw_summary(scene, &[name], &task.counts, place.bounds, is_done);
     };

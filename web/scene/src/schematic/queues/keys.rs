@@ -20,7 +20,7 @@ pub(super) fn legend_keys(service: &ServiceQueues, present: &Present) -> Vec<Key
     };
     let has_ended = |ending: RequestEnding| {
         let mut latest = service.clients.iter().flat_map(|client| &client.latest);
-        latest.any(|(_, own)| *own == ending)
+        latest.any(|(_, result)| *result == ending)
     };
     let has_strips = service.uptime.is_some();
     let fallback = t(text!("card" | "fallback"));

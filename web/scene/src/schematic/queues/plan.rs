@@ -53,7 +53,7 @@ pub(super) fn places(machine: &ServiceMachine) -> usize {
     usize::from(machine.has_queue)
         * machine
             .capacity
-            .map_or(UNBOUNDED, |all| all.min(MAX_PLACES))
+            .map_or(UNBOUNDED, |capacity| capacity.min(MAX_PLACES))
 }
 
 impl QueuePlan {
@@ -65,14 +65,16 @@ impl QueuePlan {
         area: Rect,
     ) -> Option<Self> {
         let within = |area: Rect| {
-            let share = area.w / arrangement.tiers.len() as f32;
+            let tier_width = area.w / arrangement.tiers.len() as f32;
             // Whole names matter more than large dots, so first try the pitches with wide names.
-            let named = PITCHES
+            let with_wide_names = PITCHES
                 .into_iter()
                 .filter(|pitch| *pitch >= MIN_NAMED_PITCH);
-            let named = named.map(|pitch| (pitch, share.max(NAMED_SHARE)));
-            let mut tries = named.chain(PITCHES.map(|pitch| (pitch, share)));
-            tries.find_map(|(pitch, naming)| Self::with(pitch, naming, service, arrangement, area))
+            let with_wide_names = with_wide_names.map(|pitch| (pitch, tier_width.max(NAMED_SHARE)));
+            let mut attempts = with_wide_names.chain(PITCHES.map(|pitch| (pitch, tier_width)));
+            attempts.find_map(|(pitch, name_share)| {
+                Self::with(pitch, name_share, service, arrangement, area)
+            })
         };
         match super::owners::inner(service, area).and_then(within) {
             Some(plan) => Some(Self {
@@ -100,7 +102,7 @@ impl QueuePlan {
     ) -> Option<Self> {
         let mut parts = Vec::new();
         let mut x = 0.0;
-        let share = area.w / arrangement.tiers.len() as f32;
+        let tier_width = area.w / arrangement.tiers.len() as f32;
         for (tier, groups) in arrangement.tiers.iter().enumerate() {
             let slots = || groups.iter().flat_map(|group| &group.slots);
             let count = slots().count();
@@ -110,7 +112,7 @@ impl QueuePlan {
                 let height = room.h - (room.h * 0.12).min(12.0);
                 let mut part = match service.machines.get(slot.nodes[0].index()) {
                     Some(machine) => Part::machine(machine, pitch, naming, height),
-                    None => Part::clients(service, slot, share, height),
+                    None => Part::clients(service, slot, tier_width, height),
                 };
                 if part.bounds.h > height {
                     return None;
@@ -122,12 +124,14 @@ impl QueuePlan {
             }
             x += widest;
         }
-        let gaps = (arrangement.tiers.len() - 1).max(1) as f32;
-        let gap = ((area.w - x) / gaps).min(240.0);
-        let left = area.x + (area.w - x - gap * gaps) / 2.0;
+        // Share the remaining width among the gaps, and centre the tiers.
+        let gap_count = (arrangement.tiers.len() - 1).max(1) as f32;
+        let gap = ((area.w - x) / gap_count).min(240.0);
+        let left = area.x + (area.w - x - gap * gap_count) / 2.0;
         for part in &mut parts {
             part.bounds.x += left + gap * part.tier as f32;
         }
+        // The gaps must leave the dots room to travel, so larger dots need wider gaps.
         (gap >= (2.6 * pitch).min(6.0 * (pitch - 5.5))).then_some(Self {
             parts,
             has_frames: false,
@@ -139,11 +143,11 @@ impl Part {
     /// Returns the unpositioned part of a machine, for a row of this height and a tier that is
     /// `share` pixels wide.
     fn machine(machine: &ServiceMachine, pitch: f32, share: f32, height: f32) -> Self {
-        let count = machine.cores.len();
+        let core_count = machine.cores.len();
         let core = pitch * 1.1;
         let places = places(machine);
         // The wider the tier, the more room the name gets beside the cores.
-        let name = match (share, count) {
+        let name_width = match (share, core_count) {
             (180.0.., 0) => 92.0,
             (220.0.., _) => 96.0,
             (180.0.., _) => 68.0,
@@ -151,15 +155,16 @@ impl Part {
             (_, 0) => 28.0,
             _ => 24.0,
         };
-        let columns = count.div_ceil((((height - PADDING) / core) as usize).clamp(1, 4));
-        let rows = count.div_ceil(columns.max(1));
-        let needed = (core * rows.max(1) as f32 + PADDING).max(MIN_HEIGHT);
-        let w = pitch * places as f32 + core * columns as f32 + name + 2.0 * PADDING;
+        // The cores stand in at most four rows.
+        let columns = core_count.div_ceil((((height - PADDING) / core) as usize).clamp(1, 4));
+        let rows = core_count.div_ceil(columns.max(1));
+        let min_height = (core * rows.max(1) as f32 + PADDING).max(MIN_HEIGHT);
+        let w = pitch * places as f32 + core * columns as f32 + name_width + 2.0 * PADDING;
         let bounds = rect(
             0.0,
             0.0,
             w,
-            (needed + 8.0).max(34.0).min(height).max(needed),
+            (min_height + 8.0).max(34.0).min(height).max(min_height),
         );
         Self {
             bounds,

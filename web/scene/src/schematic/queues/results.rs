@@ -33,16 +33,18 @@ pub(super) fn latest(
     };
     // Pack each time and ending into one number, so that sorting the numbers sorts the results by
     // time.
-    let all = few_ascending(
+    let packed_results = few_ascending(
         own()
             .flat_map(|client| &client.latest)
             .map(|(at, ending)| at.0 << 2 | *ending as u64),
     );
-    let count: usize = own().map(|client| client.count).sum();
-    let scrolled = count
-        .saturating_sub(all.len().min(columns * rows))
+    let total_results: usize = own().map(|client| client.count).sum();
+    // The results that have left the grid, rounded up to whole rows.
+    let scrolled_out = total_results
+        .saturating_sub(packed_results.len().min(columns * rows))
         .next_multiple_of(columns);
-    let shown = &all[all.len() - count.saturating_sub(scrolled)..];
+    let shown =
+        &packed_results[packed_results.len() - total_results.saturating_sub(scrolled_out)..];
     shown
         .iter()
         .map(|packed| ENDINGS[*packed as usize & 3])
@@ -80,15 +82,19 @@ pub(super) fn draw(
     let grid = rect(inner.x, header.bottom(), inner.w, inner.h - HEADER - 4.0);
     let places = (0..endings.len())
         .map(|index| column(row(grid, index / columns, rows), index % columns, columns).center());
-    let all = Vec::from_iter(places.zip(endings));
-    marks(canvas.above, &all, grid.w / columns as f32 * 0.28);
+    let placed_results = Vec::from_iter(places.zip(endings));
+    marks(
+        canvas.above,
+        &placed_results,
+        grid.w / columns as f32 * 0.28,
+    );
 }
 
 /// Draws a tick for each response, a wave for each fallback, and a cross for each failure.
-pub(super) fn marks(scene: &mut Scene, all: &[(Point, RequestEnding)], radius: f32) {
+pub(super) fn marks(scene: &mut Scene, results: &[(Point, RequestEnding)], radius: f32) {
     for (ending, ink) in ENDINGS.into_iter().zip([Ink::Good, Ink::Warn, Ink::Bad]) {
         let mut path = Vec::new();
-        for (middle, _) in all.iter().filter(|(_, own)| *own == ending) {
+        for (middle, _) in results.iter().filter(|(_, result)| *result == ending) {
             let to = |x: f32, y: f32| middle.offset(x * radius, y * radius);
             match ending {
                 RequestEnding::Served => path.extend([

@@ -51,28 +51,28 @@ impl StripPlan {
     /// too short.
     pub(super) fn of(uptime: &Uptime, area: Rect) -> Option<Self> {
         let count = uptime.servers.len();
-        let (rows, highest) = if uptime.are_separate {
+        let (rows, max_pitch) = if uptime.are_separate {
             (count as f32, MAX_NOTED_ROW)
         } else {
             ((count + 1) as f32, MAX_ROW)
         };
-        let pitch = ((area.h - 2.0 * MARGIN - GAP) / rows).min(highest);
+        let pitch = ((area.h - 2.0 * MARGIN - GAP) / rows).min(max_pitch);
         let is_wide = area.w >= 560.0;
-        let (front, link, name, share) = if is_wide {
+        let (front_width, link_width, name_width, statistic_width) = if is_wide {
             (96.0, 40.0, 72.0, 112.0)
         } else {
             (58.0, 14.0, 58.0, 50.0)
         };
         let top = area.center().y - (pitch * rows + GAP) / 2.0;
         let servers = rect(area.x, top, area.w, pitch * count as f32);
-        let strips = area.x + front + link + name + 8.0;
+        let strips_x = area.x + front_width + link_width + name_width + 8.0;
         let plan = Self {
             servers,
             service: rect(area.x, servers.bottom() + GAP, area.w, pitch),
             count,
-            front: (area.x, front),
-            names: (area.x + front + link, name),
-            strips: (strips, area.right() - share - strips),
+            front: (area.x, front_width),
+            names: (area.x + front_width + link_width, name_width),
+            strips: (strips_x, area.right() - statistic_width - strips_x),
         };
         (pitch >= MIN_ROW && plan.strips.1 >= 100.0).then_some(plan)
     }
@@ -85,6 +85,8 @@ impl StripPlan {
         let boxed = |(x, w), room: Rect| at_most(Rect { x, w, ..room }, w, height);
         let own = |index| row(self.servers, index, self.count);
         let has_balancer = usize::from(servers) > self.count;
+        // A server without a strip is the load balancer. The clients of a load balancer stand in
+        // the service's row.
         match uptime.servers.iter().position(|(id, _)| *id == node) {
             Some(index) => (boxed(self.names, own(index)), 1),
             None if node.0 < servers => (boxed(self.front, self.servers), 0),
@@ -310,14 +312,14 @@ pub(super) fn all_down(uptime: &Uptime) -> Vec<Period> {
     for (_, outages) in &uptime.servers {
         let mut shared = Vec::new();
         // Intersect the two lists. Both ascend, so each step can drop the period that ends first.
-        let mut one = &common[..];
-        let mut other = &outages[..];
-        while let ([a, later_a @ ..], [b, later_b @ ..]) = (one, other) {
+        let mut common_rest = &common[..];
+        let mut outages_rest = &outages[..];
+        while let ([a, later_a @ ..], [b, later_b @ ..]) = (common_rest, outages_rest) {
             shared.extend(Some((a.0.max(b.0), a.1.min(b.1))).filter(|(from, to)| from < to));
             if a.1 < b.1 {
-                one = later_a;
+                common_rest = later_a;
             } else {
-                other = later_b;
+                outages_rest = later_b;
             }
         }
         common = shared;
@@ -327,8 +329,8 @@ pub(super) fn all_down(uptime: &Uptime) -> Vec<Period> {
 
 /// Returns the fraction of the time so far that a server was up, or `None` at time zero.
 fn share_up(outages: &[Period], now: Time) -> Option<f64> {
-    let down: u64 = outages.iter().map(|(from, to)| to.since(*from).0).sum();
-    (now > Time::ZERO).then(|| 1.0 - down as f64 / now.0 as f64)
+    let down_micros: u64 = outages.iter().map(|(from, to)| to.since(*from).0).sum();
+    (now > Time::ZERO).then(|| 1.0 - down_micros as f64 / now.0 as f64)
 }
 
 /// Formats a fraction as a percentage. Anything less than the whole shows as at most 99.9 %.
@@ -354,8 +356,9 @@ pub(super) fn describe(uptime: &Uptime, present: &Present) -> Vec<String> {
     };
     let servers = uptime.servers.iter();
     if uptime.are_separate {
-        let each = servers.flat_map(|own| [server(own), reliability(own)]);
-        return each.flatten().collect();
+        let per_server = servers
+            .flat_map(|server_outages| [server(server_outages), reliability(server_outages)]);
+        return per_server.flatten().collect();
     }
     let mut sentences = Vec::from_iter(servers.filter_map(server));
     if let Some(share) = uptime.availability.map(percent) {

@@ -33,10 +33,10 @@ pub(super) fn draw(
     let mut labels = Vec::new();
     let suspicions = draw_history(scene, placing, sketch, &mut labels);
     let history = sketch.sources.event_log.history.iter();
-    for coming in history.filter(|own| sketch.sources.now < own.at && own.at <= horizon) {
-        labels.extend(draw_timeout(scene, sketch, coming));
+    for upcoming in history.filter(|entry| sketch.sources.now < entry.at && entry.at <= horizon) {
+        labels.extend(draw_timeout(scene, sketch, upcoming));
     }
-    let mut named: Vec<String> = Vec::new();
+    let mut labelled_texts: Vec<String> = Vec::new();
     for item in &sketch.markers {
         let marker = &item.marker;
         // A violation at the instant of a suspicion is that false suspicion, which already has a
@@ -52,10 +52,10 @@ pub(super) fn draw(
         }
         markers::draw(scene, sketch, item);
         placing.avoid_mark(point);
-        if !named.contains(&text) {
+        if !labelled_texts.contains(&text) {
             let ink = markers::marker_style(marker.kind).2;
             labels.push(Label::of_mark(&text, ink, point, &sketch.grid));
-            named.push(text);
+            labelled_texts.push(text);
         }
     }
     labels
@@ -94,31 +94,33 @@ fn draw_history(
     let grid = &sketch.grid;
     let sources = sketch.sources;
     let history = sources.event_log.history.iter();
-    let mut open: Vec<(NodeId, NodeId)> = Vec::new();
+    let mut active_suspicions: Vec<(NodeId, NodeId)> = Vec::new();
     let mut suspicions = Vec::new();
-    for past in history.take_while(|past| past.at <= sources.now) {
-        let (text, ink) = match past.annotation {
+    for entry in history.take_while(|entry| entry.at <= sources.now) {
+        let (text, ink) = match entry.annotation {
             Annotation::Down => (t!("crash"), Ink::Bad),
             Annotation::Up => (t!("restart"), Ink::Good),
             Annotation::Suspects(peer, true) => {
-                open.push((past.node, peer));
-                suspicions.push(past.at);
+                active_suspicions.push((entry.node, peer));
+                suspicions.push(entry.at);
                 (t!("suspects"), Ink::Bad)
             }
             // Mark trust only after a suspicion, because a node also reports trust at a peer's
             // first heartbeat.
-            Annotation::Suspects(peer, false) if open.contains(&(past.node, peer)) => {
-                open.retain(|pair| *pair != (past.node, peer));
+            Annotation::Suspects(peer, false)
+                if active_suspicions.contains(&(entry.node, peer)) =>
+            {
+                active_suspicions.retain(|pair| *pair != (entry.node, peer));
                 (t!("trusts again"), Ink::Good)
             }
             _ => continue,
         };
-        let point = grid.point(past.at, past.node);
+        let point = grid.point(entry.at, entry.node);
         if point.x < grid.left() {
             continue;
         }
-        labels.extend(draw_timeout(scene, sketch, past));
-        if past.annotation == Annotation::Down {
+        labels.extend(draw_timeout(scene, sketch, entry));
+        if entry.annotation == Annotation::Down {
             cross(scene, point, 6.0, 1.0);
         } else {
             scene.disc(point, 5.5, Some(ink), Some((Ink::Paper, 1.0)));
@@ -131,24 +133,30 @@ fn draw_history(
 
 /// Draws the silence before a suspicion as a bar beside the lane, if that silence is exactly as
 /// long as a timeout. The bar grows with the playhead. Returns the bar's label.
-fn draw_timeout(scene: &mut Scene, sketch: &Sketch<'_>, past: &TimedAnnotation) -> Option<Label> {
+fn draw_timeout(
+    scene: &mut Scene,
+    sketch: &Sketch<'_>,
+    suspicion: &TimedAnnotation,
+) -> Option<Label> {
     const HEIGHT: f32 = 6.0;
     let grid = &sketch.grid;
     let sources = sketch.sources;
-    let Annotation::Suspects(peer, true) = past.annotation else {
+    let Annotation::Suspects(peer, true) = suspicion.annotation else {
         return None;
     };
-    let heard = sketch.arrows.iter().filter(|arrow| {
-        (arrow.transit.from, arrow.transit.to) == (peer, past.node) && arrow.arrival < past.at
+    let arrivals = sketch.arrows.iter().filter(|arrow| {
+        (arrow.transit.from, arrow.transit.to) == (peer, suspicion.node)
+            && arrow.arrival < suspicion.at
     });
-    let last = heard.map(|arrow| arrow.arrival).max();
-    let last = last.filter(|last| *last < sources.now)?;
+    let last_heard = arrivals.map(|arrow| arrow.arrival).max();
+    let last_heard = last_heard.filter(|last_heard| *last_heard < sources.now)?;
     let scenario = sources.scenario;
+    // Give up unless one of the system's timeout settings equals the length of the silence.
     registry::system(scenario.spec.name)
         .names_meaning(Meaning::Timeout)
-        .find(|name| scenario.settings.span(name) == Some(past.at.since(last)))?;
-    let end = grid.point(past.at.min(sources.now), past.node);
-    let left = grid.x(last).max(grid.left());
+        .find(|name| scenario.settings.span(name) == Some(suspicion.at.since(last_heard)))?;
+    let end = grid.point(suspicion.at.min(sources.now), suspicion.node);
+    let left = grid.x(last_heard).max(grid.left());
     let y = end.y + outward(end, grid) * HEIGHT;
     let bar = rect(left, y - HEIGHT / 2.0, end.x - left, HEIGHT);
     scene.rounded_rect(bar, 2.0, Some(Ink::Warn), None);

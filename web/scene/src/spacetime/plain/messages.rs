@@ -21,9 +21,11 @@ pub(super) fn draw(
     sketch: &mut Sketch<'_>,
     has_phases: bool,
 ) -> Vec<Label> {
-    let all = std::mem::take(&mut sketch.arrows);
+    // Lost and late messages are drawn here. The others go back into the sketch, and are drawn as
+    // in the full diagram.
+    let all_arrows = std::mem::take(&mut sketch.arrows);
     let mut labels: Vec<Label> = Vec::new();
-    for arrow in all {
+    for arrow in all_arrows {
         let Some(ends) = ends(sketch, &arrow) else {
             continue;
         };
@@ -73,10 +75,10 @@ fn ends(sketch: &Sketch<'_>, arrow: &Arrow) -> Option<(Point, Point)> {
     let Some(reason) = arrow.lost else {
         return Some((from, to));
     };
-    let usual = arrow.transit.sent + sketch.sources.scenario.latency.sampled_mean();
+    let usual_arrival = arrow.transit.sent + sketch.sources.scenario.latency.sampled_mean();
     let goal = sketch
         .grid
-        .point(arrow.arrival.max(usual), arrow.transit.to);
+        .point(arrow.arrival.max(usual_arrival), arrow.transit.to);
     Some((from, from.lerp(goal, reason.place().clamp(0.25, 0.85))))
 }
 

@@ -32,16 +32,16 @@ pub(super) fn draw(scene: &mut Scene, sketch: &Sketch<'_>) -> bool {
         // A title that would touch its neighbour's moves up a row. A title more than twice as wide
         // as its column is left out.
         let text = t(title);
-        let extent = (width(text, size, false), size);
+        let title_size = (width(text, size, false), size);
         // A column that is still growing gets its title from the start, at the place where there
         // will be room for it.
         let growing = sources.marks.phases.current(sources.present.position());
         let growing = growing.filter(|stretch| (from..to).contains(&stretch.from));
         let right = growing.map_or(right, |stretch| {
             let end = grid.x(stretch.to.min(grid.end())) - 2.0;
-            end.min(left + 2.0 * extent.0).max(right)
+            end.min(left + 2.0 * title_size.0).max(right)
         });
-        let row = |y: f32| Rect::from_center(at(left.midpoint(right), y), extent);
+        let row = |y: f32| Rect::from_center(at(left.midpoint(right), y), title_size);
         let is_free = |area: &Rect| {
             let is_over_column = area.w <= 2.0 * (right - left) && area.right() <= grid.size.0;
             let spaced = Rect::from_center(area.center(), (area.w + 2.0 * SPACE, area.h));

@@ -26,11 +26,13 @@ impl Label {
     /// other lanes.
     pub(super) fn of_mark(text: &str, ink: Ink, mark: Point, grid: &Grid) -> Self {
         let rise = outward(mark, grid) * RISE.min(grid.lane_height() / 2.0);
-        let aside = width(text, SIZE, false) / 2.0;
+        let half_width = width(text, SIZE, false) / 2.0;
         let rows = [rise, -rise, 2.0 * rise].into_iter();
-        let near = rows.flat_map(|y| [0.0, aside, -aside].map(|x| mark.offset(x, y)));
-        let far = [rise, -rise].map(|y| [2.0 * aside, -2.0 * aside].map(|x| mark.offset(x, y)));
-        let places = near.chain(far.into_iter().flatten());
+        let near_places =
+            rows.flat_map(|y| [0.0, half_width, -half_width].map(|x| mark.offset(x, y)));
+        let far_places =
+            [rise, -rise].map(|y| [2.0 * half_width, -2.0 * half_width].map(|x| mark.offset(x, y)));
+        let places = near_places.chain(far_places.into_iter().flatten());
         Self {
             text: text.into(),
             ink,
@@ -44,9 +46,9 @@ impl Label {
         let mut label = Self::of_mark(text, ink, from, grid);
         // A flat arrow needs more room, or it would pass through a corner of the text.
         let slant = (to.x - from.x).abs() / (to.y - from.y).abs().max(1.0);
-        let aside = width(text, SIZE, false) / 2.0 + 6.0 + slant * SIZE / 2.0;
+        let side_offset = width(text, SIZE, false) / 2.0 + 6.0 + slant * SIZE / 2.0;
         let middle = from.lerp(to, 0.5);
-        let beside = [aside, -aside].map(|x| middle.offset(x, 0.0));
+        let beside = [side_offset, -side_offset].map(|x| middle.offset(x, 0.0));
         label.places.splice(0..0, beside);
         label
     }
@@ -112,10 +114,11 @@ impl Placing {
 /// Returns whether an arrow passes through an area. The arrow must not point to the left.
 fn crosses(arrow: (Point, Point), area: Rect) -> bool {
     let (from, to) = arrow;
+    // Clip the arrow to the area's columns, and test whether that part overlaps the area's rows.
     let left = from.x.max(area.x);
     let right = to.x.min(area.right());
     let on_arrow = |x: f32| from.lerp(to, (x - from.x) / (to.x - from.x).max(0.01));
-    let first = on_arrow(left);
-    let last = on_arrow(right);
-    left <= right && first.y.min(last.y) <= area.bottom() && first.y.max(last.y) >= area.y
+    let entry = on_arrow(left);
+    let exit = on_arrow(right);
+    left <= right && entry.y.min(exit.y) <= area.bottom() && entry.y.max(exit.y) >= area.y
 }

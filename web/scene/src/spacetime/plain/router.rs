@@ -75,7 +75,7 @@ impl Router {
         sketch: &mut Sketch<'_>,
     ) -> Option<Label> {
         let is_own = |arrow: &mut Arrow| arrow.transit.from == self.sender;
-        let own = Vec::from_iter(sketch.arrows.extract_if(.., is_own));
+        let routed = Vec::from_iter(sketch.arrows.extract_if(.., is_own));
         let grid = &sketch.grid;
         let now = sketch.sources.now;
         let top = grid.y(self.sender);
@@ -89,7 +89,7 @@ impl Router {
         scene.text(name, t!("Router"), SIZE, Ink::Ink, Align::End);
         let left_at = |arrow: &Arrow| Time(arrow.arrival.0.saturating_sub(self.delay.0));
         let mut label = None;
-        for arrow in own.iter().filter(|arrow| arrow.transit.sent <= now) {
+        for arrow in routed.iter().filter(|arrow| arrow.transit.sent <= now) {
             let sent = arrow.transit.sent;
             let start = grid.point(sent, self.sender);
             if arrow.lost == Some(DropReason::RouterQueueOverflow) {
@@ -103,22 +103,24 @@ impl Router {
                 continue;
             }
             let ink = Ink::Kind(style(sketch.sources.present.spec, arrow.transit.kind).0);
-            let delivered = own.iter().filter(|other| other.lost.is_none());
-            let ahead = delivered
+            // The messages that leave while this one waits, including itself, give its place in the
+            // queue.
+            let delivered = routed.iter().filter(|other| other.lost.is_none());
+            let leaving_first = delivered
                 .map(left_at)
                 .filter(|left| sent < *left && *left <= left_at(arrow));
-            let mut turns = Vec::from_iter(ahead);
-            turns.sort_unstable();
+            let mut departures = Vec::from_iter(leaving_first);
+            departures.sort_unstable();
             scene.line(
                 start,
-                at(start.x, y(turns.len().saturating_sub(1))),
+                at(start.x, y(departures.len().saturating_sub(1))),
                 ink,
                 1.6,
             );
             // The message moves one place towards the exit each time that a message leaves the
             // queue.
             let mut from = sent;
-            for (place, to) in (0..turns.len()).rev().zip(turns) {
+            for (place, to) in (0..departures.len()).rev().zip(departures) {
                 let left = grid.x(from);
                 let right = grid.x(to.min(now));
                 if right - left > 2.0 {
@@ -132,10 +134,11 @@ impl Router {
                 }
                 from = to;
             }
+            // Once the message has left the queue, it travels on to the receiver.
             if from <= now {
                 let leaves = at(grid.x(from), exit);
-                let part = now.since(from).0 as f32 / self.delay.0.max(1) as f32;
-                let head = leaves.lerp(at(grid.x(arrow.arrival), bottom), part.min(1.0));
+                let flight_fraction = now.since(from).0 as f32 / self.delay.0.max(1) as f32;
+                let head = leaves.lerp(at(grid.x(arrow.arrival), bottom), flight_fraction.min(1.0));
                 scene.line(leaves, head, ink, 1.6);
                 arrowhead(scene, leaves, head, ink, 1.0);
                 scene.hit_line(leaves, head, REACH, arrow.target());
