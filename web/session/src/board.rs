@@ -177,10 +177,10 @@ fn timeouts(world: &dyn World, present: &Present) -> Vec<Option<f32>> {
         };
         // An exercise shows every node as running, so the world is asked for the node's true
         // status.
-        let own = visuals
+        let system_timeout = visuals
             .timeout(actor.id)
             .filter(|_| world.node_status(actor.id).up && !world.is_paused(actor.id));
-        own.or_else(timer)
+        system_timeout.or_else(timer)
     }))
 }
 
@@ -224,8 +224,8 @@ impl Board {
             && !(is_ring && present.servers() > MAX_RING_CARDS)
         {
             for slot in arrangement.slots() {
-                let (rows, card) = card(&slot.nodes);
-                board.summary_rows.push(rows);
+                let (summary_rows, card) = card(&slot.nodes);
+                board.summary_rows.push(summary_rows);
                 board.cards.push(card);
             }
         }
@@ -238,7 +238,9 @@ impl Board {
         let max_labels = board.max_labels();
         if present.flights.len() <= max_labels {
             let flights = present.flights.iter();
-            board.labels = flights.map(|one| visuals.label(&one.transit)).collect();
+            board.labels = flights
+                .map(|flight| visuals.label(&flight.transit))
+                .collect();
         }
         let build_tally = hooks::installed().build_tally;
         if let Some(build) = build_tally.filter(|_| active.viewpoint.is_none()) {
@@ -315,14 +317,15 @@ impl Board {
             is_local,
         );
         let cards = self.arrangement.slots().zip(&self.cards);
-        let correct = cards.filter(|card| present.actors[card.0.nodes[0].index()].status.honest);
-        let ends = correct
+        let correct_cards =
+            cards.filter(|card| present.actors[card.0.nodes[0].index()].status.honest);
+        let log_ends = correct_cards
             .flat_map(|card| &card.1.rows)
             .filter_map(|row| match row {
                 Row::Cells(cell_row) if cell_row.keep_last => cell_row.cells.last()?.key,
                 _ => None,
             });
-        self.log_end = ends
+        self.log_end = log_ends
             .max()
             .filter(|_| present.spec.quorums.is_some() && !is_local);
     }
@@ -385,9 +388,10 @@ impl Board {
     #[must_use]
     pub fn card(&self, node: NodeId) -> Option<&Card> {
         let mut cards = self.arrangement.slots().zip(&self.cards);
-        let own = cards.find(|(slot, _)| slot.nodes == [node]);
+        let own_card = cards.find(|(slot, _)| slot.nodes == [node]);
         let expanded = self.expanded.as_ref().filter(|expanded| expanded.0 == node);
-        own.map(|own| own.1)
+        own_card
+            .map(|own_card| own_card.1)
             .or(expanded.map(|expanded| &expanded.1))
     }
 }
@@ -405,14 +409,16 @@ fn card_of(
         nodes => visuals.shared_card(nodes),
     };
     names.rename_card(&mut card, nodes);
-    let hidden = card
+    // Count the hidden rows before the meters are added, so that the meters show on a collapsed
+    // card.
+    let hidden_rows = card
         .rows
         .len()
         .saturating_sub((present.spec.summary_rows)(&card));
     if let [node] = nodes {
         card = with_buffers(card, &present.actors[node.index()]);
     }
-    (card.rows.len() - hidden, card)
+    (card.rows.len() - hidden_rows, card)
 }
 
 /// Returns whether shared cards must be split up, because one of them holds a selected node or
@@ -499,8 +505,9 @@ impl Present {
     /// Records the cells that differ from `before`. Changes expire after `recent`.
     pub(super) fn track_changes(&mut self, before: &Self, recent: Span) {
         self.board.partner.clone_from(&before.board.partner);
-        let events = self.events.checked_sub(before.events);
-        if events.is_none_or(|events| events > MAX_EVENTS)
+        // A seek, a step back in time or a new arrangement highlights nothing.
+        let new_events = self.events.checked_sub(before.events);
+        if new_events.is_none_or(|new_events| new_events > MAX_EVENTS)
             || self.now < before.now
             || self.board.arrangement != before.board.arrangement
         {
@@ -510,7 +517,7 @@ impl Present {
         let mut changes = before.board.changes.clone();
         changes.retain(|change| now.since(change.at) <= recent);
         let cards = self.board.cards.iter().zip(&before.board.cards);
-        for (slot, (card, earlier)) in cards.enumerate().filter(|_| events > Some(0)) {
+        for (slot, (card, earlier)) in cards.enumerate().filter(|_| new_events > Some(0)) {
             for (row, (new, old)) in card.rows.iter().zip(&earlier.rows).enumerate() {
                 for cell in cells(new) {
                     let same = |old: &Cell| {
@@ -581,8 +588,8 @@ impl Present {
         }
         let begun = |actor: &Actor| actor.summary.done > 0;
         let lags = self.lags();
-        let caught_up = !lags.is_empty() && lags.iter().all(|lag| *lag == 0);
-        (caught_up && self.board.conflict.is_none() && self.actors.iter().any(begun))
+        let are_caught_up = !lags.is_empty() && lags.iter().all(|lag| *lag == 0);
+        (are_caught_up && self.board.conflict.is_none() && self.actors.iter().any(begun))
             .then(|| t!("no node is behind").into())
     }
 }

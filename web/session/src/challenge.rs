@@ -47,8 +47,8 @@ impl Evaluation {
         let (session, until) = &mut self.run;
         session.advance(*until, has_time);
         let violation = session.reader().with_world(|world| {
-            let mut all = world.properties().iter();
-            let status = all.find(|status| status.promise.name == self.property)?;
+            let mut statuses = world.properties().iter();
+            let status = statuses.find(|status| status.promise.name == self.property)?;
             Some(status.witnesses.first()?.at)
         });
         let is_over = session.due().is_none() || session.now() >= *until;

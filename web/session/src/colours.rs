@@ -27,8 +27,8 @@ pub fn of_message(
         // Requests and replies state no value, so they take the look of the operation that they
         // carry.
         conflict.look_of(log, values, transit).or_else(|| {
-            let names = Operations::new(scenario, Some(log));
-            let name = names.compact(&names.carried(transit)?.to_string());
+            let operations = Operations::new(scenario, Some(log));
+            let name = operations.compact(&operations.carried(transit)?.to_string());
             Some(conflict.look_named(&name).unwrap_or(Look::Other))
         })
     });
@@ -70,29 +70,32 @@ pub fn requests_in(text: &str, present: &Present, is_local: bool) -> Vec<(Range<
         .board
         .conflict_for(is_local)
         .filter(|conflict| conflict.has_values());
-    let mut found = Vec::new();
+    let mut mentions = Vec::new();
     let mut start = 0;
     let mut in_word = false;
     while let Some(letter) = text[start..].chars().next() {
-        let named = (!in_word).then(|| request_at(&text[start..], present));
-        let Some((name, own)) = named.flatten() else {
+        // A request's name can begin only at the start of a word.
+        let request = (!in_word).then(|| request_at(&text[start..], present));
+        let Some((name, usual_hue)) = request.flatten() else {
             (start, in_word) = (start + letter.len_utf8(), letter.is_alphanumeric());
             continue;
         };
         let look = conflict.map(|conflict| conflict.look_named(name).unwrap_or(Look::Other));
-        found.push((start..start + name.len(), look.map_or(own, Look::hue)));
+        mentions.push((start..start + name.len(), look.map_or(usual_hue, Look::hue)));
         start += name.len();
     }
-    found
+    mentions
 }
 
 /// Returns the name of the request with which `text` begins, if any, and the colour that the
 /// request has while no values conflict.
 pub fn request_at<'a>(text: &'a str, present: &Present) -> Option<(&'a str, Hue)> {
     let is_end = |rest: &str| !rest.starts_with(char::is_alphanumeric);
-    let given = present.membership.shown_request_names();
-    let given = given.filter(|(_, name)| text.strip_prefix(name.as_str()).is_some_and(is_end));
-    if let Some((number, name)) = given.max_by_key(|(_, name)| name.len()) {
+    // A name that the scenario gives takes priority, and the longest such name wins.
+    let given_names = present.membership.shown_request_names();
+    let given_names =
+        given_names.filter(|(_, name)| text.strip_prefix(name.as_str()).is_some_and(is_end));
+    if let Some((number, name)) = given_names.max_by_key(|(_, name)| name.len()) {
         return Some((&text[..name.len()], Hue::of_request(number)));
     }
     let word = text.split(|sign: char| !sign.is_alphanumeric()).next()?;

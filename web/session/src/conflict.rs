@@ -117,7 +117,7 @@ pub fn ranges(nodes: &[NodeId], membership: &Membership) -> String {
         let name = |node: &NodeId| membership.short(*node);
         match run {
             [first, _, .., last] => parts.push(format!("{}–{}", name(first), name(last))),
-            few => parts.extend(few.iter().map(name)),
+            short_run => parts.extend(short_run.iter().map(name)),
         }
     }
     parts.join(", ")
@@ -193,12 +193,12 @@ impl Conflict {
         let values = present.spec.values;
         let mut conflict = Self::default();
         let witness = facts::disagreement(present);
-        let known = witness
+        let decisions = witness
             .and_then(|witness| Some((witness, conflict.add_decisions(world, values?, witness)?)));
         if let Some(values) = values {
-            conflict.add_statements(world, present, values, known);
+            conflict.add_statements(world, present, values, decisions);
         }
-        if known.is_none() {
+        if decisions.is_none() {
             conflict.add_facts(world, present);
         }
         (conflict.pairs.len() + conflict.facts.len() > 0).then_some(conflict)
@@ -236,11 +236,12 @@ impl Conflict {
     fn set_pairs(&mut self, world: &dyn World, values: &Values, pairs: &[[u64; 2]]) {
         self.pairs.clear();
         for &[a, b] in pairs {
-            let one = (values.name)(world, a);
-            let other = (values.name)(world, b);
-            let place = self.pairs.len() + usize::from(one.0 <= other.0);
-            self.pairs.push((a, one.1));
-            self.pairs.insert(place, (b, other.1));
+            let a_name = (values.name)(world, a);
+            let b_name = (values.name)(world, b);
+            // The second value goes after the first, unless its rank is lower.
+            let b_index = self.pairs.len() + usize::from(a_name.0 <= b_name.0);
+            self.pairs.push((a, a_name.1));
+            self.pairs.insert(b_index, (b, b_name.1));
         }
     }
 
@@ -279,36 +280,40 @@ impl Conflict {
         violation: Option<(&Witness, [u64; 2])>,
     ) -> Option<()> {
         let log = world.event_log();
-        let (all, topic) = match values.fixed {
+        let (stated, topic) = match values.fixed {
             Some(pair) => {
                 self.is_fixed = true;
                 self.set_pairs(world, values, &[pair]);
                 (statements::current(world, present, values), None)
             }
             None => {
-                let found = statements::contested(world, present, values, violation)?;
-                self.set_pairs(world, values, &found.pairs);
-                (found.statements, found.topic)
+                let contested = statements::contested(world, present, values, violation)?;
+                self.set_pairs(world, values, &contested.pairs);
+                (contested.statements, contested.topic)
             }
         };
         self.add_flights(log, present, values, topic);
         self.parts = vec![Part::default(); present.actors.len()];
         let topics = if self.is_fixed {
-            statements::most_telling(&all, present.actors.len())
+            statements::most_telling(&stated, present.actors.len())
         } else {
             vec![topic; present.actors.len()]
         };
+        // A node that is counting votes for a value starts with `Look::Other`, which its statements
+        // then refine.
         for actor in &present.actors {
             let summary = &actor.summary;
-            let mut part = Part::default();
-            part.holds = self.look_named(t(summary.phase));
+            let mut part = Part {
+                holds: self.look_named(t(summary.phase)),
+                ..Part::default()
+            };
             let votes = present.votes(summary).map(|(kind, _)| kind);
-            let counted = votes.and_then(|kind| (values.stated)(log, kind, Label::default()));
-            part.counts = counted.map(|_| Look::Other);
+            let counted_value = votes.and_then(|kind| (values.stated)(log, kind, Label::default()));
+            part.counts = counted_value.map(|_| Look::Other);
             self.parts[actor.id.index()] = part;
         }
-        for statement in &all {
-            let shown = topics[statement.from.index()];
+        for statement in &stated {
+            let shown_topic = topics[statement.from.index()];
             // A correct node's statement in a later view settles the same sequence number, so it is
             // shown too, unless the conflict became a violation.
             let is_sequel = violation.is_none()
@@ -316,7 +321,7 @@ impl Conflict {
                 && topic.is_some_and(|(view, sequence)| {
                     statement.topic.0 > view && statement.topic.1 == sequence
                 });
-            let is_shown = shown == Some(statement.topic) || is_sequel;
+            let is_shown = shown_topic == Some(statement.topic) || is_sequel;
             self.add_statement(world, values, present, statement, is_shown);
         }
         if let Some((_, sequence)) = topic.filter(|_| violation.is_none()) {
@@ -331,8 +336,8 @@ impl Conflict {
     /// deceived node that has caught up thus no longer shows the value that it voted for.
     fn add_executions(&mut self, log: &EventLog, present: &Present, sequence: u64) {
         for (node, entries) in log.executed.iter().enumerate() {
-            let place = entries.partition_point(|entry| entry.sequence < sequence);
-            let entry = entries.get(place);
+            let index = entries.partition_point(|entry| entry.sequence < sequence);
+            let entry = entries.get(index);
             let look = entry
                 .filter(|entry| entry.sequence == sequence && entry.at <= present.now)
                 .map(|entry| self.look(entry.digest));
@@ -359,8 +364,8 @@ impl Conflict {
         let sender = &present.actors[statement.from.index()];
         let look = self.look(value);
         let part = &mut self.parts[sender.id.index()];
-        let working: Topic = (sender.summary.round, sender.summary.slot);
-        if statement.topic == working {
+        let working_topic: Topic = (sender.summary.round, sender.summary.slot);
+        if statement.topic == working_topic {
             part.counts = part.counts.and(Some(look));
         }
         if !is_shown {
@@ -379,6 +384,8 @@ impl Conflict {
         let Some(to) = statement.to.filter(is_correct) else {
             return;
         };
+        // Keep the values in the order of their looks, and the recipients of each in ascending
+        // order.
         let sent_values = &mut part.sent_values;
         if sent_values.len() < MAX_TOLD && sent_values.iter().all(|sent| sent.value != value) {
             let name = (values.name)(world, value).1;
@@ -394,10 +401,10 @@ impl Conflict {
                 },
             );
         }
-        if let Some(told) = sent_values.iter_mut().find(|sent| sent.value == value)
-            && let Err(place) = told.to.binary_search(&to)
+        if let Some(entry) = sent_values.iter_mut().find(|sent| sent.value == value)
+            && let Err(place) = entry.to.binary_search(&to)
         {
-            told.to.insert(place, to);
+            entry.to.insert(place, to);
         }
     }
 
@@ -428,8 +435,9 @@ impl Conflict {
     /// Returns the look of the conflicting value whose full or short name is `name`.
     #[must_use]
     pub fn look_named(&self, name: &str) -> Option<Look> {
-        let mut all = self.pairs.iter().filter(|_| !name.is_empty());
-        let found = all.find(|(_, known)| known.full == name || known.short == name)?;
+        let mut candidates = self.pairs.iter().filter(|_| !name.is_empty());
+        let found = candidates
+            .find(|(_, value_name)| value_name.full == name || value_name.short == name)?;
         Some(self.look(found.0))
     }
 
@@ -456,13 +464,13 @@ impl Conflict {
     /// Describes a node's part in the conflict for screen readers: `tells R2: m1; tells R3: m2`.
     #[must_use]
     pub fn spoken(&self, node: NodeId, membership: &Membership) -> Option<String> {
-        let told = self.sent_values(node).iter().map(|told| {
-            let recipients = t!("tells {node}", node = told.recipients(membership));
-            format!("{recipients}: {}", told.name.full)
+        let sent = self.sent_values(node).iter().map(|sent| {
+            let recipients = t!("tells {node}", node = sent.recipients(membership));
+            format!("{recipients}: {}", sent.name.full)
         });
-        let mut parts: Vec<String> = told.collect();
-        let own = self.facts.iter().filter(|fact| fact.node == node);
-        parts.extend(own.map(|fact| fact.text.full.clone()));
+        let mut parts: Vec<String> = sent.collect();
+        let own_facts = self.facts.iter().filter(|fact| fact.node == node);
+        parts.extend(own_facts.map(|fact| fact.text.full.clone()));
         (!parts.is_empty()).then(|| parts.join("; "))
     }
 }

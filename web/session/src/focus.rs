@@ -61,8 +61,8 @@ impl Focus {
         let transit = in_flight
             .into_iter()
             .find(|transit| (transit.message, transit.to) == (message, to));
-        let from = transit.map_or(Time::ZERO, |transit| transit.sent);
-        match arrival_event(event_log, message, to, from) {
+        let search_from = transit.map_or(Time::ZERO, |transit| transit.sent);
+        match arrival_event(event_log, message, to, search_from) {
             Some((transit, event)) => Self::of_transit(transit, Some((event.id, event.at))),
             None => transit.map_or_else(Self::default, |transit| Self::of_transit(transit, None)),
         }
@@ -82,16 +82,16 @@ impl Focus {
     /// Returns the focus on an event. The sending of a message also selects the first copy that is
     /// delivered or dropped.
     fn of_event(event: &Event, event_log: &EventLog) -> Self {
-        let moment = Some((event.id, event.at));
+        let id_and_time = Some((event.id, event.at));
         let at_node = |sequence| Self {
             node: Some(event.node),
             sequence,
-            event: moment,
+            event: id_and_time,
             ..Self::default()
         };
         match &event.kind {
             EventKind::Delivered(transit) | EventKind::Dropped(transit, _) => {
-                Self::of_transit(*transit, moment)
+                Self::of_transit(*transit, id_and_time)
             }
             EventKind::Sent { message, .. } => {
                 let later = &event_log.events[event_index(&event_log.events, event.id)..];
@@ -105,7 +105,7 @@ impl Focus {
                 });
                 Self {
                     node: Some(event.node),
-                    event: moment,
+                    event: id_and_time,
                     ..copy.map_or_else(Self::default, |transit| Self::of_transit(transit, None))
                 }
             }
@@ -158,15 +158,17 @@ fn arrival_event(
     from: Time,
 ) -> Option<(Transit, &Event)> {
     let events = &event_log.events;
-    let first = events.partition_point(|event| event.at < from);
-    events[first..].iter().find_map(|event| match event.kind {
-        EventKind::Delivered(transit) | EventKind::Dropped(transit, _)
-            if (transit.message, transit.to) == (message, to) =>
-        {
-            Some((transit, event))
-        }
-        _ => None,
-    })
+    let first_index = events.partition_point(|event| event.at < from);
+    events[first_index..]
+        .iter()
+        .find_map(|event| match event.kind {
+            EventKind::Delivered(transit) | EventKind::Dropped(transit, _)
+                if (transit.message, transit.to) == (message, to) =>
+            {
+                Some((transit, event))
+            }
+            _ => None,
+        })
 }
 
 /// Returns the sequence number in a message header. The number 0 means that the message has none,

@@ -58,12 +58,14 @@ impl IdleTime {
     pub(crate) fn scale(&self, until: Time, delay: Span) -> TimeScale {
         let ended = self.gaps.iter().take_while(|gap| gap.to <= until);
         let spans = few_ascending(ended.clone().map(|gap| gap.span().0));
-        let least = if spans.len() > MAX_EXCEPTIONS {
+        let min_span = if spans.len() > MAX_EXCEPTIONS {
             spans[spans.len() / 2] * UNUSUAL
         } else {
             0
         };
-        let unusual = ended.filter(|gap| gap.span().0 >= least);
+        let unusual = ended.filter(|gap| gap.span().0 >= min_span);
+        // Each break leaves one message delay at true scale on both sides, and is drawn one and a
+        // half delays wide.
         let breaks = Vec::from_iter(unusual.map(|gap| gap.inset(delay)));
         TimeScale::new(&breaks, 1.5 * delay.0 as f64)
     }

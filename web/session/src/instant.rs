@@ -87,8 +87,8 @@ impl Instant {
         if visibility.allows(Fact::GlobalState) {
             let mut marks = Marks::default();
             marks.update(&reader);
-            let steady = session.steady_since(&marks);
-            let is_over = present.ended || steady.is_some_and(|since| present.now >= since);
+            let steady_since = session.steady_since(&marks);
+            let is_over = present.ended || steady_since.is_some_and(|since| present.now >= since);
             let run = SeenRun {
                 reader: &reader,
                 present: &present,
@@ -110,6 +110,7 @@ async fn open_at(scenario: &Scenario, moment: Moment, visibility: Visibility) ->
     let mut session = Session::with_budget(memory::budget().on_device(None), scenario);
     session.conceal(visibility.concealment());
     session.seek_to(moment.at, moment.events);
+    // A slice is limited by a count of batches instead of by a clock.
     let slice = || {
         let mut rounds = 0..ROUNDS_PER_SLICE;
         move || rounds.next().is_some()

@@ -30,6 +30,8 @@ pub(crate) fn pending(world: &dyn World) -> Vec<Awaited> {
                 && allows("view", transit.label.view.into())
                 && allows("sequence", transit.label.sequence)
         };
+        // An action names the message either by its ID or by a pattern. An argument that is left
+        // out matches anything.
         args.name("choice").is_some()
             && args.node("to") == Some(transit.to)
             && allows("message", transit.message.0)
@@ -43,10 +45,19 @@ pub(crate) fn pending(world: &dyn World) -> Vec<Awaited> {
 #[must_use]
 pub fn first(awaited: &[Awaited]) -> &[Awaited] {
     let same = |held: &Awaited| {
-        let one = held.transit;
-        let other = awaited[0].transit;
-        (one.from, one.kind, one.label, one.sent)
-            == (other.from, other.kind, other.label, other.sent)
+        let candidate = held.transit;
+        let first_message = awaited[0].transit;
+        (
+            candidate.from,
+            candidate.kind,
+            candidate.label,
+            candidate.sent,
+        ) == (
+            first_message.from,
+            first_message.kind,
+            first_message.label,
+            first_message.sent,
+        )
     };
     let count = awaited.iter().take_while(|held| same(held)).count();
     &awaited[..count]

@@ -40,9 +40,9 @@ fn key_instant(run: &EventLog) -> Time {
     if let Some(event) = events.find(|event| violated(&event.kind)) {
         return event.at;
     }
-    let mut past = run.events.iter().rev();
-    let last = past.find(|event| matches!(event.kind, EventKind::ActionStarted(_)));
-    let from = last.map_or(Time::ZERO, |event| event.at);
+    let mut latest_first = run.events.iter().rev();
+    let last_action = latest_first.find(|event| matches!(event.kind, EventKind::ActionStarted(_)));
+    let from = last_action.map_or(Time::ZERO, |event| event.at);
     let flights = run.events.iter().filter_map(|event| match event.kind {
         EventKind::Delivered(transit) => Some((transit, event.at)),
         _ => None,
@@ -56,17 +56,18 @@ fn key_instant(run: &EventLog) -> Time {
 /// Returns the middle of the interval in which the most messages are in flight. Each item of
 /// `flights` is a message and its arrival time.
 fn busiest(flights: impl Iterator<Item = (Transit, Time)>) -> Option<Time> {
+    // Sweep over the sends and arrivals in order of time, counting the messages in flight.
     let mut deltas: Vec<(Time, i32)> = flights
         .flat_map(|(transit, arrival)| [(transit.sent, 1), (arrival, -1)])
         .collect();
     deltas.sort_unstable();
-    let mut count = 0;
+    let mut in_flight = 0;
     let mut best = (0, None);
     for (index, (at, delta)) in deltas.iter().enumerate() {
-        count += delta;
+        in_flight += delta;
         let until = deltas.get(index + 1).map_or(*at, |(next, _)| *next);
-        if count > best.0 && until > *at {
-            best = (count, Some(Time((at.0 + until.0) / 2)));
+        if in_flight > best.0 && until > *at {
+            best = (in_flight, Some(Time((at.0 + until.0) / 2)));
         }
     }
     best.1

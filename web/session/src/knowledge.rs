@@ -39,7 +39,8 @@ pub fn last_received(
     let values = values.filter(|value| value.fixed.is_none());
     let end = event_index(&event_log.events, present.events);
     let mut received = vec![None; present.actors.len()];
-    let mut missing = received.len().saturating_sub(1);
+    let mut senders_left = received.len().saturating_sub(1);
+    // Search backwards, so that the first delivery found from each sender is the latest.
     for event in event_log.events[..end].iter().rev().take(SCAN_LIMIT) {
         let EventKind::Delivered(transit) = event.kind else {
             continue;
@@ -55,8 +56,8 @@ pub fn last_received(
                     Some((values.name)(world, value).1.full)
                 }),
             });
-            missing -= 1;
-            if missing == 0 {
+            senders_left -= 1;
+            if senders_left == 0 {
                 break;
             }
         }
@@ -76,7 +77,7 @@ pub fn kinds_seen(event_log: &EventLog, present: &Present, node: NodeId) -> u64 
             EventKind::Delivered(transit) => 1 << transit.kind,
             _ => 0,
         });
-    kinds.fold(0, |all, kind| all | kind)
+    kinds.fold(0, |mask, kind| mask | kind)
 }
 
 /// Returns whether a node can observe an event.
@@ -84,14 +85,14 @@ pub fn kinds_seen(event_log: &EventLog, present: &Present, node: NodeId) -> u64 
 /// Only an outside observer sees losses, script actions and violations.
 #[must_use]
 pub(crate) fn can_observe(event: &Event, node: NodeId) -> bool {
-    let seen = !matches!(
+    let is_observable = !matches!(
         event.kind,
         EventKind::Dropped(..)
             | EventKind::ActionStarted(_)
             | EventKind::ActionEnded(_)
             | EventKind::Violated { .. }
     );
-    seen && event.node == node
+    is_observable && event.node == node
 }
 
 #[cfg(test)]

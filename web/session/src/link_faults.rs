@@ -19,9 +19,12 @@ pub(super) fn active_faults(world: &dyn World) -> Vec<Impairment> {
     let servers = world.scenario().servers();
     let mut shown = Vec::new();
     for rule in world.impairments() {
-        let node = (rule.from.xor(rule.to)).filter(|_| usize::from(servers) <= MAX_DRAWN_SERVERS);
+        // A rule that names exactly one end affects all links of that node. The field `rule.kinds`
+        // has one bit for each kind of message.
+        let only_end =
+            (rule.from.xor(rule.to)).filter(|_| usize::from(servers) <= MAX_DRAWN_SERVERS);
         let mut kinds = spec.kinds.iter().enumerate();
-        let is_among_servers = node.is_some_and(|node| node.0 < servers)
+        let is_among_servers = only_end.is_some_and(|only_end| only_end.0 < servers)
             && kinds
                 .all(|(bit, kind)| rule.kinds >> bit & 1 == 0 || is_between_servers(spec, kind));
         if !is_among_servers {

@@ -151,8 +151,8 @@ struct Ticks {
 impl Ticks {
     /// Returns at most `MAX_TICKS` of the markers, evenly spaced.
     fn sampled(&self) -> impl Iterator<Item = Tick> {
-        let every = self.kept.len().div_ceil(MAX_TICKS).max(1);
-        self.kept.iter().step_by(every).copied()
+        let step = self.kept.len().div_ceil(MAX_TICKS).max(1);
+        self.kept.iter().step_by(step).copied()
     }
 
     /// Records a marker. When too many are stored, every second one is dropped and the sampling
@@ -231,24 +231,25 @@ impl Marks {
         let later = event_log.later_violations();
         let index = |time| later.partition_point(|(at, _)| *at < time);
         let later = later[index(range.start)..index(range.end)].iter();
-        let first = self.logged.iter().chain(&self.witnessed).copied();
-        let first = first.filter(move |(at, _)| range.contains(at));
-        first.chain(later.map(|&(at, node)| (at, Some(node))))
+        let first_violations = self.logged.iter().chain(&self.witnessed).copied();
+        let first_violations = first_violations.filter(move |(at, _)| range.contains(at));
+        first_violations.chain(later.map(|&(at, node)| (at, Some(node))))
     }
 
     /// Brings the index in line with the log: forgets the events that the log has dropped, and adds
     /// the new events.
     fn index(&mut self, events: &[Event]) {
-        let first = events.first().map_or(0, |event| event.id);
-        let after = first + events.len() as u64;
-        if first < self.indexed.start || first > self.indexed.end {
+        let first_id = events.first().map_or(0, |event| event.id);
+        let end_id = first_id + events.len() as u64;
+        if first_id < self.indexed.start || first_id > self.indexed.end {
             // The run was rewound to before the indexed events.
             (self.rare, self.common) = (Vec::new(), Vec::new());
-            self.indexed = first..first;
+            self.indexed = first_id..first_id;
         }
-        if first > self.indexed.start {
+        // Forget the events that the log has dropped.
+        if first_id > self.indexed.start {
             for list in [&mut self.rare, &mut self.common] {
-                list.drain(..list.partition_point(|id| *id < first));
+                list.drain(..list.partition_point(|id| *id < first_id));
             }
         }
         for event in &events[event_index(events, self.indexed.end)..] {
@@ -274,8 +275,8 @@ impl Marks {
                 None => {}
             }
         }
-        self.indexed = first..self.indexed.end.max(after);
-        self.after = self.after.max(after);
+        self.indexed = first_id..self.indexed.end.max(end_id);
+        self.after = self.after.max(end_id);
     }
 
     /// Returns the markers of a timeline.
@@ -285,6 +286,8 @@ impl Marks {
     #[must_use]
     pub fn ticks(&self, timeline: &Timeline) -> Vec<Tick> {
         let mut ticks = Vec::from_iter(self.ticks.sampled().chain(self.actions.sampled()));
+        // Keep the earliest violation in each slot. The extra slot is for the very end of the
+        // timeline.
         let mut slots = [Time::NEVER; VIOLATION_SLOTS + 1];
         if let Some(run) = &self.run {
             run.event_log(|event_log| {
@@ -334,9 +337,9 @@ pub fn reported_violations(properties: &[PropertyStatus]) -> Vec<ViolationMark> 
 /// Returns at most `max` evenly spaced entries of `list[range]`. Indices are aligned to the stride,
 /// so that the sample is stable under panning.
 pub fn sample<T>(list: &[T], range: Range<usize>, max: usize) -> impl Iterator<Item = &T> {
-    let every = stride(range.len(), max);
-    let first = range.start.next_multiple_of(every);
-    (first..range.end).step_by(every).map(|index| &list[index])
+    let step = stride(range.len(), max);
+    let first = range.start.next_multiple_of(step);
+    (first..range.end).step_by(step).map(|index| &list[index])
 }
 
 /// Returns the sampling step that leaves at most `max` of `count` items. The step is a power of

@@ -63,9 +63,9 @@ impl MessageDetails {
     pub(super) fn set_contents(&mut self, contents: Option<Value>, world: &dyn World) {
         // The fields of a user's program mean whatever its author wants, so they are left as they
         // are.
-        let is_given = world.scenario().spec.is_programmable();
+        let is_user_program = world.scenario().spec.is_programmable();
         self.readable = contents.as_ref().map(|contents| {
-            if is_given {
+            if is_user_program {
                 contents.clone()
             } else {
                 digests::fold(contents, world.event_log())
@@ -90,6 +90,8 @@ fn send_event(event_log: &EventLog, transit: &Transit) -> Option<EventId> {
 /// `MAX_EFFECTS` are returned.
 fn effects(event_log: &EventLog, event: &Event) -> Vec<EventId> {
     let after = &event_log.events[event_index(&event_log.events, event.id + 1)..];
+    // The list starts with the event itself, so that its direct effects are found. The event is
+    // removed at the end.
     let mut caused = vec![event.id];
     for next in after.iter().take_while(|next| next.at == event.at) {
         if caused.contains(&next.cause) && caused.len() <= MAX_EFFECTS {
@@ -104,14 +106,14 @@ fn effects(event_log: &EventLog, event: &Event) -> Vec<EventId> {
 /// the same node with the same message kind and label.
 #[must_use]
 pub fn votes(event_log: &EventLog, event: EventId) -> Vec<EventId> {
-    let last = event_log
+    let last_delivery = event_log
         .causal_chain(event)
         .find_map(|cause| match cause.kind {
             EventKind::Delivered(transit) => Some((cause, transit)),
             _ => None,
         });
     let step = event_log.event(event).map(|event| &event.kind);
-    let Some((last, transit)) = last.filter(|_| {
+    let Some((last_delivery, transit)) = last_delivery.filter(|_| {
         matches!(
             step,
             Some(EventKind::RuleApplied(..) | EventKind::Claimed(_))
@@ -119,13 +121,13 @@ pub fn votes(event_log: &EventLog, event: EventId) -> Vec<EventId> {
     }) else {
         return Vec::new();
     };
-    let upto = &event_log.events[..event_index(&event_log.events, last.id + 1)];
-    let before = upto
+    let up_to_delivery = &event_log.events[..event_index(&event_log.events, last_delivery.id + 1)];
+    let earlier_at_node = up_to_delivery
         .iter()
         .rev()
         .take(SCAN_LIMIT)
-        .filter(|other| other.node == last.node);
-    let mut matching: Vec<EventId> = before
+        .filter(|other| other.node == last_delivery.node);
+    let mut matching: Vec<EventId> = earlier_at_node
         .filter(|other| match other.kind {
             EventKind::Delivered(other) => {
                 (other.kind, other.label) == (transit.kind, transit.label)

@@ -142,8 +142,8 @@ impl<'a> Names<'a> {
         }
         self.rename(&mut card.tag);
         for row in &mut card.rows {
-            let (first, second) = match row {
-                Row::Line(first, second) | Row::Value(first, second) => (first, second),
+            let (text, note_text) = match row {
+                Row::Line(text, note_text) | Row::Value(text, note_text) => (text, note_text),
                 Row::Meter { label, note, .. } => (label, note),
                 Row::Dial(dial) => (&mut dial.reading, &mut dial.note),
                 Row::Arc { .. } => continue,
@@ -156,8 +156,8 @@ impl<'a> Names<'a> {
                     (&mut row.label, &mut row.note)
                 }
             };
-            self.rename(first);
-            self.rename(second);
+            self.rename(text);
+            self.rename(note_text);
         }
     }
 
@@ -182,22 +182,23 @@ impl<'a> Names<'a> {
     fn identity_without_name(&self, node: NodeId) -> Identity {
         let membership = self.membership;
         let mut slots = self.arrangement.slots();
-        let in_box = slots
+        let box_size = slots
             .find(|slot| slot.nodes.contains(&node))
             .map_or(1, |slot| slot.nodes.len());
         let peers = membership.nodes_of(membership.role_index(node)).map(NodeId);
         // Nodes are named after regions only in the picture of caches, which alone is about
         // distance. That picture never has a second origin, so the origin needs no region.
-        let is_placed = matches!(self.spec.schematic, Some(Schematic::Caches(_)))
+        let uses_regions = matches!(self.spec.schematic, Some(Schematic::Caches(_)))
             && membership.role(node).bounds.1 > 1;
-        let regions = self.regions.filter(|_| is_placed);
+        let regions = self.regions.filter(|_| uses_regions);
+        // A region identifies the box only if no other node of the role is in that region.
         let region = regions.and_then(|regions| {
-            let own = regions.region_of(node);
-            let neighbours = peers.filter(|peer| regions.region_of(*peer) == own);
-            regions::title_of(regions, node).filter(|_| neighbours.count() == in_box)
+            let own_region = regions.region_of(node);
+            let neighbours = peers.filter(|peer| regions.region_of(*peer) == own_region);
+            regions::title_of(regions, node).filter(|_| neighbours.count() == box_size)
         });
         match region {
-            region if in_box > 1 => Identity::Shared(region),
+            region if box_size > 1 => Identity::Shared(region),
             Some(region) => Identity::Region(region),
             None if self.is_sole(node) => Identity::Role,
             None => Identity::Number,

@@ -153,10 +153,11 @@ fn candidates(present: &Present, chosen: Chosen) -> Vec<NodeId> {
         return vec![node];
     }
     let is_sound = |actor: &Actor| NodeCondition::runs_program(&actor.status);
-    let has_none = !servers.iter().any(is_sound);
+    // If every server is faulty, all of them are candidates.
+    let has_no_sound_server = !servers.iter().any(is_sound);
     let sound = servers
         .iter()
         .rev()
-        .filter(|server| has_none || is_sound(server));
+        .filter(|server| has_no_sound_server || is_sound(server));
     sound.map(|server| server.id).collect()
 }

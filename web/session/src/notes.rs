@@ -30,10 +30,10 @@ pub fn fitting(run: &Scenario, annotated: &Scenario) -> usize {
         return 0;
     }
     let pairs = run.script.iter().zip(&annotated.script);
-    let shared = pairs.take_while(|(one, other)| one == other).count();
-    let differing = run.script[shared..]
+    let common_prefix = pairs.take_while(|(one, other)| one == other).count();
+    let differing = run.script[common_prefix..]
         .iter()
-        .chain(&annotated.script[shared..]);
+        .chain(&annotated.script[common_prefix..]);
     let departure = differing.map(|action| action.at).min();
     notes.partition_point(|note| departure.is_none_or(|at| note.at < at))
 }
@@ -123,10 +123,11 @@ impl NoteCursor {
     pub fn update(&mut self, notes: &[Note], now: Time, linger: Span, playing: bool) -> bool {
         let previous = std::mem::replace(&mut self.previous, now);
         let moved = self.moved.take();
-        let before = self.shown.filter(|_| now >= previous);
+        // A move back in time forgets the note that was shown.
+        let previously_shown = self.shown.filter(|_| now >= previous);
         let latest = notes.iter().map(|note| note.at).rfind(|at| *at <= now);
         self.shown = latest.filter(|moment| {
-            let stays = before == latest && (self.reading_ms > 0.0 || !playing);
+            let stays = previously_shown == latest && (self.reading_ms > 0.0 || !playing);
             let stepped_over = moved == Some(Move::Step) && previous < *moment;
             stays || stepped_over || now.since(*moment) <= linger
         });
@@ -135,7 +136,8 @@ impl NoteCursor {
             self.reading_ms = 0.0;
             return false;
         };
-        if before == self.shown {
+        // Only a note that has just appeared pauses playback or starts its reading time.
+        if previously_shown == self.shown {
             return false;
         }
         let pauses = moved.is_none() && moment == now && at(notes, moment).any(|note| note.pause);

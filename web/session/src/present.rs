@@ -93,6 +93,7 @@ impl Actor {
     /// Returns how full the meter of an unbounded queue of this length is drawn, from 0 to just
     /// below 1.
     pub(crate) fn queue_level(length: u32) -> f32 {
+        /// The length at which the meter is half full.
         const HALF: f32 = 8.0;
         length as f32 / (length as f32 + HALF)
     }
@@ -263,10 +264,14 @@ impl Present {
     #[must_use]
     pub fn stragglers(&self) -> Vec<(NodeId, u64)> {
         let lags = self.lags();
-        let behind = lags.iter().filter(|lag| **lag > 0).count();
-        let min_lag = if behind * 10 <= lags.len() { 1 } else { 2 };
-        let all = (0u16..).map(NodeId).zip(lags);
-        all.filter(|(_, lag)| *lag >= min_lag).collect()
+        let lagging_count = lags.iter().filter(|lag| **lag > 0).count();
+        let min_lag = if lagging_count * 10 <= lags.len() {
+            1
+        } else {
+            2
+        };
+        let lag_by_node = (0u16..).map(NodeId).zip(lags);
+        lag_by_node.filter(|(_, lag)| *lag >= min_lag).collect()
     }
 
     /// Returns whether a partition is in effect.
@@ -278,8 +283,8 @@ impl Present {
     /// Returns the number of nodes that are currently Byzantine.
     #[must_use]
     pub fn byzantine_count(&self) -> usize {
-        let all = self.actors.iter();
-        all.filter(|actor| !actor.status.honest).count()
+        let actors = self.actors.iter();
+        actors.filter(|actor| !actor.status.honest).count()
     }
 
     /// Returns the number of requests issued and the number of responses accepted.

@@ -11,8 +11,8 @@ use quorumscope_engine::trace::event_log::{EventLog, RequestRecord};
 /// latest request, or else the latest request of any client.
 #[must_use]
 pub fn focused_request(event_log: &EventLog, focus: &Focus, now: Time) -> Option<RequestRecord> {
-    let record = event_log.requests.iter().flatten();
-    let so_far = record.filter(|record| record.at <= now);
+    let records = event_log.requests.iter().flatten();
+    let so_far = records.filter(|records| records.at <= now);
     let selected = decided(event_log, focus);
     let is_selected = |record: &&RequestRecord| {
         selected.is_some_and(|op| request_id(op) == request_id(record.op))

@@ -68,15 +68,17 @@ impl AllRings {
             let actors = present.actors.iter();
             actors.map(|actor| visuals.rings(actor.id, slot)).collect()
         };
-        let contested = conflict.and_then(|conflict| conflict.slot);
-        let nodes = rings_at(contested);
+        let contested_slot = conflict.and_then(|conflict| conflict.slot);
+        let nodes = rings_at(contested_slot);
         let mut by_slot: Vec<(u64, Vec<Rings>)> = Vec::new();
-        if contested.is_none() && present.membership.servers() <= Rings::MAX_SERVERS_WITH_CELLS {
+        if contested_slot.is_none() && present.membership.servers() <= Rings::MAX_SERVERS_WITH_CELLS
+        {
             let servers = &nodes[..present.servers()];
             for flight in &present.flights {
+                // A position needs rings of its own only if some server still shows an earlier one.
                 let is_new = |slot: &u64| {
                     by_slot.len() < MAX_REQUESTS
-                        && by_slot.iter().all(|(known, _)| known != slot)
+                        && by_slot.iter().all(|(prepared, _)| prepared != slot)
                         && servers
                             .iter()
                             .any(|rings| rings.slot != 0 && rings.slot < *slot)
@@ -95,15 +97,15 @@ impl AllRings {
 
     /// Returns the rings of each node for the request that a caption's sentence is about. Falls
     /// back to the usual rings if none were prepared for that request.
-    pub fn about(&self, sentence: Option<&Spotlight>, present: &Present) -> &[Rings] {
-        let named = sentence.map_or(&[][..], |sentence| &sentence.messages);
+    pub fn about(&self, spotlight: Option<&Spotlight>, present: &Present) -> &[Rings] {
+        let named_messages = spotlight.map_or(&[][..], |spotlight| &spotlight.messages);
         let transits = present.flights.iter().map(|flight| &flight.transit);
         let oldest = transits
-            .filter(|transit| named.contains(&transit.message))
+            .filter(|transit| named_messages.contains(&transit.message))
             .filter_map(|transit| slot_of(transit, present))
             .min();
-        let ready = self.by_slot.iter().find(|(slot, _)| Some(*slot) == oldest);
-        ready.map_or(&self.nodes, |(_, rings)| rings)
+        let prepared = self.by_slot.iter().find(|(slot, _)| Some(*slot) == oldest);
+        prepared.map_or(&self.nodes, |(_, rings)| rings)
     }
 
     /// Removes what no node can know, for an exercise.

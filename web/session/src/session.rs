@@ -163,6 +163,7 @@ impl Session {
     #[must_use]
     pub fn ghost(&self) -> Option<RunReader> {
         let previous = self.other_branch()?;
+        // After an undo, the newer of the two branches is on the redo stack.
         let newer = self.redo.last().unwrap_or(&self.branch);
         let is_comparable = self.concealment == Concealment::None
             && !newer.unrelated
@@ -211,11 +212,15 @@ impl Session {
             let extra = ours.iter().filter(|action| !theirs.contains(action));
             extra.map(|action| action.at).min()
         };
-        let first = [
+        let first_differences = [
             first_extra(script, previous_script),
             first_extra(previous_script, script),
         ];
-        first.into_iter().flatten().min().unwrap_or(Time::ZERO)
+        first_differences
+            .into_iter()
+            .flatten()
+            .min()
+            .unwrap_or(Time::ZERO)
     }
 
     /// Returns whether undo is available, and whether redo is.
@@ -526,7 +531,7 @@ impl Session {
         let cancels_out = self.previous_scenario().as_ref() == Some(scenario);
         self.depth -= usize::from(cancels_out);
         self.branch = match self.undo.pop_if(|_| cancels_out) {
-            Some(last) => last,
+            Some(restored) => restored,
             None => Branch::open(scenario, self.budget),
         };
     }
@@ -534,9 +539,9 @@ impl Session {
     /// Makes the last two changes one undo step.
     pub fn join_changes(&mut self) {
         if self.undo.len() > 1
-            && let Some(between) = self.undo.pop()
+            && let Some(intermediate) = self.undo.pop()
         {
-            self.branch.unrelated |= between.unrelated;
+            self.branch.unrelated |= intermediate.unrelated;
             self.depth -= 1;
         }
     }

@@ -12,9 +12,10 @@ use quorumscope_engine::world::World;
 /// other would otherwise be drawn together.
 pub(super) fn separate(world: &dyn World, present: &mut Present) {
     let sides = present.actors.iter().filter_map(|actor| actor.status.side);
-    let Some(mut last) = sides.max() else {
+    let Some(mut highest_side) = sides.max() else {
         return;
     };
+    // A link that is down because of a link fault does not separate sides.
     let is_cut = |a, b| {
         (present.impairments.iter())
             .any(|impairment| impairment.kind == LinkFaultKind::Cut && impairment.joins(a, b))
@@ -22,9 +23,9 @@ pub(super) fn separate(world: &dyn World, present: &mut Present) {
     let is_apart = |a, b| world.is_link_down(a, b) && !is_cut(a, b);
     // A client of a user's program is on the side of its server.
     let servers = present.membership.servers();
-    let has_own = present.spec.is_programmable();
+    let is_user_program = present.spec.is_programmable();
     let proxy = |node: NodeId| {
-        NodeId(if has_own {
+        NodeId(if is_user_program {
             node.0 % servers.max(1)
         } else {
             node.0
@@ -38,12 +39,15 @@ pub(super) fn separate(world: &dyn World, present: &mut Present) {
             continue;
         };
         let alike = || groups.iter().filter(|group| group.1 == side);
-        let own = alike().find(|group| !is_apart(group.0, node) && !is_apart(node, group.0));
-        let known = own.map(|group| group.2);
-        let is_further = alike().next().is_some();
-        actor.status.side = known.or_else(|| {
-            last = last.saturating_add(is_further.into());
-            let shown = if is_further { last } else { side };
+        let reachable_group =
+            alike().find(|group| !is_apart(group.0, node) && !is_apart(node, group.0));
+        let group_side = reachable_group.map(|group| group.2);
+        let is_extra_group = alike().next().is_some();
+        // A node that can reach no group starts a new one. The first group of a side keeps that
+        // side's number, and each further group gets a new number.
+        actor.status.side = group_side.or_else(|| {
+            highest_side = highest_side.saturating_add(is_extra_group.into());
+            let shown = if is_extra_group { highest_side } else { side };
             groups.push((node, side, shown));
             Some(shown)
         });

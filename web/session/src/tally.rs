@@ -161,6 +161,8 @@ pub(crate) fn build(
             };
             handover = source.rows();
         }
+        // A view change decides the slot first. A table or a settled conflict prefers a contested
+        // slot, and any other tally follows the phase bar.
         let key = if let Some(rows) = &handover {
             Some(rows.key)
         } else if is_table || conflict.is_some_and(|conflict| conflict.is_settled) {
@@ -241,11 +243,11 @@ fn add_loser(conflict: &Conflict, rows: &mut Vec<Row>) -> Option<()> {
             .name_of(*look)
             .is_some_and(|name| name.full == only.name)
     };
-    let place = 1 - looks.iter().position(is_own)?;
-    let name = conflict.name_of(looks[place])?.full.clone();
-    let hue = looks[place].hue();
+    let loser_index = 1 - looks.iter().position(is_own)?;
+    let name = conflict.name_of(looks[loser_index])?.full.clone();
+    let hue = looks[loser_index].hue();
     rows.insert(
-        place,
+        loser_index,
         Row {
             name,
             hue,
@@ -291,10 +293,10 @@ fn followed(phases: &Phases, present: &Present, conflict: Option<&Conflict>) -> 
     let disagreement = conflict.filter(|conflict| conflict.replaces_rows && present.ended);
     let until = disagreement.map_or(Time::NEVER, |conflict| conflict.at);
     let begun = &phases.stretches[..phases.begun(present.position())];
-    let latest = begun[..begun.partition_point(|begun| begun.from < until)]
+    let latest_first = begun[..begun.partition_point(|begun| begun.from < until)]
         .iter()
         .rev();
-    latest.take(MAX_OPEN).find_map(|stretch| {
+    latest_first.take(MAX_OPEN).find_map(|stretch| {
         let (step, voting) = stretch.voting(present.spec)?;
         Some((step, voting.slot(stretch.label)))
     })
@@ -304,13 +306,16 @@ fn followed(phases: &Phases, present: &Present, conflict: Option<&Conflict>) -> 
 /// same round.
 fn count(world: &dyn World, voting: &Voting, key: Key, slots: &[Slot]) -> VoteCount {
     let (step, (round, _)) = key;
-    let last = if voting.is_cumulative {
+    let last_key = if voting.is_cumulative {
         (step, (round, u64::MAX))
     } else {
         key
     };
     let mut count = VoteCount::default();
-    for slot in slots.iter().filter(|slot| (key..=last).contains(&slot.key)) {
+    for slot in slots
+        .iter()
+        .filter(|slot| (key..=last_key).contains(&slot.key))
+    {
         for &(_, voter, value) in slot.until(world.events()) {
             count.add(voter, value);
         }
@@ -343,6 +348,7 @@ fn values(
             },
         ),
         VoteSubject::Kind(_, names) => {
+            // The mask has a single bit, whose position is the number of the kind.
             let kind = present
                 .spec
                 .mask_of(&[voting.votes[digest as usize]])

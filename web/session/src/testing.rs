@@ -52,8 +52,9 @@ pub fn attacked(nodes: u16, traitors: u16, behaviour: &str) -> Session {
 /// Returns named runs that cover all systems: the presets, the counterexamples of removed rules,
 /// and the experiments on each system's opening run.
 pub fn runs() -> impl Iterator<Item = (String, Session)> {
-    let all = presets::known().into_iter();
-    let presets = all.map(|preset| (preset.name.to_owned(), Session::open(&preset.scenario())));
+    let known_presets = presets::known().into_iter();
+    let presets =
+        known_presets.map(|preset| (preset.name.to_owned(), Session::open(&preset.scenario())));
     let others = systems::LISTED.iter().flat_map(|system| {
         let rules = registry::system(system.name)
             .removable()
@@ -69,13 +70,13 @@ pub fn runs() -> impl Iterator<Item = (String, Session)> {
             .opening()
             .preset
             .and_then(presets::find);
-        let first = preset.map_or_else(Scenario::default, Preset::scenario);
+        let opening_scenario = preset.map_or_else(Scenario::default, Preset::scenario);
         let experiments = registry::system(system.name)
             .experiments()
             .iter()
             .filter_map(move |experiment| {
-                let mut session = Session::open(&first);
-                match experiment.plan(&first)? {
+                let mut session = Session::open(&opening_scenario);
+                match experiment.plan(&opening_scenario)? {
                     Plan::Rerun(changed) => session = Session::open(&changed),
                     Plan::Inject(mut action) => {
                         session.advance_until(|world| (experiment.ready)(world).then_some(()));
@@ -85,8 +86,8 @@ pub fn runs() -> impl Iterator<Item = (String, Session)> {
                         {
                             action["node"] = node.0.into();
                         }
-                        let action =
-                            action_from_value(&action, &first, "").expect(experiment.title);
+                        let action = action_from_value(&action, &opening_scenario, "")
+                            .expect(experiment.title);
                         session.inject(vec![action]);
                         session.continue_move(&mut || true);
                     }

@@ -44,13 +44,13 @@ impl TimeScale {
     /// disjoint.
     pub(crate) fn new(breaks: &[Break], width: f64) -> Self {
         let mut knots = Vec::new();
-        let mut saved = 0.0;
+        let mut removed_micros = 0.0;
         for interval in breaks {
             let from = interval.from.0 as f64;
             let to = interval.to.0 as f64;
-            knots.push([from, from - saved]);
-            saved += to - from - width;
-            knots.push([to, to - saved]);
+            knots.push([from, from - removed_micros]);
+            removed_micros += to - from - width;
+            knots.push([to, to - removed_micros]);
         }
         Self {
             knots: knots.into(),
@@ -72,6 +72,7 @@ impl TimeScale {
     /// Converts a time to a position if `known` is 0, or a position to a time if `known` is 1.
     fn interpolate(&self, value: f64, known: usize) -> f64 {
         let next = self.knots.partition_point(|knot| knot[known] <= value);
+        // Time and position are equal before the first knot, and advance together after the last.
         let Some(before) = next.checked_sub(1).map(|index| self.knots[index]) else {
             return value;
         };

@@ -42,6 +42,8 @@ impl Lulls {
             EventKind::Sent { label, .. } => {
                 self.sends.count(event, Label { view: 0, ..label }) < FRESH_SENDS
             }
+            // The arrival of a message that was sent by the last news ends a lull, but is no news
+            // itself.
             EventKind::Delivered(transit) if transit.sent <= self.last_news => {
                 return self.end_lull(event.at);
             }
@@ -100,19 +102,21 @@ impl Lulls {
         }
         lulls.retain(|lull| lull.to <= end);
         sort_longest_first(&mut lulls);
+        // Compress the longest lulls first. Each keeps two message delays at true scale on both
+        // sides.
         let mut breaks = Vec::new();
-        let mut rest = end.0 as f64;
+        let mut uncompressed = end.0 as f64;
         for lull in lulls.into_iter().take(MAX_BREAKS) {
             let span = lull.span().0;
-            let inner = lull.inset(delay.times(2));
-            if span > delay.0 * MIN_DELAYS && span as f64 > rest * MAX_SHARE {
-                rest -= inner.span().0 as f64;
-                breaks.push(inner);
+            let compressed = lull.inset(delay.times(2));
+            if span > delay.0 * MIN_DELAYS && span as f64 > uncompressed * MAX_SHARE {
+                uncompressed -= compressed.span().0 as f64;
+                breaks.push(compressed);
             }
         }
         insertion_sort_by_key(&mut breaks, |lull| lull.from);
         Timeline {
-            scale: TimeScale::new(&breaks, rest * BREAK_SHARE),
+            scale: TimeScale::new(&breaks, uncompressed * BREAK_SHARE),
             end,
         }
     }

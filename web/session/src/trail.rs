@@ -35,6 +35,7 @@ impl Trail {
     /// Fingerprints a run using the segments of a run of `count` events.
     fn with_segments_of(events: &[Event], count: usize) -> Self {
         let mut hash = MULTIPLIER;
+        // Each segment stores the top 16 bits of the running hash.
         let hashes = std::array::from_fn(|segment| {
             let segment =
                 events.get(segment_start(segment, count)..segment_start(segment + 1, count))?;
@@ -53,12 +54,13 @@ impl Trail {
     pub fn divergence(&self, events: &[Event]) -> Option<(Time, Time)> {
         // A run with evicted events cannot be compared.
         Self::of(events)?;
-        let here = Self::with_segments_of(events, self.events);
+        let other_trail = Self::with_segments_of(events, self.events);
         let at = |index: usize| {
             let event = events.get(index).or(events.last());
             event.map_or(Time::ZERO, |event| event.at)
         };
-        let differs = |segment: &usize| here.hashes[*segment] != self.hashes[*segment];
+        let differs = |segment: &usize| other_trail.hashes[*segment] != self.hashes[*segment];
+        // If all segments match, a longer run diverges where this trail ends.
         match (0..SEGMENTS).find(differs) {
             Some(segment) => {
                 let ends =
@@ -85,6 +87,7 @@ fn mix(hash: u64, event: &Event) -> u64 {
         EventKind::Claimed(_) => 4 << 8,
         _ => 0,
     };
+    // The shifts put the node and the tag in the high bits, above the low bits of the time.
     let mixed = hash ^ event.at.0 ^ u64::from(event.node.0) << 48 ^ tag << 36;
     mixed.wrapping_mul(MULTIPLIER).rotate_left(29)
 }

@@ -74,9 +74,9 @@ impl SeenRun<'_> {
         let is_wanted = |fact| outcome.is_none() && self.visibility.allows(fact);
         let has_traitor = present.actors.iter().any(|actor| !actor.status.honest);
         // The requests of a program may fail by design.
-        let counts =
+        let counts_requests =
             is_wanted(Fact::OtherNodes) && (!present.spec.is_programmable() || self.is_in_lesson);
-        let requests = counts.then(|| reader.with_world(Requests::of));
+        let requests = counts_requests.then(|| reader.with_world(Requests::of));
         let is_stalled = present.board.headline.alert.is_some();
         let bound_holds = || Some(reader.with_world(outcome::bound)?.holds);
         Known {
@@ -157,9 +157,9 @@ impl Verdict {
     #[must_use]
     pub fn of(present: &Present, known: Known<'_>) -> Self {
         // A demo's conclusion reports a violation even if the faults have not caused it.
-        let decisive =
+        let decisive_outcome =
             (known.outcome).filter(|outcome| !known.is_demo || outcome.grade() != Grade::Good);
-        let leads = |violation: &FirstViolation<'_>| match decisive {
+        let leads = |violation: &FirstViolation<'_>| match decisive_outcome {
             Some(outcome) => outcome.property() == Some(violation.index),
             None => present.trade_off != Some(violation.property.name),
         };
@@ -201,7 +201,7 @@ fn without_violation(present: &Present, known: Known<'_>) -> (Grade, String) {
     let is_consensus = registry::system(present.spec.name).topic() == Topic::Consensus;
     let is_checked = present.properties.iter().any(|property| property.checked);
     // Where agreement is checked only at the end, nodes may disagree until then.
-    let tells_agreement = is_consensus
+    let is_about_agreement = is_consensus
         && !(present.properties.iter()).any(|property| {
             property.promise.name == "agreement"
                 && property.promise.is_state_based()
@@ -209,9 +209,9 @@ fn without_violation(present: &Present, known: Known<'_>) -> (Grade, String) {
         });
     let has_decided = is_checked
         && (present.actors.iter()).any(|actor| actor.status.honest && actor.summary.done > 0);
-    let tells_requests = known.focus == Focus::Requests;
+    let is_about_requests = known.focus == Focus::Requests;
     // Many properties are checked from the first event on, before anything could violate them.
-    let has_evidence = if tells_requests {
+    let has_evidence = if is_about_requests {
         is_checked && present.request_and_response_counts().1 > 0
     } else {
         has_decided || is_checked && (present.ended || known.outcome.is_some())
@@ -225,14 +225,14 @@ fn without_violation(present: &Present, known: Known<'_>) -> (Grade, String) {
             && known.is_stalled_with_quorum
             && has_timeout(present),
         has_failed_request: known.has_failed_request,
-        lacks_decision: tells_agreement && !has_decided,
+        lacks_decision: is_about_agreement && !has_decided,
         has_ended: present.ended,
         is_checked: has_evidence,
         // Missing nodes only limit progress. Only Byzantine nodes endanger agreement.
         is_beyond_bound: known.is_beyond_bound
             && present.actors.iter().any(|actor| !actor.status.honest)
             && (present.spec.is_programmable()
-                || tells_agreement && registry::system(present.spec.name).explains_outcomes()),
+                || is_about_agreement && registry::system(present.spec.name).explains_outcomes()),
     });
     let text = match standing {
         Standing::Unattacked => t(OutcomeKind::NotAttacked.title()),
@@ -254,8 +254,8 @@ fn without_violation(present: &Present, known: Known<'_>) -> (Grade, String) {
         Standing::Undecided | Standing::NeverDecided => t(present.spec.word(NO_DECISION)),
         Standing::Unchecked => "",
         Standing::Unguaranteed => t!("Holds, but not guaranteed"),
-        Standing::Holds if tells_agreement => t!("Agreement holds"),
-        Standing::Holds if known.is_demo || tells_requests => nothing_failed(present),
+        Standing::Holds if is_about_agreement => t!("Agreement holds"),
+        Standing::Holds if known.is_demo || is_about_requests => nothing_failed(present),
         Standing::Holds => return (standing.grade(), name_kept(present, known.focus)),
     };
     (standing.grade(), text.into())
@@ -271,15 +271,16 @@ fn has_timeout(present: &Present) -> bool {
 /// Returns a text that names a property that was checked and holds. The property in focus is
 /// preferred, and otherwise the most severe one.
 fn name_kept(present: &Present, focus: Focus) -> String {
+    // The properties are reversed because `max_by_key` returns the last of equal maxima.
     let kept = (present.properties.iter().rev()).filter(|status| status.is_satisfied());
-    let named = kept.max_by_key(|status| {
+    let chosen = kept.max_by_key(|status| {
         if focus == Focus::Property(status.promise.name) {
             u8::MAX
         } else {
             status.promise.severity
         }
     });
-    named.map_or_else(String::new, |status| {
+    chosen.map_or_else(String::new, |status| {
         let title = present.spec.property_title(status.promise.name);
         t!("{title}: holds", title)
     })

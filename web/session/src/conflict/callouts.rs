@@ -19,15 +19,15 @@ pub(super) fn narrowed(
     }
     // A demo has not introduced any property, so its captions never mention the property that the
     // system gives up as a trade-off.
-    let untold = present
+    let unmentioned = present
         .trade_off
         .filter(|_| Presentation::has_preset(scenario));
-    if callouts == Callouts::Any && untold.is_none() {
+    if callouts == Callouts::Any && unmentioned.is_none() {
         return None;
     }
     let mut statuses = present.properties.to_vec();
     for (index, status) in statuses.iter_mut().enumerate() {
-        if callouts != Callouts::Any || untold == Some(status.promise.name) {
+        if callouts != Callouts::Any || unmentioned == Some(status.promise.name) {
             let is_marked = callouts == Callouts::First(index);
             status.witnesses.truncate(usize::from(is_marked));
         }

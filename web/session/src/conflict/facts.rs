@@ -23,12 +23,12 @@ fn is_disagreement(witness: &Witness) -> bool {
 
 /// Returns the witness of the most severe violation in which two nodes have different values.
 pub(super) fn disagreement(present: &Present) -> Option<&Witness> {
-    let firsts = present.properties.iter();
-    let firsts =
-        firsts.filter_map(|first| Some((first.promise.severity, first.witnesses.first()?)));
-    let gravest = firsts
-        .filter(|first| is_disagreement(first.1))
-        .max_by_key(|first| first.0);
+    let first_witnesses = present.properties.iter();
+    let first_witnesses = first_witnesses
+        .filter_map(|entry| Some((entry.promise.severity, entry.witnesses.first()?)));
+    let gravest = first_witnesses
+        .filter(|entry| is_disagreement(entry.1))
+        .max_by_key(|entry| entry.0);
     Some(gravest?.1)
 }
 
@@ -38,17 +38,19 @@ pub(super) fn disagreement(present: &Present) -> Option<&Witness> {
 /// first violation of the most severe property, as in the verdict.
 fn chosen(present: &Present) -> Option<(usize, usize)> {
     let mut flashes = present.flashes.iter();
-    let latest = flashes.find(|flash| matches!(flash.kind, FlashKind::Violation(_)));
-    let all = present.properties.iter().enumerate().rev();
-    let all = all
+    let violation_flash = flashes.find(|flash| matches!(flash.kind, FlashKind::Violation(_)));
+    // The properties are reversed because `max_by_key` returns the last of equal maxima.
+    let candidates = present.properties.iter().enumerate().rev();
+    let candidates = candidates
         .filter(|entry| !entry.1.holds())
         .map(|(property, status)| {
             let mut times = status.witnesses.iter().map(|witness| witness.at);
-            let recent = latest.and_then(|flash| times.position(|at| at == flash.at));
-            let rank = (recent.is_some(), status.promise.severity);
-            (rank, (property, recent.unwrap_or(0)))
+            let recent_witness =
+                violation_flash.and_then(|flash| times.position(|at| at == flash.at));
+            let rank = (recent_witness.is_some(), status.promise.severity);
+            (rank, (property, recent_witness.unwrap_or(0)))
         });
-    Some(all.max_by_key(|ranked| ranked.0)?.1)
+    Some(candidates.max_by_key(|ranked| ranked.0)?.1)
 }
 
 impl Conflict {
@@ -58,8 +60,8 @@ impl Conflict {
         let violation = Violation::new(world, property, index)?;
         self.at = violation.witness.at;
         let Some(facts) = registry::system(present.spec.name).facts()(&violation) else {
-            let hears = present.properties[property].promise.claims;
-            return self.add_values(&violation, hears == [ClaimFilter::Applied]);
+            let observed_claims = present.properties[property].promise.claims;
+            return self.add_values(&violation, observed_claims == [ClaimFilter::Applied]);
         };
         self.is_pair = facts.is_pair;
         self.facts
@@ -90,6 +92,7 @@ impl Conflict {
             } else {
                 String::clone(&value)
             };
+            // The value whose name sorts first gets the first look. The index breaks a tie.
             let is_first = (values[index], index) < (values[1 - index], 1 - index);
             self.facts.push(ConflictFact {
                 node: nodes[index],

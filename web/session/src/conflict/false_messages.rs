@@ -21,9 +21,9 @@ pub(crate) type FalseMessageFinder = fn(&dyn World, &Present) -> Vec<(NodeId, Se
 /// Returns each Byzantine node's false messages to correct nodes since the latest request began,
 /// by their kind. An exercise has removed the faults from `present`, so it gets none.
 pub(crate) fn find(world: &dyn World, present: &Present) -> Vec<(NodeId, SentValue)> {
-    let mut found: Vec<(NodeId, SentValue)> = Vec::new();
+    let mut lies: Vec<(NodeId, SentValue)> = Vec::new();
     if present.byzantine_count() == 0 {
-        return found;
+        return lies;
     }
     let values = present.spec.values;
     let log = world.event_log();
@@ -41,29 +41,32 @@ pub(crate) fn find(world: &dyn World, present: &Present) -> Vec<(NodeId, SentVal
         transit.forged
             && !is_honest(transit.from)
             && is_honest(transit.to)
-            && values.is_none_or(|own| (own.stated)(log, transit.kind, transit.label).is_none())
+            && values.is_none_or(|declared| {
+                (declared.stated)(log, transit.kind, transit.label).is_none()
+            })
     };
     let in_flight = present.flights.iter().map(|flight| &flight.transit);
     for transit in delivered.chain(in_flight).filter(is_lie) {
+        // The list has one entry for each sender and kind, sorted by both.
         let key = (transit.from, u64::from(transit.kind));
-        let place = found.partition_point(|(from, told)| (*from, told.value) < key);
-        if found
-            .get(place)
-            .is_none_or(|(from, told)| (*from, told.value) != key)
+        let index = lies.partition_point(|(from, lie)| (*from, lie.value) < key);
+        if lies
+            .get(index)
+            .is_none_or(|(from, lie)| (*from, lie.value) != key)
         {
             let kind = present.kinds[usize::from(transit.kind)].title;
-            let told = SentValue {
+            let lie = SentValue {
                 look: Look::Other,
                 name: Text::from(t!("false {kind}", kind)).or(t!("lie")),
                 to: Vec::new(),
                 value: key.1,
             };
-            found.insert(place, (transit.from, told));
+            lies.insert(index, (transit.from, lie));
         }
-        let recipients = &mut found[place].1.to;
-        if let Err(place) = recipients.binary_search(&transit.to) {
-            recipients.insert(place, transit.to);
+        let recipients = &mut lies[index].1.to;
+        if let Err(index) = recipients.binary_search(&transit.to) {
+            recipients.insert(index, transit.to);
         }
     }
-    found
+    lies
 }

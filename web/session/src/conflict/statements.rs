@@ -47,8 +47,12 @@ pub(super) const fn topic_of(label: Label) -> Topic {
 /// Returns the statements in a window of past events that ends a little after the event at `index`.
 fn around(index: usize, log: &EventLog, present: &Present, values: &Values) -> Vec<Statement> {
     let past = &log.events[..event_index(&log.events, present.events)];
-    let length = (present.actors.len().pow(2) * EVENTS_PER_PAIR).clamp(WINDOW.0, WINDOW.1);
-    let end = index.saturating_add(length / 4).max(length).min(past.len());
+    let window_length = (present.actors.len().pow(2) * EVENTS_PER_PAIR).clamp(WINDOW.0, WINDOW.1);
+    // The window ends a quarter of its length after `index`, or later if that would leave it short.
+    let end = index
+        .saturating_add(window_length / 4)
+        .max(window_length)
+        .min(past.len());
     let statement = |event: &Event| {
         let EventKind::Sent {
             kind, label, to, ..
@@ -66,7 +70,7 @@ fn around(index: usize, log: &EventLog, present: &Present, values: &Values) -> V
             },
         })
     };
-    let window = &past[end.saturating_sub(length)..end];
+    let window = &past[end.saturating_sub(window_length)..end];
     window.iter().filter_map(statement).collect()
 }
 
@@ -91,17 +95,19 @@ pub(super) fn current(world: &dyn World, present: &Present, values: &Values) -> 
 }
 
 /// Returns the topics on which different values were stated, in ascending order.
-fn contests(all: &[Statement]) -> Vec<Contest> {
+fn contests(statements: &[Statement]) -> Vec<Contest> {
     let mut topics: Vec<Contest> = Vec::new();
-    for statement in all {
-        let place = topics.partition_point(|known| known.0 < statement.topic);
+    for statement in statements {
+        // A topic starts with its first value in both places. The first different value then takes
+        // the second place.
+        let index = topics.partition_point(|contest| contest.0 < statement.topic);
         match topics
-            .get_mut(place)
-            .filter(|known| known.0 == statement.topic)
+            .get_mut(index)
+            .filter(|contest| contest.0 == statement.topic)
         {
             Some((_, [first, second])) if first == second => *second = statement.value,
             Some(_) => {}
-            None => topics.insert(place, (statement.topic, [statement.value; 2])),
+            None => topics.insert(index, (statement.topic, [statement.value; 2])),
         }
     }
     topics.retain(|(_, [first, second])| first != second);
@@ -123,14 +129,18 @@ pub(super) struct Contested {
 impl Contested {
     fn new(
         statements: Vec<Statement>,
-        all: &[Contest],
+        all_contests: &[Contest],
         topic: Option<Topic>,
         pair: [u64; 2],
     ) -> Self {
         let mut pairs = vec![pair];
-        for &(_, [a, b]) in all.iter().rev().take(MAX_PAIRS) {
+        for &(_, [a, b]) in all_contests.iter().rev().take(MAX_PAIRS) {
             let shares = |other: &[u64; 2]| other.contains(&a) || other.contains(&b);
-            let is_alone = all.iter().filter(|contest| shares(&contest.1)).count() == 1;
+            let is_alone = all_contests
+                .iter()
+                .filter(|contest| shares(&contest.1))
+                .count()
+                == 1;
             if is_alone && !shares(&pair) {
                 pairs.push([a, b]);
             }
@@ -155,21 +165,21 @@ pub(super) fn contested(
     let log = world.event_log();
     if let Some((witness, pair)) = violation {
         let index = log.events.partition_point(|event| event.at <= witness.at);
-        let all = around(index, log, present, values);
-        let contests = contests(&all);
-        let found = contests
+        let statements = around(index, log, present, values);
+        let contests = contests(&statements);
+        let matching = contests
             .iter()
             .find(|contest| contest.0.1 == witness.sequence);
         return Some(Contested::new(
-            all,
+            statements,
             &contests,
-            found.map(|contest| contest.0),
+            matching.map(|contest| contest.0),
             pair,
         ));
     }
-    let all = current(world, present, values);
-    let contests = contests(&all);
-    let first = contests.first()?;
+    let statements = current(world, present, values);
+    let contests = contests(&statements);
+    let first_contest = contests.first()?;
     let is_in_flight = |(topic, _): &&Contest| {
         let mut flights = present.flights.iter().map(|flight| &flight.transit);
         flights.any(|flight| {
@@ -179,30 +189,31 @@ pub(super) fn contested(
     };
     // A conflict lasts until the nodes go on to another value.
     let is_latest = |(_, pair): &&Contest| {
-        all.last()
+        statements
+            .last()
             .is_some_and(|statement| pair.contains(&statement.value))
     };
     let (_, [a, b]) = *if is_over(world, present) {
-        Some(first)
+        Some(first_contest)
     } else {
         (contests.iter().find(is_in_flight)).or_else(|| contests.iter().rfind(is_latest))
     }?;
     // The same two values in the other order, at the next sequence number, are the same conflict.
     let (topic, pair) =
         *(contests.iter()).find(|contest| contest.1 == [a, b] || contest.1 == [b, a])?;
-    Some(Contested::new(all, &contests, Some(topic), pair))
+    Some(Contested::new(statements, &contests, Some(topic), pair))
 }
 
 /// Returns, for each node, the topic that best shows what the node tells to whom. A topic on which
 /// the node stated two values is preferred. Among equals, the first topic of the latest round wins.
-pub(super) fn most_telling(all: &[Statement], nodes: usize) -> Vec<Option<Topic>> {
+pub(super) fn most_telling(statements: &[Statement], nodes: usize) -> Vec<Option<Topic>> {
     let mut previous: Vec<Option<&Statement>> = vec![None; nodes];
     let mut scores = vec![None; nodes];
     let mut topics = vec![None; nodes];
-    for statement in all {
+    for statement in statements {
         let node = statement.from.index();
-        let before = previous[node].replace(statement);
-        let differs = before
+        let previous_statement = previous[node].replace(statement);
+        let differs = previous_statement
             .is_some_and(|other| other.topic == statement.topic && other.value != statement.value);
         let score = Some((differs, statement.topic.0));
         if score > scores[node] {

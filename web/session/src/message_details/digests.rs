@@ -35,6 +35,7 @@ fn fold_in(value: &mut Value, log: &EventLog, is_outermost: bool) {
         }
         _ => return,
     };
+    // A digest whose requests are known adds a field `value` that names them.
     let batch = (fields.get("digest").and_then(digest)).and_then(|digest| log.value(digest));
     if let Some(batch) = batch {
         fields.entry("value").or_insert(value_name(batch).into());

@@ -60,8 +60,8 @@ impl Names<'_> {
             let request = self.request(before, rest, &mut first_request);
             let (phrase, start, rest) =
                 request.or_else(|| self.nodes(before, rest, &mut first_client))?;
-            let old = before.split_off(start);
-            if self.is_sentence_start(before, &old) {
+            let replaced_words = before.split_off(start);
+            if self.is_sentence_start(before, &replaced_words) {
                 before.push_str(&capital(&phrase));
             } else {
                 before.push_str(&phrase);
@@ -95,22 +95,22 @@ impl Names<'_> {
         }
         let renamed = |text: &str, is_short: bool| {
             replace(text, &mut |before, rest| {
-                let found = self.mention(before, rest, &|node| self.is_sole(node))?;
-                before.truncate(found.start);
-                before.push_str(&if is_short || is_formula(&found) {
-                    self.short(found.node)
+                let mention = self.mention(before, rest, &|node| self.is_sole(node))?;
+                before.truncate(mention.start);
+                before.push_str(&if is_short || is_formula(&mention) {
+                    self.short(mention.node)
                 } else {
-                    self.tag(found.node)
+                    self.tag(mention.node)
                 });
-                Some(found.rest)
+                Some(mention.rest)
             })
         };
-        let full = renamed(&text.full, false);
-        if full != text.full {
+        let renamed_full = renamed(&text.full, false);
+        if renamed_full != text.full {
             // The name may have grown, so a label without a short form gets one.
             let short = Some(&text.short).filter(|short| !short.is_empty());
             text.short = renamed(short.unwrap_or(&text.full), true);
-            text.full = full;
+            text.full = renamed_full;
         }
     }
 
@@ -130,6 +130,7 @@ impl Names<'_> {
         let role = membership.role(node);
         let word = |noun| start_of(before.strip_suffix(' ')?, t(noun));
         let short = || start_of(before, &role.prefix());
+        // Try the three forms in turn: "client 4", "clients 4" and "C4".
         let (form, start) = (word(role.noun()).map(|start| (Form::Noun, start)))
             .or_else(|| Some((Form::Plural, word(role.nouns())?)))
             .or_else(|| Some((Form::Short, short()?)))?;
@@ -152,29 +153,30 @@ impl Names<'_> {
         rest: &'t str,
         first_client: &mut Option<NodeId>,
     ) -> Option<Replacement<'t>> {
-        let found = self.mention(before, rest, &|_| true)?;
-        let node = found.node;
-        let start = found.start;
-        if is_formula(&found) || is_request_label(&found) {
+        let mention = self.mention(before, rest, &|_| true)?;
+        let node = mention.node;
+        let start = mention.start;
+        // A formula or a label keeps a short name, and a name before a colon becomes a tag.
+        if is_formula(&mention) || is_request_label(&mention) {
             return self
                 .is_sole(node)
-                .then_some((self.short(node), start, found.rest));
-        } else if found.form == Form::Short && found.rest.starts_with(": ") {
-            return Some((self.tag(node), start, found.rest));
+                .then_some((self.short(node), start, mention.rest));
+        } else if mention.form == Form::Short && mention.rest.starts_with(": ") {
+            return Some((self.tag(node), start, mention.rest));
         }
-        let (nodes, count, after) = self.list(&found);
+        let (nodes, count, after) = self.list(&mention);
         let identities = Vec::from_iter(nodes.iter().map(|node| self.identity(*node)));
         let is_shared = |identity: &Identity| matches!(identity, Identity::Shared(_));
         // Numbered nodes keep their numbers, and only the noun may change. A list that cannot name
         // each node becomes a count.
         let phrase = if identities.iter().all(|one| *one == Identity::Number) {
-            let (own, usual) = match found.form {
+            let (stage_noun, role_noun) = match mention.form {
                 Form::Noun => (self.noun(node), self.membership.role(node).noun()),
                 Form::Plural => (self.nouns(node), self.membership.role(node).nouns()),
                 Form::Short => return None,
             };
             let numbers = &rest[..rest.len() - after.len()];
-            (own != t(usual)).then(|| format!("{own} {numbers}"))?
+            (stage_noun != t(role_noun)).then(|| format!("{stage_noun} {numbers}"))?
         } else if count > nodes.len() || count > 1 && identities.iter().any(is_shared) {
             format!("{count} {}", self.nouns(node))
         } else {
@@ -194,27 +196,31 @@ impl Names<'_> {
             Form::Plural => String::new(),
             Form::Short => membership.role(first.node).prefix(),
         };
+        // Templates with empty fields yield the connecting words in the active language.
         let and = t!("{some} and {last}", some = "", last = "");
         let to = t!("{first} to {last}", first = "", last = "");
         let others = t!("{left} others", left = "");
         let mut nodes = vec![first.node];
         let mut count = 1;
         let mut rest = first.rest;
+        // Each round reads one more item: a further node, the end of a range, or a closing "3
+        // others".
         loop {
             let next = |gap: &str| number(rest.strip_prefix(gap)?.strip_prefix(&*prefix)?);
-            let last = nodes[nodes.len() - 1].0;
-            let is_later = |(id, _): &(u16, &str)| *id > last && peers.contains(id);
+            let last_id = nodes[nodes.len() - 1].0;
+            let is_later = |(id, _): &(u16, &str)| *id > last_id && peers.contains(id);
             let listed = next(", ").or_else(|| next(&and));
             let range = next(&to).filter(|end| prefix.is_empty() && is_later(end));
-            let unnamed =
-                listed.and_then(|(left, after)| Some((left, after.strip_prefix(&*others)?)));
-            if let Some((left, after)) = unnamed {
-                return (nodes, count + usize::from(left), after);
+            let unnamed = listed.and_then(|(unnamed_count, after)| {
+                Some((unnamed_count, after.strip_prefix(&*others)?))
+            });
+            if let Some((unnamed_count, after)) = unnamed {
+                return (nodes, count + usize::from(unnamed_count), after);
             }
             let Some((id, after)) = listed.filter(is_later).or(range) else {
                 return (nodes, count, rest);
             };
-            count += usize::from(range.map_or(1, |_| id - last));
+            count += usize::from(range.map_or(1, |_| id - last_id));
             nodes.push(NodeId(id));
             rest = after;
         }
@@ -257,12 +263,14 @@ impl Names<'_> {
         } else {
             t!("request {number} of {client}", number = HOLE, client = HOLE)
         };
+        // Match the template's words before the number, skip the number, match the words after it,
+        // and then a client's short name.
         let mut words = template.split(HOLE);
         let start = start_of(before, words.next()?)?;
-        let named = rest.trim_start_matches(|letter: char| letter.is_ascii_alphanumeric());
-        let named = named.strip_prefix(words.next()?)?;
+        let from_client = rest.trim_start_matches(|letter: char| letter.is_ascii_alphanumeric());
+        let from_client = from_client.strip_prefix(words.next()?)?;
         let after = (membership.servers()..membership.total()).find_map(|client| {
-            let after = named.strip_prefix(&*membership.short(NodeId(client)))?;
+            let after = from_client.strip_prefix(&*membership.short(NodeId(client)))?;
             (!after.starts_with(|letter: char| letter.is_ascii_alphanumeric())).then_some(after)
         })?;
         let name = &rest[..rest.len() - after.len()];
@@ -281,9 +289,11 @@ impl Names<'_> {
         // A colon may be followed by either case, and the capital in `NameNode` or `C4` does not
         // tell which case is meant.
         let mut roles = self.membership.roles().iter();
-        let is_telling = old.ends_with(' ') && roles.all(|role| t(role.noun()) != old.trim_end());
-        let may_start =
-            before.is_empty() || before.ends_with(". ") || before.ends_with(": ") && is_telling;
+        let case_is_meaningful =
+            old.ends_with(' ') && roles.all(|role| t(role.noun()) != old.trim_end());
+        let may_start = before.is_empty()
+            || before.ends_with(". ")
+            || before.ends_with(": ") && case_is_meaningful;
         may_start && old == capital(old)
     }
 }
@@ -319,11 +329,11 @@ fn split_digits(text: &str) -> (&str, &str) {
 /// Decimals, and digits that run into letters, do not count.
 fn number(text: &str) -> Option<(u16, &str)> {
     let (digits, after) = split_digits(text);
-    let goes_on = matches!(
+    let word_continues = matches!(
         after.as_bytes(),
         [b'.' | b',', b'0'..=b'9', ..] | [b'a'..=b'z' | b'A'..=b'Z' | b'#', ..]
     );
-    (!goes_on).then_some((digits.parse().ok()?, after))
+    (!word_continues).then_some((digits.parse().ok()?, after))
 }
 
 /// Returns the offset at which `words` begin, if `text` ends with them as whole words. The first

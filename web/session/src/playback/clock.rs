@@ -94,8 +94,8 @@ impl Wait {
         if self.ms * speed <= self.end.since(now).0 as f64 {
             return self.end;
         }
-        let share = (frame_ms / EASING_MS).min(1.0);
-        Time(now.0 + (self.at.since(now).0 as f64 * share) as u64)
+        let eased_fraction = (frame_ms / EASING_MS).min(1.0);
+        Time(now.0 + (self.at.since(now).0 as f64 * eased_fraction) as u64)
     }
 }
 
@@ -208,14 +208,16 @@ impl Clock {
     /// Begins a frame, and returns the capped wall time since the last frame, in milliseconds. If
     /// `is_punctual` is true, the cap is higher, so that playback jumps instead of falling behind.
     pub(super) fn frame(&mut self, wall_ms: f64, is_punctual: bool) -> f64 {
-        let since = self.last_frame.map_or(0.0, |last| wall_ms - last);
+        let elapsed_ms = self
+            .last_frame
+            .map_or(0.0, |last_wall_ms| wall_ms - last_wall_ms);
         self.last_frame = (!self.is_suspended).then_some(wall_ms);
         let max_ms = if is_punctual {
             MAX_PUNCTUAL_FRAME_MS
         } else {
             MAX_FRAME_MS
         };
-        since.clamp(0.0, max_ms)
+        elapsed_ms.clamp(0.0, max_ms)
     }
 
     /// Returns the current speed, in simulated microseconds per millisecond of wall time.
@@ -245,6 +247,7 @@ impl Clock {
         self.glide = None;
         match self.pace {
             Pace::Steady => {
+                // The picture stands still during a hold, which counts towards the caption's time.
                 if let Some(wait) = self.wait.as_mut().filter(|wait| wait.hold_ms > 0.0) {
                     wait.hold_ms -= frame_ms;
                     wait.ms -= frame_ms;
@@ -258,10 +261,11 @@ impl Clock {
                     .filter(|wait| wait.tempo == Tempo::Wait && now < wait.end)
                 {
                     let end = wait.end;
-                    let ms = wait.ms.max(frame_ms).max(1.0);
+                    let remaining_ms = wait.ms.max(frame_ms).max(1.0);
                     wait.ms -= frame_ms;
-                    (self.glide, self.fast_forward) = (Some(end.since(now).0 as f64 / ms), None);
-                    return if ms <= frame_ms {
+                    (self.glide, self.fast_forward) =
+                        (Some(end.since(now).0 as f64 / remaining_ms), None);
+                    return if remaining_ms <= frame_ms {
                         end
                     } else {
                         self.by_time(frame_ms, now).min(end)
@@ -271,10 +275,10 @@ impl Clock {
                     Some(_) => self.fast_forward = None,
                     None => self.detect_idle(now, due, is_idle),
                 }
-                let then = self.by_time(frame_ms, now);
+                let target = self.by_time(frame_ms, now);
                 let speed = self.micros_per_ms();
                 let wait = self.wait.as_mut().filter(|wait| now < wait.end);
-                wait.map_or(then, |wait| then.min(wait.limit(now, frame_ms, speed)))
+                wait.map_or(target, |wait| target.min(wait.limit(now, frame_ms, speed)))
             }
             Pace::Events => self.by_events(frame_ms, now, due),
         }
@@ -285,23 +289,24 @@ impl Clock {
     fn by_time(&mut self, frame_ms: f64, now: Time) -> Time {
         // A speed in ms/s equals the same number in µs/ms.
         let micros = frame_ms * self.micros_per_ms() + self.carry;
-        let floor = micros.floor();
-        self.carry = micros - floor;
-        let then = Time(now.0.saturating_add(floor as u64));
-        self.fast_forward.map_or(then, |(end, _)| then.min(end))
+        let whole_micros = micros.floor();
+        self.carry = micros - whole_micros;
+        let target = Time(now.0.saturating_add(whole_micros as u64));
+        self.fast_forward.map_or(target, |(end, _)| target.min(end))
     }
 
     /// Starts fast-forwarding if no message is moving and the next event is more than `MAX_IDLE_MS`
     /// of wall time away.
     fn detect_idle(&mut self, now: Time, due: Option<Time>, is_idle: &dyn Fn() -> bool) {
+        // A fast-forward that is under way keeps its speed until the event.
         if self
             .fast_forward
             .is_some_and(|(end, _)| due == Some(end) && now < end)
         {
             return;
         }
-        let left = due.map(|due| (due, due.since(now).0 as f64 / MAX_IDLE_MS));
-        self.fast_forward = left.filter(|(_, speed)| *speed > self.speed && is_idle());
+        let due_and_speed = due.map(|due| (due, due.since(now).0 as f64 / MAX_IDLE_MS));
+        self.fast_forward = due_and_speed.filter(|(_, speed)| *speed > self.speed && is_idle());
     }
 
     /// Advances towards the next event, so that every gap between two events takes the same wall
@@ -310,6 +315,8 @@ impl Clock {
         let Some(due) = due else {
             return now;
         };
+        // Continue the interval of the last frame, unless the next event has changed or the run has
+        // moved back.
         let mut interval = match self.interval {
             Some(interval) if interval.to == due && interval.from <= now => interval,
             _ => EventInterval {
@@ -340,6 +347,7 @@ pub fn to_slider(value: f64, range: (f64, f64)) -> f64 {
 #[must_use]
 pub fn from_slider(position: f64, range: (f64, f64)) -> f64 {
     let value = range.0 * libm::pow(range.1 / range.0, position.clamp(0.0, 1000.0) / 1000.0);
+    // The place value of the second significant digit.
     let unit = libm::pow(10.0, libm::log10(value).floor() - 1.0);
     (value / unit).round() * unit
 }

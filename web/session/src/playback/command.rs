@@ -86,7 +86,7 @@ impl Playback {
                 self.clock.set_rate(rate);
             }
             PlaybackCommand::FitSpeed(speed) if !self.is_speed_chosen() => {
-                self.clock.set_speed(speed)
+                self.clock.set_speed(speed);
             }
             PlaybackCommand::OverrideSpeed(speed) => self.clock.set_speed(speed),
             PlaybackCommand::ForgetSpeed => self.chosen_speed = None,

@@ -47,12 +47,12 @@ impl Limits {
 
     /// Returns the latest simulated time that this frame may reach. Playback slows down so that the
     /// author's next note does not appear before the current note has been read.
-    fn note_limit(&self, now: Time, elapsed: f64) -> Option<Time> {
+    fn note_limit(&self, now: Time, elapsed_ms: f64) -> Option<Time> {
         let note = self.note?;
-        if self.reading_ms <= elapsed {
+        if self.reading_ms <= elapsed_ms {
             return Some(note);
         }
-        let micros = note.since(now).0 as f64 * elapsed / self.reading_ms;
+        let micros = note.since(now).0 as f64 * elapsed_ms / self.reading_ms;
         Some(Time(now.0 + micros as u64))
     }
 
@@ -104,26 +104,26 @@ impl Playback {
     /// Playback does not hurry if the user has chosen the speed, or while a caption tells the story
     /// of a failure.
     fn approach_rest(&mut self, left: Span, elapsed: f64) {
-        let is_told = self
+        let is_telling_story = self
             .clock
             .wait
             .is_some_and(|wait| wait.tempo != Tempo::Step);
-        let mut hurried = None;
+        let mut hurried_speed = None;
         if self.is_playing()
             && let Some(rest) = &mut self.rest
         {
-            if is_told {
+            if is_telling_story {
                 rest.note_story();
             }
-            hurried = rest
+            hurried_speed = rest
                 .hurried_speed(left, self.clock.speed(), elapsed)
                 .filter(|_| rest.is_awaited());
         }
         self.clock
-            .set_skip_speed(if self.is_speed_chosen() || is_told {
+            .set_skip_speed(if self.is_speed_chosen() || is_telling_story {
                 None
             } else {
-                hurried
+                hurried_speed
             });
     }
 
@@ -149,6 +149,7 @@ impl Playback {
         }
         let now = session.now();
         let due = session.due();
+        // Notes, beats and the events of the other runs count as events of this run.
         let [others_due, beat] =
             [limits.others_due, limits.beat].map(|time| time.filter(|at| now < *at));
         let due = [due, limits.note, others_due, beat]
@@ -168,15 +169,16 @@ impl Playback {
             session.continue_move(has_time);
             return None;
         }
+        // Cut the frame short at the nearest limit.
         let ahead = |at: &Time| now < *at;
         let halt = limits.halt.or(limits.rest);
-        let ends = [
+        let stops = [
             limits.range.1,
             limits.steady_from.filter(ahead),
             halt.filter(ahead),
             limits.note_limit(now, elapsed),
         ];
-        let until = ends.into_iter().flatten().fold(until, Time::min);
+        let until = stops.into_iter().flatten().fold(until, Time::min);
         // The session returns true if it has stopped for the user's choice of a Byzantine node's
         // messages.
         if session.advance(until, has_time) {

@@ -130,12 +130,12 @@ impl Rest {
     /// Returns how much of the simulated time that is `left` a frame of `frame_ms` skips, or `None`
     /// if playback is not skipping.
     pub(super) fn skipped(self, left: Span, frame_ms: f64) -> Option<Span> {
-        let later_ms = self.arrival_ms.filter(|_| self.has_deadline())? - self.played_ms;
-        if later_ms <= 0.0 {
+        let remaining_ms = self.arrival_ms.filter(|_| self.has_deadline())? - self.played_ms;
+        if remaining_ms <= 0.0 {
             return Some(left);
         }
         Some(Span(
-            (left.0 as f64 * frame_ms / (frame_ms + later_ms)) as u64,
+            (left.0 as f64 * frame_ms / (frame_ms + remaining_ms)) as u64,
         ))
     }
 
@@ -225,13 +225,16 @@ impl Rest {
     /// event, and `speed` is the normal speed.
     pub(super) fn hurried_speed(&mut self, left: Span, speed: f64, frame_ms: f64) -> Option<f64> {
         self.played_ms += frame_ms;
-        let middle = left.0 as f64 - speed * self.end_ms;
+        // The middle is what remains of the way once the end, which plays at normal speed, is set
+        // aside.
+        let middle_micros = left.0 as f64 - speed * self.end_ms;
         let Schedule {
             start_ms,
             middle_ms,
             ..
         } = self.schedule;
-        let needed = middle / (start_ms + middle_ms - self.played_ms).max(REMAINDER_MS);
-        (self.played_ms > start_ms && needed > speed).then_some(needed)
+        let needed_speed =
+            middle_micros / (start_ms + middle_ms - self.played_ms).max(REMAINDER_MS);
+        (self.played_ms > start_ms && needed_speed > speed).then_some(needed_speed)
     }
 }

@@ -9,12 +9,13 @@ use quorumscope_engine::scenario::Scenario;
 /// Returns the [`exact_speed`], rounded to one significant digit.
 #[must_use]
 pub fn default_speed(scenario: &Scenario) -> f64 {
-    let ms = exact_speed(scenario);
+    let speed = exact_speed(scenario);
+    // Find the place value of the first significant digit.
     let mut unit = 1e-3;
-    while unit * 10.0 <= ms {
+    while unit * 10.0 <= speed {
         unit *= 10.0;
     }
-    (ms / unit).round() * unit
+    (speed / unit).round() * unit
 }
 
 /// Returns a playback speed, in simulated milliseconds per second, at which a message takes just
@@ -26,13 +27,14 @@ pub fn exact_speed(scenario: &Scenario) -> f64 {
     const TARGET_SECONDS: f64 = 90.0;
     /// The most operations that a viewer can follow one by one.
     const MAX_FOLLOWED: i64 = 250;
-    let mut ms = scenario.latency.sampled_mean().ms() * 0.9;
+    let mut speed = scenario.latency.sampled_mean().ms() * 0.9;
     let requests = scenario.workload.number(REQUESTS.name).unwrap_or(0);
-    let many = requests.saturating_mul(scenario.clients().into()) > MAX_FOLLOWED;
+    let has_many_requests = requests.saturating_mul(scenario.clients().into()) > MAX_FOLLOWED;
     // A system without clients runs until its explicit end.
-    let endless = scenario.spec.workload.is_empty() && scenario.until != Scenario::default().until;
-    if scenario.spec.uses.work || many || endless {
-        ms = ms.max(scenario.until.ms() / TARGET_SECONDS);
+    let runs_to_time_limit =
+        scenario.spec.workload.is_empty() && scenario.until != Scenario::default().until;
+    if scenario.spec.uses.work || has_many_requests || runs_to_time_limit {
+        speed = speed.max(scenario.until.ms() / TARGET_SECONDS);
     }
-    ms
+    speed
 }

@@ -247,8 +247,10 @@ impl Branch {
         let saved = self.world.borrow().save();
         let end = self.world.borrow().scenario().until;
         let mut batches = 0;
-        if let Some((ahead, taken)) = self.ahead.take() {
-            batches = taken;
+        // Resume from the state that the last call saved, if that is still ahead and the log has
+        // lost no events.
+        if let Some((ahead, earlier_batches)) = self.ahead.take() {
+            batches = earlier_batches;
             let is_logged = self.world.borrow().event_log().event(0).is_some();
             if ahead.events > saved.events && is_logged {
                 self.world.borrow_mut().load(&ahead);
@@ -257,11 +259,13 @@ impl Branch {
         // Stop before the log evicts current events.
         while self.has_room() {
             if !has_time() {
+                // Save the state to continue from, unless enough batches have been simulated.
                 let ahead = (batches < LOOK_AHEAD_BATCHES).then(|| self.world.borrow().save());
                 self.ahead = ahead.map(|ahead| (ahead, batches));
                 break;
             }
             batches += 1;
+            // With no time allowed, `run` takes exactly one batch.
             if self.run(SeekTarget::Time(end), &mut || false) {
                 break;
             }
@@ -323,7 +327,8 @@ impl Branch {
                 .last()
                 .map(|held| held.transit.message)
         };
-        let before = newest(self.world.borrow().as_ref());
+        let newest_before = newest(self.world.borrow().as_ref());
+        // Take single steps, so that the run stops right after a message is intercepted.
         loop {
             let mut world = self.world.borrow_mut();
             if world.due().is_none_or(|due| due > until) {
@@ -332,11 +337,11 @@ impl Branch {
                 return false;
             }
             world.step();
-            let intercepted = newest(world.as_ref()) > before;
+            let is_intercepted = newest(world.as_ref()) > newest_before;
             drop(world);
             self.record_progress();
-            if intercepted || self.out_of_memory || !has_time() {
-                return intercepted;
+            if is_intercepted || self.out_of_memory || !has_time() {
+                return is_intercepted;
             }
         }
     }
@@ -357,6 +362,8 @@ impl Branch {
     /// Runs one batch towards the position after `events` events within the instant `at`. Returns
     /// whether the run has arrived.
     fn run_within(&mut self, at: Time, events: u64) -> bool {
+        // First run up to the microsecond before the instant, and then step through the instant's
+        // events.
         let is_early = self.world.borrow().now() < at;
         if is_early && !self.run_chunk(Time(at.0 - 1)) {
             return false;
@@ -365,41 +372,42 @@ impl Branch {
         while world.due() == Some(at) && world.events() < events && world.step() {}
         let has_arrived = world.now() >= at;
         drop(world);
+        // If the instant has no event, the clock must still be moved to it.
         has_arrived || self.run_chunk(at)
     }
 
     /// Restores the best snapshot for reaching `at`.
     pub(super) fn restore_near_time(&mut self, at: Time) {
         let cached = self.snapshots.by_time(at).map(|(events, _)| events);
-        let back = at < self.world.borrow().now();
-        self.restore(cached, back);
+        let is_backward = at < self.world.borrow().now();
+        self.restore(cached, is_backward);
     }
 
     /// Restores the best snapshot for reaching an event count.
     pub(super) fn restore_near_event(&mut self, events: u64) {
         let cached = self.snapshots.by_events(events).map(|(events, _)| events);
-        let back = events < self.events();
-        self.restore(cached, back);
+        let is_backward = events < self.events();
+        self.restore(cached, is_backward);
     }
 
     /// Loads the snapshot at event count `cached`, if seeking backward or if that snapshot is ahead
     /// of the current state. Loads an earlier snapshot instead if the events before `cached` were
     /// evicted from the log.
-    fn restore(&mut self, cached: Option<u64>, back: bool) {
+    fn restore(&mut self, cached: Option<u64>, is_backward: bool) {
         let mut world = self.world.borrow_mut();
         let current = world.events();
-        let Some(cached) = cached.filter(|cached| back || *cached > current) else {
+        let Some(cached) = cached.filter(|cached| is_backward || *cached > current) else {
             return;
         };
-        let past = cached.saturating_sub(MIN_HISTORY.min(self.budget.events() as u64 / 4));
+        let history_start = cached.saturating_sub(MIN_HISTORY.min(self.budget.events() as u64 / 4));
         let in_log = |id| world.event_log().event(id).is_some();
-        let from = if in_log(past) && in_log(cached.saturating_sub(1)) {
+        let from = if in_log(history_start) && in_log(cached.saturating_sub(1)) {
             cached
         } else {
-            past
+            history_start
         };
         if let Some((from, snapshot)) = self.snapshots.by_events(from)
-            && (back || from > current)
+            && (is_backward || from > current)
         {
             world.load(snapshot);
         }
@@ -417,11 +425,12 @@ impl Branch {
         if !in_log || sent - cached > MAX_REPLAY {
             return None;
         }
+        // Replay to just after the send, read the contents, and return to the current state.
         let current = self.world.borrow().save();
         self.restore_near_event(sent);
         while !self.step_to(sent + 1) {}
-        let found = self.world.borrow().contents(message);
+        let contents = self.world.borrow().contents(message);
         self.world.borrow_mut().load(&current);
-        found
+        contents
     }
 }

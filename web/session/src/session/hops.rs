@@ -21,16 +21,18 @@ const STEPS: u64 = 1_000;
 /// settings of this scenario. Returns `None` for a system that decides nothing for clients.
 pub fn message_delays(scenario: &Scenario) -> Option<usize> {
     scenario.spec.decision.filter(|_| scenario.clients() > 0)?;
-    let given = scenario.canonical();
+    // Build a scenario without faults and with a constant latency, which keeps the settings and,
+    // for a small cluster, the size.
+    let original = scenario.canonical();
     let mut document =
         json!({ "protocol": scenario.spec.name, "latency": { "model": "constant", "ms": 1 } });
     let is_small = scenario.servers() <= MAX_SERVERS;
-    let size = ["nodes", "cast", "quorum"].into_iter().filter(|_| is_small);
-    for field in size
+    let size_fields = ["nodes", "cast", "quorum"].into_iter().filter(|_| is_small);
+    for field in size_fields
         .chain(["settings"])
-        .filter(|size| !given[size].is_null())
+        .filter(|field| !original[field].is_null())
     {
-        document[field] = given[field].clone();
+        document[field] = original[field].clone();
     }
     let mut world = open(&Scenario::from_value(&document).ok()?);
     world.record(true);
@@ -38,8 +40,10 @@ pub fn message_delays(scenario: &Scenario) -> Option<usize> {
     let log = world.event_log();
     let hops = |response: &Event| {
         let chain = log.causal_chain(response.id);
-        let own = chain.take_while(|event| !matches!(event.kind, EventKind::Requested { .. }));
-        own.filter(|event| matches!(event.kind, EventKind::Delivered(_)))
+        let since_request =
+            chain.take_while(|event| !matches!(event.kind, EventKind::Requested { .. }));
+        since_request
+            .filter(|event| matches!(event.kind, EventKind::Delivered(_)))
             .count()
     };
     let is_response =

@@ -40,7 +40,7 @@ impl Point {
         let world = Self::Instant(at).replay(run).await?;
         let is_plain = !story::is_possible(run) && FirstViolation::leading(&*world).is_none();
         Some(match first_response(&*world).filter(|_| is_plain) {
-            Some(first) => (Self::FirstResponse, first),
+            Some(response_at) => (Self::FirstResponse, response_at),
             None => (Self::of(&*world), at),
         })
     }
@@ -52,6 +52,8 @@ impl Point {
             Self::End => Time::NEVER,
             Self::Instant(at) => at,
             Self::FirstResponse => {
+                // A first replay finds the time of the response, and a second one stops exactly
+                // there.
                 let has_one = |world: &dyn World| first_response(world).is_some();
                 let world = trials.run_until(scenario, Time::NEVER, &has_one).await?;
                 match first_response(&*world) {

@@ -113,6 +113,8 @@ impl Session {
         if self.concealment != Concealment::None {
             present = with_faults_hidden(present);
         }
+        // `Board::of` reads these two fields from `present`, so they are set before the board is
+        // built.
         present.board.staging = self.staging.clone();
         present.board.is_concealed = self.concealment != Concealment::None;
         present.board = Board::of(world, &present, active, self.callouts);
@@ -138,25 +140,25 @@ const fn in_flight(transit: Transit, arrives_at: Time, lost: Option<DropReason>)
 /// Returns the links that a partition blocks in one direction only. The result is empty for large
 /// partitions.
 fn one_way(world: &dyn World) -> Vec<(NodeId, NodeId)> {
-    let all = 0..world.nodes() as u16;
+    let node_ids = 0..world.nodes() as u16;
     let is_partitioned = |node: &u16| world.node_status(NodeId(*node)).side.is_some();
-    let nodes: Vec<NodeId> = all
+    let nodes: Vec<NodeId> = node_ids
         .filter(is_partitioned)
         .map(NodeId)
         .take(MAX_ONE_WAY_NODES + 1)
         .collect();
-    let mut found = Vec::new();
+    let mut links = Vec::new();
     if nodes.len() > MAX_ONE_WAY_NODES {
-        return found;
+        return links;
     }
     for from in &nodes {
         for to in &nodes {
             if world.is_link_down(*from, *to) && !world.is_link_down(*to, *from) {
-                found.push((*from, *to));
+                links.push((*from, *to));
             }
         }
     }
-    found
+    links
 }
 
 /// Returns the current state of a node.

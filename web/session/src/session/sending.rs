@@ -37,14 +37,15 @@ impl Sending {
         });
         world.run_until(sent, u64::MAX);
         let mut begun = world.begun_actions().into_iter();
+        // Give up unless the added action, which is the last of the script, has had an effect.
         begun.find(|begun| begun.index == scenario.script.len() && begun.has_acted)?;
-        let mut says = Vec::new();
+        let mut lies = Vec::new();
         world.in_flight(&mut |flight| {
-            let own = flight.transit;
-            if own.forged && (own.from, own.to, own.sent) == (from, to, sent) {
-                says.push((own.kind, world.contents(own.message)));
+            let transit = flight.transit;
+            if transit.forged && (transit.from, transit.to, transit.sent) == (from, to, sent) {
+                lies.push((transit.kind, world.contents(transit.message)));
             }
         });
-        Some(says)
+        Some(lies)
     }
 }

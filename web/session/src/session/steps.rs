@@ -90,18 +90,19 @@ impl Branch {
     fn step_ended_since(&self, before: u64, unit: StepUnit) -> bool {
         let world = self.world.borrow();
         let events = &world.event_log().events;
-        let mut fresh = event_index(events, before)..event_index(events, world.events());
-        fresh.any(|index| ends_step(unit, events, index))
+        let mut new_indices = event_index(events, before)..event_index(events, world.events());
+        new_indices.any(|index| ends_step(unit, events, index))
     }
 
     /// Steps back by single events, and returns whether the move is finished. The search starts a
     /// little way back, and goes further back until it has found enough step boundaries.
     fn events_back(&mut self, steps: &mut Steps, has_time: &mut dyn FnMut() -> bool) -> bool {
-        let here = self.events();
+        let current_events = self.events();
         // A simulation step may log several events.
         let reach = u64::from(steps.remaining) * 8;
         let resumed = steps.back.take();
-        let (origin, mut from, _) = resumed.unwrap_or((here, here.saturating_sub(reach), false));
+        let (origin, mut from, _) =
+            resumed.unwrap_or((current_events, current_events.saturating_sub(reach), false));
         if resumed.is_none() {
             self.restore_near_event(from);
         }
@@ -113,6 +114,7 @@ impl Branch {
             if self.seek_step_before(origin, steps.remaining as usize) || from == 0 {
                 return true;
             }
+            // Too few boundaries were found, so search four times as far back.
             from = origin.saturating_sub((origin - from) * 4);
             self.restore_near_event(from);
         }
@@ -122,19 +124,20 @@ impl Branch {
     /// moving, if fewer boundaries lie between the current position and `origin`.
     fn seek_step_before(&mut self, origin: u64, times: usize) -> bool {
         let mut world = self.world.borrow_mut();
-        let here = world.save();
-        let mut stops = Vec::new();
+        // Replay up to `origin` to list the boundaries, and then replay again up to the chosen one.
+        let saved = world.save();
+        let mut boundaries = Vec::new();
         while world.events() < origin {
-            if stops.last() != Some(&world.events()) {
-                stops.push(world.events());
+            if boundaries.last() != Some(&world.events()) {
+                boundaries.push(world.events());
             }
             if !world.step() {
                 break;
             }
         }
-        world.load(&here);
-        let found = stops.len().checked_sub(times);
-        let stop = found.and_then(|index| stops.get(index));
+        world.load(&saved);
+        let stop_index = boundaries.len().checked_sub(times);
+        let stop = stop_index.and_then(|index| boundaries.get(index));
         while stop.is_some_and(|stop| world.events() < *stop) && world.step() {}
         stop.is_some()
     }
@@ -142,16 +145,24 @@ impl Branch {
     /// Steps back by a unit larger than an event, and returns whether the move is finished.
     fn steps_back(&mut self, steps: &mut Steps, has_time: &mut dyn FnMut() -> bool) -> bool {
         while steps.remaining > 0 {
-            let here = self.events();
-            let (origin, below, found) = *steps.back.get_or_insert((here, here, false));
-            if !self.run(SeekTarget::Events(below + u64::from(found)), has_time) {
+            let current_events = self.events();
+            let (origin, target_event, is_step_end) =
+                *steps
+                    .back
+                    .get_or_insert((current_events, current_events, false));
+            if !self.run(
+                SeekTarget::Events(target_event + u64::from(is_step_end)),
+                has_time,
+            ) {
                 return false;
             }
-            if found && self.events() < origin {
+            // A step counts only if the run now stands before its origin. Otherwise the search
+            // continues further back.
+            if is_step_end && self.events() < origin {
                 steps.remaining -= 1;
                 steps.back = None;
-            } else if let Some((event, found)) = self.last_before(below, steps.unit) {
-                steps.back = Some((origin, event, found));
+            } else if let Some((event, is_step_end)) = self.last_before(target_event, steps.unit) {
+                steps.back = Some((origin, event, is_step_end));
                 self.restore_near_event(event);
             } else {
                 self.restore_near_time(Time::ZERO);
@@ -170,11 +181,11 @@ impl Branch {
         let world = self.world.borrow();
         let events = &world.event_log().events;
         let mut past = (0..event_index(events, below)).rev();
-        let found = past.find(|index| ends_step(unit, events, *index));
-        let first = events.first().filter(|first| first.id > 0);
-        found
+        let step_end = past.find(|index| ends_step(unit, events, *index));
+        let oldest_kept = events.first().filter(|oldest_kept| oldest_kept.id > 0);
+        step_end
             .map(|index| (events[index].id, true))
-            .or(first.map(|first| (first.id, false)))
+            .or(oldest_kept.map(|oldest_kept| (oldest_kept.id, false)))
     }
 }
 

@@ -15,9 +15,9 @@ pub fn comes_to(run: &Scenario, wanted: &dyn Fn(&dyn World) -> bool) -> bool {
     let mut world = open(run);
     let mut is_over = false;
     for _ in 0..MAX_SLICES {
-        let is_there = wanted(&*world);
-        if is_there || is_over {
-            return is_there;
+        let is_reached = wanted(&*world);
+        if is_reached || is_over {
+            return is_reached;
         }
         is_over = world.run_until(Time::NEVER, SLICE);
     }

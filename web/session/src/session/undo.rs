@@ -29,15 +29,15 @@ impl Session {
     /// Forgets the oldest branches beyond the memory limit. The last change can always be undone.
     fn trim_undo(&mut self) {
         let mut bytes = 0;
-        let mut keep = 0;
+        let mut kept_count = 0;
         for branch in self.undo.iter().rev() {
             bytes += branch.bytes();
-            if keep > 0 && bytes > MAX_GHOST_BYTES {
+            if kept_count > 0 && bytes > MAX_GHOST_BYTES {
                 break;
             }
-            keep += 1;
+            kept_count += 1;
         }
-        self.undo.drain(..self.undo.len() - keep);
+        self.undo.drain(..self.undo.len() - kept_count);
     }
 
     /// Installs `branch` and returns the previous branch. If the previous branch is large, it is

@@ -108,8 +108,8 @@ impl Source<'_> {
         let sizes = self.world.scenario().votes();
         let is_table = self.present.board.is_vote_table();
         // If fewer servers call for a view, they may all be faulty, and their calls change nothing.
-        let called = (self.of_step(step)).filter(|slot| self.voters(slot) >= sizes.weak());
-        let view = called.map(|slot| slot.key.1.0).max()?;
+        let called_views = (self.of_step(step)).filter(|slot| self.voters(slot) >= sizes.weak());
+        let view = called_views.map(|slot| slot.key.1.0).max()?;
         let is_over = (self.preparations())
             .any(|slot| slot.key.1.0 >= view && self.voters(slot) >= sizes.quorum);
         let keeps_contest = is_table || self.conflict.is_some_and(|conflict| conflict.is_settled);
@@ -117,8 +117,12 @@ impl Source<'_> {
         if is_over && !is_table || keeps_contest && contested().is_some() {
             return None;
         }
-        let earlier = self.preparations().filter(|slot| slot.key.1.0 < view);
-        let slot = earlier.map(|slot| slot.key.1.1).max().unwrap_or(1);
+        // The rows are about the highest sequence number that was prepared before the new view.
+        let earlier_preparations = self.preparations().filter(|slot| slot.key.1.0 < view);
+        let slot = earlier_preparations
+            .map(|slot| slot.key.1.1)
+            .max()
+            .unwrap_or(1);
         let prepared = self.prepared(view, slot);
         let reports = (declared.read)(self.world, view, slot)?;
         let mut kinds = self.present.kinds.iter();
@@ -159,22 +163,22 @@ impl Source<'_> {
         self.present.actors[node.index()].status.honest
     }
 
-    /// Returns, for each server, what it last prepared for `sequence` before the view `next`.
-    fn prepared(&self, next: u32, sequence: u64) -> Vec<Option<Prepared>> {
-        let mut all = vec![None::<Prepared>; self.present.servers()];
+    /// Returns, for each server, what it last prepared for `sequence` before the view `new_view`.
+    fn prepared(&self, new_view: u32, sequence: u64) -> Vec<Option<Prepared>> {
+        let mut by_server = vec![None::<Prepared>; self.present.servers()];
         for slot in self.preparations() {
-            let (view, own) = slot.key.1;
-            if view >= next || own != sequence {
+            let (view, slot_sequence) = slot.key.1;
+            if view >= new_view || slot_sequence != sequence {
                 continue;
             }
             for &(_, voter, value) in slot.until(self.world.events()) {
-                let known = &mut all[voter.index()];
-                if known.is_none_or(|known| known.view < view) {
-                    *known = Some(Prepared { view, value });
+                let latest = &mut by_server[voter.index()];
+                if latest.is_none_or(|latest| latest.view < view) {
+                    *latest = Some(Prepared { view, value });
                 }
             }
         }
-        all
+        by_server
     }
 
     fn name(&self, value: u64) -> String {
@@ -199,20 +203,24 @@ impl Source<'_> {
     /// the latest view.
     fn prepared_line(&self, prepared: &[Option<Prepared>]) -> Line {
         let all = || prepared.iter().flatten();
-        let latest = all().max_by_key(|own| own.view);
+        let latest = all().max_by_key(|preparation| preparation.view);
         let name = match latest.map(|latest| latest.view) {
-            Some(view) if all().all(|own| own.view == view) => t!("Prepared in view {view}", view),
+            Some(view) if all().all(|preparation| preparation.view == view) => {
+                t!("Prepared in view {view}", view)
+            }
             _ => t!("Prepared").into(),
         };
-        let entry = |own: &Option<Prepared>| match own {
-            Some(own) => self.value(own.value),
+        let entry = |preparation: &Option<Prepared>| match preparation {
+            Some(preparation) => self.value(preparation.value),
             None => Entry::new(t!("nothing"), Fill::Plain),
         };
         Line {
             name: Text::from(name).or(t!("Prepared")),
             entries: prepared.iter().map(entry).collect(),
             count: latest.map_or(0, |latest| {
-                all().filter(|own| own.value == latest.value).count()
+                all()
+                    .filter(|preparation| preparation.value == latest.value)
+                    .count()
             }),
         }
     }
@@ -222,8 +230,9 @@ impl Source<'_> {
         let mut entries = vec![Entry::missing(); prepared.len()];
         for &(node, mention) in &reports.received {
             entries[node.index()] = match (mention, prepared[node.index()]) {
-                (Mention::Nothing, Some(own)) if !self.is_honest(node) => {
-                    let text = Text::from(t!("hides {value}", value = self.name(own.value)));
+                (Mention::Nothing, Some(preparation)) if !self.is_honest(node) => {
+                    let text =
+                        Text::from(t!("hides {value}", value = self.name(preparation.value)));
                     Entry::new(text.or(t!("hides")), Fill::Lie)
                 }
                 (Mention::Nothing, _) => Entry::new(t!("nothing"), Fill::Plain),
@@ -243,7 +252,7 @@ impl Source<'_> {
     /// arrived.
     fn witnesses(&self, prepared: &[Option<Prepared>], reports: &Reports) -> Vec<NodeId> {
         let is_witness = |node: &NodeId| {
-            let reported = |own: Prepared| (*node, Mention::Value(own.value));
+            let reported = |preparation: Prepared| (*node, Mention::Value(preparation.value));
             let report = prepared[node.index()].map(reported);
             self.is_honest(*node) && report.is_some_and(|report| reports.received.contains(&report))
         };

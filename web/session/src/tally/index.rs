@@ -79,7 +79,7 @@ pub(super) fn read<T>(
         .iter()
         .rposition(|run| run.scenario == *world.scenario())
     {
-        Some(known) => runs.remove(known),
+        Some(position) => runs.remove(position),
         None => Index {
             scenario: world.scenario().clone(),
             after: 0,
@@ -148,25 +148,29 @@ impl CastVotes {
             self.slots.drain(..MAX_SLOTS / 2);
             self.indexed.start = self.slots[MAX_OPEN].votes[0].0;
         }
-        let (step, place) = key;
+        let (step, round_and_sequence) = key;
         if self.highest.len() <= step {
             self.highest.resize(step + 1, None);
         }
-        let known = if Some(place) > self.highest[step] {
-            self.highest[step] = Some(place);
+        let distance_from_end = if Some(round_and_sequence) > self.highest[step] {
+            self.highest[step] = Some(round_and_sequence);
             None
         } else {
-            let mut open = self.slots.iter().rev().take(MAX_OPEN);
-            open.position(|slot| slot.key == key)
+            let mut open_slots = self.slots.iter().rev().take(MAX_OPEN);
+            open_slots.position(|slot| slot.key == key)
         };
-        if known.is_none() {
+        if distance_from_end.is_none() {
             self.slots.push(Slot {
                 key,
                 votes: Vec::new(),
                 count: VoteCount::default(),
             });
         }
-        if let Some(slot) = self.slots.iter_mut().nth_back(known.unwrap_or(0))
+        // A new slot is the last one. The vote is recorded only if the slot's count accepts it.
+        if let Some(slot) = self
+            .slots
+            .iter_mut()
+            .nth_back(distance_from_end.unwrap_or(0))
             && slot.count.add(voter, digest)
         {
             slot.votes.push((event, voter, digest));

@@ -40,13 +40,20 @@ pub(super) fn contested(
     slots: &[Slot],
 ) -> Option<Key> {
     let step = step(present, votings)?;
-    let own = slots.iter().filter(|slot| slot.key.0 == step);
-    let has_two = |slot: &&Slot, least: usize| {
+    let step_slots = slots.iter().filter(|slot| slot.key.0 == step);
+    let has_two = |slot: &&Slot, min_votes: usize| {
         let values = count(world, &votings[step], slot.key, std::slice::from_ref(*slot)).0;
-        let strong = values.iter().filter(|(_, voters)| voters.len() >= least);
-        strong.count() > 1
+        let supported = values
+            .iter()
+            .filter(|(_, voters)| voters.len() >= min_votes);
+        supported.count() > 1
     };
     let quorum = world.scenario().votes().quorum as usize;
-    let first_with = |least| own.clone().take(MAX_OPEN).find(|slot| has_two(slot, least));
+    let first_with = |min_votes| {
+        step_slots
+            .clone()
+            .take(MAX_OPEN)
+            .find(|slot| has_two(slot, min_votes))
+    };
     Some(first_with(quorum).or_else(|| first_with(1))?.key)
 }
