@@ -141,7 +141,7 @@ impl Visibility {
     /// Returns whether a node's state may be shown.
     #[must_use]
     pub fn shows_node(self, node: NodeId) -> bool {
-        self.viewpoint.is_none_or(|own| own == node)
+        self.viewpoint.is_none_or(|viewpoint| viewpoint == node)
     }
 
     /// Returns whether the audit's marks replace the marks of the faults.
