@@ -172,8 +172,8 @@ pub(crate) fn likely_next(state: &State) -> impl Iterator<Item = Id> {
 
 /// Returns whether the page shows the invitation to the tour.
 pub(crate) fn offers_tour(view: &View) -> bool {
-    let is_first = view.scenario.spec.name == LISTED[0].name && !view.has_commentary();
-    view.ui.mode.is_bare && view.ui.place.study.is_none() && is_first
+    let is_default_system = view.scenario.spec.name == LISTED[0].name && !view.has_commentary();
+    view.ui.mode.is_bare && view.ui.place.study.is_none() && is_default_system
 }
 
 /// Returns whether the open dialog may draw the stage at other instants than the present one, as

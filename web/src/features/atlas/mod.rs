@@ -36,10 +36,10 @@ impl Feature for Entry {
     }
 
     fn paint(&self, state: &mut State, _: &Rc<Theme>) {
-        let mut others = state.view.compared_runs();
-        let is_shown = atlas::needs_land(&state.track.present)
-            || others.any(|run| atlas::needs_land(&run.present));
-        if is_shown && !IS_REQUESTED.replace(true) {
+        let mut compared_runs = state.view.compared_runs();
+        let needs_land = atlas::needs_land(&state.track.present)
+            || compared_runs.any(|run| atlas::needs_land(&run.present));
+        if needs_land && !IS_REQUESTED.replace(true) {
             tasks::spawn(async {
                 // A failed download is ignored, because the pins show where the regions are even
                 // without the land.

@@ -27,16 +27,17 @@ pub(super) struct Props {
 
 #[component]
 pub(super) fn Board(props: &Props) -> Html {
-    let waiting = use_auditor(props.scenario.spec.name, true);
-    let input = waiting
+    let placeholder = use_auditor(props.scenario.spec.name, true);
+    // The logs are read only once the auditor has loaded.
+    let input = placeholder
         .is_none()
         .then(|| (Rc::clone(&props.scenario), props.witnesses));
     let evidence = use_memo(input, |input| {
         let (scenario, witnesses) = input.as_ref()?;
         Evidence::at_end(scenario, *witnesses).map(Rc::new)
     });
-    let contents = match (waiting, evidence.as_ref()) {
-        (Some(waiting), _) => waiting,
+    let contents = match (placeholder, evidence.as_ref()) {
+        (Some(placeholder), _) => placeholder,
         (None, None) => {
             html! { <p role="alert">{ t!("This run is too large to show its logs.") }</p> }
         }

@@ -20,13 +20,16 @@ use yew::prelude::*;
 pub(super) fn findings(evidence: &Evidence, stage: Option<&PageContext>) -> Html {
     // A single proof is enough to convict a node, so any further offences of that node are folded
     // away.
-    let mut first = Vec::<&Finding>::new();
-    let mut further = Vec::new();
+    let mut first_offences = Vec::<&Finding>::new();
+    let mut further_offences = Vec::new();
     for found in &evidence.findings {
-        if first.iter().any(|earlier| earlier.culprit == found.culprit) {
-            further.push(found)
+        if first_offences
+            .iter()
+            .any(|earlier| earlier.culprit == found.culprit)
+        {
+            further_offences.push(found);
         } else {
-            first.push(found)
+            first_offences.push(found);
         }
     }
     let all = |list: &[&Finding]| {
@@ -37,11 +40,11 @@ pub(super) fn findings(evidence: &Evidence, stage: Option<&PageContext>) -> Html
     html! {
         <div class="findings">
             if let Some(caveat) = evidence.caveat() { <p class="unexamined">{ caveat }</p> }
-            if first.is_empty() { <p class="no-proof">{ evidence.no_proof() }</p> }
+            if first_offences.is_empty() { <p class="no-proof">{ evidence.no_proof() }</p> }
             { evidence.fork.as_ref().map(|conflict| fork(evidence, conflict)) }
-            { all(&first) }
-            if !further.is_empty() {
-                <details><summary>{ t!("Further offences of the same nodes") }</summary>{ all(&further) }</details>
+            { all(&first_offences) }
+            if !further_offences.is_empty() {
+                <details><summary>{ t!("Further offences of the same nodes") }</summary>{ all(&further_offences) }</details>
             }
         </div>
     }
@@ -87,7 +90,7 @@ fn message(
     } else {
         t!("sent by {node}, held by {nodes}", node, nodes)
     };
-    let moment = stage.map(|context| {
+    let go_to_button = stage.map(|context| {
         html! { <button type="button" class="button bare" onclick={context.on(Navigation::GoTo(message.event))}>{ t!("Go to {at}", at = ms(message.at)) }</button> }
     });
     html! {
@@ -95,7 +98,7 @@ fn message(
             <p>{ for message.heading.split_inclusive(", ").map(|clause| html! { <span>{ clause }</span> }) }</p>
             <mark>{ chip(&message.value, false) }</mark>
             <small>{ origin }</small>
-            { moment }
+            { go_to_button }
         </div>
     }
 }
@@ -118,7 +121,7 @@ fn fork(evidence: &Evidence, fork: &Fork) -> Html {
             </div>
         }
     };
-    let upshot = if overlap.is_empty() {
+    let conclusion = if overlap.is_empty() {
         t!("The two quorums do not overlap, so nobody had to sign both.").into()
     } else {
         t!(
@@ -130,7 +133,7 @@ fn fork(evidence: &Evidence, fork: &Fork) -> Html {
         <section class="fork">
             <p class="charge"><strong>{ t!("A fork: two quorums signed different values") }</strong></p>
             { for fork.0.iter().map(row) }
-            <p>{ upshot }</p>
+            <p>{ conclusion }</p>
         </section>
     }
 }

@@ -22,17 +22,19 @@ pub(super) struct Props {
 ///
 /// Tapping a picked message unpicks it. A third message from one sender replaces the first.
 fn toggled(picked: &[Statement], tapped: Statement) -> Vec<Statement> {
-    let mut all = picked.to_vec();
-    let own = Vec::from_iter((0..all.len()).filter(|index| all[*index].signer == tapped.signer));
-    if let Some(index) = all.iter().position(|statement| *statement == tapped) {
-        all.remove(index);
-        return all;
+    let mut statements = picked.to_vec();
+    let same_signer_indices = Vec::from_iter(
+        (0..statements.len()).filter(|index| statements[*index].signer == tapped.signer),
+    );
+    if let Some(index) = statements.iter().position(|statement| *statement == tapped) {
+        statements.remove(index);
+        return statements;
     }
-    if own.len() == MAX_PICKED {
-        all.remove(own[0]);
+    if same_signer_indices.len() == MAX_PICKED {
+        statements.remove(same_signer_indices[0]);
     }
-    all.push(tapped);
-    all
+    statements.push(tapped);
+    statements
 }
 
 #[component]
@@ -42,9 +44,9 @@ pub(super) fn Hearing(Props { evidence, on_pick }: &Props) -> Html {
         let picked = picked.clone();
         let on_pick = on_pick.clone();
         Callback::from(move |tapped| {
-            let all = toggled(&picked, tapped);
-            on_pick.emit(all.clone());
-            picked.set(all);
+            let new_picks = toggled(&picked, tapped);
+            on_pick.emit(new_picks.clone());
+            picked.set(new_picks);
         })
     };
     let picking = Picking {

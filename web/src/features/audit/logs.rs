@@ -57,9 +57,9 @@ pub(super) fn logs(evidence: &Evidence, is_lit: bool, picking: Option<Picking<'_
     let topic = |table: &TopicTable| {
         html! { <tbody><tr class="topic"><th scope="rowgroup" colspan={(columns + 1).to_string()}><span>{ &table.heading }</span></th></tr>{ for table.rows.iter().map(row) }</tbody> }
     };
-    let suspicion = |(node, by): &(NodeId, Servers)| {
+    let suspicion = |(node, suspecters): &(NodeId, Servers)| {
         let node = membership.name(*node);
-        let nodes = names(membership, *by);
+        let nodes = names(membership, *suspecters);
         html! { <p class="suspicion">{ mark(Standing::Suspected) }<span>{ t!("At {nodes}, a timer expired while waiting for {node}.", nodes, node) }</span></p> }
     };
     let sender = |node| html! { <th scope="col">{ membership.short(NodeId(node)) }</th> };

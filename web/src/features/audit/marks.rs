@@ -16,6 +16,7 @@ pub(super) fn marks(view: &View) -> Html {
     let scale = view.ui.viewport.scale;
     let chosen = chosen(view);
     let standings = view.standings(chosen);
+    // The style covers a node's shape, with rounded corners for a card and as a circle otherwise.
     let place = |node: NodeId| {
         let shape = layout.nodes.get(node.index())?;
         let bounds = shape.bounds();

@@ -72,6 +72,7 @@ impl Feature for Entry {
 /// Returns the servers whose logs the user has chosen.
 fn chosen(view: &View) -> Servers {
     let servers = 0..view.scenario.servers().min(MAX_SERVERS);
+    // The selection is a bit mask, with one bit for each server.
     let chosen = servers.filter(|node| view.ui.selection.witnesses >> node & 1 == 1);
     chosen.map(NodeId).collect()
 }

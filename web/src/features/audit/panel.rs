@@ -42,8 +42,8 @@ impl Reading {
 pub(super) fn AuditPanel(context: &PageContext) -> Html {
     let view = &context.view;
     let chosen = chosen(&context.view);
-    let kept = use_mut_ref(|| None::<Reading>);
-    let reading = kept.take().filter(|cached| cached.serves(view));
+    let cache = use_mut_ref(|| None::<Reading>);
+    let reading = cache.take().filter(|cached| cached.serves(view));
     let reading = reading.unwrap_or_else(|| Reading {
         scenario: Rc::clone(&view.scenario),
         chosen,
@@ -51,7 +51,7 @@ pub(super) fn AuditPanel(context: &PageContext) -> Html {
         evidence: view.evidence(chosen).map(Rc::new),
     });
     let evidence = reading.evidence.clone().filter(|_| !chosen.is_empty());
-    kept.replace(Some(reading));
+    cache.replace(Some(reading));
     html! {
         <div class="audit">
             <p class="lead">{ t!("Choose a node to see the run through its log. Choose more to pool their logs.") }</p>
@@ -70,6 +70,8 @@ fn choice(context: &PageContext, chosen: Servers) -> Html {
     let button = |label: String, is_on: bool, bits: u64| {
         html! { <button type="button" class="button" aria-pressed={is_on.to_string()} onclick={context.on(UiAction::Witnesses(bits))}>{ label }</button> }
     };
+    // Each button sends the bit mask that should follow a press, here with one server's bit
+    // flipped.
     let log = |node| {
         button(
             membership.short(NodeId(node)),
@@ -77,15 +79,16 @@ fn choice(context: &PageContext, chosen: Servers) -> Html {
             bits ^ 1 << node,
         )
     };
+    // "All logs" clears the mask if it is full, and otherwise sets every server's bit.
     let has_all = chosen.len() == u32::from(servers);
-    let all = if has_all {
+    let toggle_all_bits = if has_all {
         0
     } else {
         u64::MAX >> (MAX_SERVERS - servers)
     };
     html! {
         <div class="witnesses" role="group" aria-label={t!("Logs to pool")}>
-            { button(t!("All logs").into(), has_all, all) }{ for (0..servers).map(log) }
+            { button(t!("All logs").into(), has_all, toggle_all_bits) }{ for (0..servers).map(log) }
         </div>
     }
 }

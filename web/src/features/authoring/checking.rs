@@ -63,6 +63,8 @@ impl CheckJob {
         let owner = Rc::downgrade(&alive);
         spawn_local(async move {
             let mut work = pin!(work);
+            // The work is abandoned at its next wake-up after the job, the only strong reference,
+            // is dropped.
             let poll = poll_fn(|context| match owner.strong_count() {
                 0 => Poll::Ready(()),
                 _ => work.as_mut().poll(context),
@@ -90,6 +92,7 @@ async fn run(step: &Rc<Step>, file: &str, seed: Option<u64>) -> StepResult {
         {
             evaluation.adopt(&report);
         }
+        // Simulate in slices, and yield to the browser before each.
         while evaluation.result().is_none() {
             sleep(Duration::ZERO).await;
             let stop = deadline(SLICE_MS);
@@ -97,11 +100,11 @@ async fn run(step: &Rc<Step>, file: &str, seed: Option<u64>) -> StepResult {
         }
         outcomes.extend(evaluation.finish());
     };
-    let found = check::in_background(step, seed, advance).await;
+    let diagnostics = check::in_background(step, seed, advance).await;
     StepResult {
         given: outcomes.first().cloned(),
         solved: outcomes.pop(),
-        findings: found
+        findings: diagnostics
             .iter()
             .map(|diagnostic| Finding::of(file, diagnostic))
             .collect(),
@@ -129,6 +132,7 @@ fn seeds(step: &Step) -> Vec<Option<u64>> {
 impl Check {
     /// Starts to check the draft's own lessons. Each step is checked until a seed gives an error.
     pub(super) fn start(parsed: &Parsed, link: &Scope<LessonEditor>) -> Self {
+        // Built-in lessons have no file in the draft, and are left out.
         let mut steps = Vec::new();
         let mut lessons = Vec::new();
         for entry in parsed.course.iter().flat_map(|course| &course.lessons) {
@@ -138,43 +142,50 @@ impl Check {
                     .clone()
                     .map(|file| (file, Rc::clone(&entry.lesson))),
             );
-            let all = entry.lesson.steps.iter();
-            steps.extend(all.filter_map(|step| Some((entry.file.clone()?, Rc::clone(step)))));
+            let lesson_steps = entry.lesson.steps.iter();
+            steps.extend(
+                lesson_steps.filter_map(|step| Some((entry.file.clone()?, Rc::clone(step)))),
+            );
         }
         let total = steps.iter().map(|(_, step)| seeds(step).len()).sum();
         let link = link.clone();
         let job = CheckJob::spawn(async move {
+            // Check the formulas first, which takes no run.
             for (file, lesson) in lessons {
                 if lesson.has_formulas() {
                     let finding =
                         |warning| Finding::of(&file, &check::Diagnostic::warning(warning));
-                    let found = formula::warnings(&lesson).into_iter().map(finding);
-                    link.send_message(Message::Checked(0, found.collect()));
+                    let new_findings = formula::warnings(&lesson).into_iter().map(finding);
+                    link.send_message(Message::Checked(0, new_findings.collect()));
                 }
             }
+            // Run each step with each of its seeds.
             for (file, step) in steps {
                 let mut seeds = seeds(&step).into_iter();
                 let mut outcomes = Vec::new();
                 while let Some(seed) = seeds.next() {
                     let result = run(&step, &file, seed).await;
-                    let mut found = result.findings;
+                    let mut new_findings = result.findings;
                     outcomes.extend(result.given);
+                    // After the last seed, compare the outcomes of all seeds.
                     if seeds.len() == 0 {
                         let warning = check::variety(&step, &outcomes);
-                        found.extend(warning.map(|warning| Finding::of(&file, &warning)));
+                        new_findings.extend(warning.map(|warning| Finding::of(&file, &warning)));
                     }
-                    let failed = found.iter().any(|finding| finding.is_error);
-                    let skipped = if failed { seeds.by_ref().count() } else { 0 };
-                    link.send_message(Message::Checked(1 + skipped, found));
+                    let has_error = new_findings.iter().any(|finding| finding.is_error);
+                    // An error uses up the remaining seeds, which ends the loop. The progress bar
+                    // counts them as done.
+                    let skipped = if has_error { seeds.by_ref().count() } else { 0 };
+                    link.send_message(Message::Checked(1 + skipped, new_findings));
                 }
             }
         });
-        let invalid = parsed.course.as_ref().err().into_iter();
+        let parse_error = parsed.course.as_ref().err().into_iter();
         Self {
             job: Some(job),
             done: 0,
             total,
-            findings: invalid.chain(&parsed.warnings).cloned().collect(),
+            findings: parse_error.chain(&parsed.warnings).cloned().collect(),
             is_current: true,
         }
     }

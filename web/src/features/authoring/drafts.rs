@@ -17,8 +17,10 @@ impl LessonEditor {
 
     /// Loads the images of an earlier draft, and then sends `Message::Fetched` to open it.
     pub(super) fn fetch_earlier(&self, record: Record, link: &Scope<Self>) {
-        let whole = self.store.fetch(record);
-        link.send_future(tasks::tracked(async move { Message::Fetched(whole.await) }));
+        let with_images = self.store.fetch(record);
+        link.send_future(tasks::tracked(async move {
+            Message::Fetched(with_images.await)
+        }));
     }
 
     pub(super) fn restore(&mut self, record: Record, link: &Scope<Self>) {

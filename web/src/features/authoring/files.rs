@@ -55,10 +55,10 @@ fn read_as(
     let decoder = Decoder::new(encoding);
     let editor = link.clone();
     link.send_future(tasks::tracked(async move {
-        let mut read = Vec::new();
+        let mut contents = Vec::new();
         for file in &files {
             match content(file, &decoder).await {
-                Ok(content) => read.push((file.name(), content)),
+                Ok(content) => contents.push((file.name(), content)),
                 Err(why) => {
                     let name = clipped(&file.name());
                     let text = t!(
@@ -71,7 +71,7 @@ fn read_as(
                 }
             }
         }
-        Message::Read(intent, read)
+        Message::Read(intent, contents)
     }));
 }
 

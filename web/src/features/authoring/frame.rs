@@ -72,7 +72,8 @@ pub(super) fn frame(editor: &LessonEditor, ctx: &Context<LessonEditor>) -> Html 
         })
     };
     let ondrop = Callback::from(move |event: DragEvent| receive(&event, event.data_transfer()));
-    let returns = !open && editor.offers_return && context.view.ui.may_open(Dialog::LessonEditor);
+    let shows_return_bar =
+        !open && editor.offers_return && context.view.ui.may_open(Dialog::LessonEditor);
     html! {
         <>
             <dialog ref={editor.dialog.clone()} class={classes!("editor", "draft", is_narrow().then_some("narrow"))} aria-labelledby="draft-heading"
@@ -80,7 +81,7 @@ pub(super) fn frame(editor: &LessonEditor, ctx: &Context<LessonEditor>) -> Html 
                 { contents(editor, context, link) }
                 { footer(editor, context, link) }
             </dialog>
-            <aside class="draft-return" aria-label={t!("Lesson editor")} hidden={!returns}>
+            <aside class="draft-return" aria-label={t!("Lesson editor")} hidden={!shows_return_bar}>
                 if editor.store.is_saved() {
                     <p>{ editor.store.draft.file.clone() }</p>
                 } else {
@@ -99,6 +100,7 @@ fn has(data: &DataTransfer, kind: &str) -> bool {
 
 /// Renders the heading, the tabs, the source and the selected tab's panel.
 fn contents(editor: &LessonEditor, context: &PageContext, link: &Scope<LessonEditor>) -> Html {
+    // A wide window always shows the source, so the first tab is left out.
     let offered = &TABS[usize::from(!is_narrow())..];
     let selected = offered
         .iter()

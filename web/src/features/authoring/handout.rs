@@ -97,15 +97,16 @@ pub(crate) fn HandOut(props: &HandOutProps) -> Html {
         (Rc::clone(&props.own), withhold),
         move |&(ref own, withhold)| {
             let own = Rc::clone(own);
-            let current = Rc::new(Cell::new(true));
-            let wanted = Rc::clone(&current);
+            // The effect's clean-up clears this flag, so that an outdated result is dropped.
+            let is_current = Rc::new(Cell::new(true));
+            let is_still_wanted = Rc::clone(&is_current);
             tasks::spawn(async move {
                 let result = Prepared::of(&own, withhold).await;
-                if wanted.get() {
+                if is_still_wanted.get() {
                     setter.set(Some(result.map(Rc::new)));
                 }
             });
-            move || current.set(false)
+            move || is_current.set(false)
         },
     );
     let ways = match &*prepared {
@@ -134,18 +135,20 @@ pub(crate) fn HandOut(props: &HandOutProps) -> Html {
 /// Renders a section for each way to hand out the prepared lessons.
 fn ways(props: &HandOutProps, prepared: &Rc<Prepared>, keyword: &str) -> Html {
     let parameter = assignment::parameter(keyword);
-    let [first, further] = ["?", "&"].map(|sign| {
+    // The keyword's parameter is needed both as a whole query and as an addition to another query.
+    let [sole_parameter, extra_parameter] = ["?", "&"].map(|sign| {
         parameter
             .as_ref()
             .map(|parameter| format!("{sign}{parameter}"))
             .unwrap_or_default()
     });
     let home = window::home();
-    let named = format!("lesson={}{further}", site::url(&prepared.file_name));
-    let beside = format!("{}?{named}", home.as_deref().unwrap_or_default());
-    let framed = match &prepared.fragment {
-        Some(fragment) => format!("?embed=1{further}{fragment}"),
-        None => format!("?embed=1&{named}"),
+    let lesson_query = format!("lesson={}{extra_parameter}", site::url(&prepared.file_name));
+    let file_url = format!("{}?{lesson_query}", home.as_deref().unwrap_or_default());
+    // A lesson that is too large for a link is loaded from its file.
+    let frame_query = match &prepared.fragment {
+        Some(fragment) => format!("?embed=1{extra_parameter}{fragment}"),
+        None => format!("?embed=1&{lesson_query}"),
     };
     html! {
         <>
@@ -155,7 +158,7 @@ fn ways(props: &HandOutProps, prepared: &Rc<Prepared>, keyword: &str) -> Html {
             }
             <section>
                 <h3>{ t!("As a link") }</h3>
-                { link(home.as_deref(), &first, prepared) }
+                { link(home.as_deref(), &sole_parameter, prepared) }
             </section>
             <section>
                 <h3>{ t!("As a file") }</h3>
@@ -166,7 +169,7 @@ fn ways(props: &HandOutProps, prepared: &Rc<Prepared>, keyword: &str) -> Html {
                     <p class="hint">{ t!("Host only this copy. Your own file holds the answers.") }</p>
                 }
                 <Downloads prepared={Rc::clone(prepared)} kinds={&[HandoutFile::Files][..]} />
-                <Copyable label={t!("Address of the file beside the page")} text={beside} button={t!("Copy the address")} />
+                <Copyable label={t!("Address of the file beside the page")} text={file_url} button={t!("Copy the address")} />
             </section>
             if let Some(home) = &home {
                 <section>
@@ -175,7 +178,7 @@ fn ways(props: &HandOutProps, prepared: &Rc<Prepared>, keyword: &str) -> Html {
                         Some(_) => t!("Paste this HTML into your course site. It contains the lesson."),
                         None => t!("Put the files beside the page, then paste this HTML into your course site."),
                     } }</p>
-                    <Copyable label={t!("HTML of the frame")} text={frame(&format!("{home}{framed}"), &prepared.course.title)} button={t!("Copy the HTML")} />
+                    <Copyable label={t!("HTML of the frame")} text={frame(&format!("{home}{frame_query}"), &prepared.course.title)} button={t!("Copy the HTML")} />
                 </section>
             }
             <section>
@@ -187,7 +190,7 @@ fn ways(props: &HandOutProps, prepared: &Rc<Prepared>, keyword: &str) -> Html {
                 if scorm::is_possible() {
                     <p class="hint">{ t!("Upload a SCORM package to your system, such as Moodle. It contains the page and the lesson, \
                         needs no other server, and reports each answer. Its score is the share of steps done.") }</p>
-                    <Downloads prepared={Rc::clone(prepared)} kinds={&[HandoutFile::Scorm(&manifest::V1_2), HandoutFile::Scorm(&manifest::V2004)][..]} query={further.clone()} />
+                    <Downloads prepared={Rc::clone(prepared)} kinds={&[HandoutFile::Scorm(&manifest::V1_2), HandoutFile::Scorm(&manifest::V2004)][..]} query={extra_parameter.clone()} />
                 } else {
                     <p class="warning">{ t!("The single-file version of this page cannot make a SCORM package. Open the lesson on a Quorumscope website.") }</p>
                 }
@@ -294,22 +297,22 @@ fn Downloads(props: &DownloadsProps) -> Html {
     let outcome = use_state(|| Ok::<String, String>(String::new()));
     let button = |kind: &'static HandoutFile| {
         let prepared = Rc::clone(&props.prepared);
-        let working = busy.clone();
+        let busy_handle = busy.clone();
         let outcome = outcome.clone();
         let query = props.query.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
-            if *working {
+            if *busy_handle {
                 return;
             }
-            working.set(true);
+            busy_handle.set(true);
             outcome.set(Ok(t!("Packing the files…").into()));
             let prepared = Rc::clone(&prepared);
-            let working = working.clone();
+            let busy_handle = busy_handle.clone();
             let outcome = outcome.clone();
             let query = query.clone();
             tasks::spawn(async move {
                 outcome.set(kind.offer(&prepared, &query).await);
-                working.set(false);
+                busy_handle.set(false);
             });
         });
         // Use `aria-disabled`, because a button that is really disabled loses the keyboard focus.

@@ -171,11 +171,11 @@ thread_local! {
 /// on, with its undo history.
 #[component]
 fn OnDemand(context: &PageContext) -> Html {
-    let wanted = use_memo((), |()| Cell::new(false));
-    wanted.set(wanted.get() || is_open(context));
+    let was_ever_open = use_memo((), |()| Cell::new(false));
+    was_ever_open.set(was_ever_open.get() || is_open(context));
     let is_loaded = use_state(|| false);
     let setter = is_loaded.setter();
-    use_effect_with(wanted.get(), move |is_wanted| {
+    use_effect_with(was_ever_open.get(), move |is_wanted| {
         if *is_wanted {
             tasks::spawn(async move {
                 LOADED.set(Some(Store::load().await));
@@ -222,11 +222,13 @@ impl Component for LessonEditor {
     }
 
     fn changed(&mut self, ctx: &Context<Self>, before: &PageContext) -> bool {
-        let was = is_open(before);
-        let is = is_open(ctx.props());
-        match (was, is) {
+        let was_open = is_open(before);
+        let is_open_now = is_open(ctx.props());
+        match (was_open, is_open_now) {
             (false, true) => self.open(ctx),
             (true, false) => {
+                // Closing the dialog cancels the background work, and passes the edited files to
+                // the page.
                 self.job = None;
                 self.check.stop();
                 let files = self.store.draft.bundle.clone().into();
@@ -236,7 +238,10 @@ impl Component for LessonEditor {
             }
             _ => {}
         }
-        was || is || before.view.ui.allows(Fact::Faults) != ctx.props().view.ui.allows(Fact::Faults)
+        // A closed editor renders again only if the permission to see faults has changed.
+        was_open
+            || is_open_now
+            || before.view.ui.allows(Fact::Faults) != ctx.props().view.ui.allows(Fact::Faults)
     }
 
     fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
@@ -291,7 +296,7 @@ impl Component for LessonEditor {
                 self.show_status(&text, content.map(|content| Message::Put(name, content)));
             }
             Message::Put(path, content) => {
-                self.change_files(|draft| draft.set(&path, content), link)
+                self.change_files(|draft| draft.set(&path, content), link);
             }
             Message::Download(path) => self.download(&path, link),
             Message::ShowStatus(text) => self.show_status(&text, None),
@@ -363,6 +368,8 @@ impl LessonEditor {
         }
         (self.report, self.offers_return) = (CommandResult::default(), true);
         self.look_at_other_tabs(link);
+        // The current draft stays open if the files are those that were last tried out, or equal
+        // its own.
         let files = context.view.ui.dialogs.lesson_to_edit.as_deref();
         let files = files.filter(|files| self.tried.as_ref() != Some(files));
         let draft = files.cloned().map(LessonDraft::of);
@@ -378,11 +385,11 @@ impl LessonEditor {
         self.parse_if_pending(link);
         match tab {
             LessonEditorTab::Source => {
-                self.pending = Some(PendingTextEdit::Caret(self.caret, false))
+                self.pending = Some(PendingTextEdit::Caret(self.caret, false));
             }
             LessonEditorTab::Files => self.look_at_other_tabs(link),
             LessonEditorTab::Check if !self.check.is_current => {
-                self.check = Check::start(&self.parsed, link)
+                self.check = Check::start(&self.parsed, link);
             }
             _ => {}
         }
@@ -420,6 +427,7 @@ impl LessonEditor {
     /// section.
     fn follow_caret(&mut self, link: &Scope<Self>) -> bool {
         let caret = self.area.cast().and_then(|area| source::caret(&area));
+        // While an operation on the text area is pending, the area's caret is out of date.
         let caret = caret.filter(|_| self.pending.is_none());
         caret.is_some_and(|units| {
             self.move_caret(lesson_text::byte_offset(self.text(), units), link)
@@ -431,12 +439,12 @@ impl LessonEditor {
     fn move_caret(&mut self, caret: usize, link: &Scope<Self>) -> bool {
         self.caret = caret;
         let section = Outline::of(self.text()).section_at(caret);
-        let entered = section != self.section;
-        if entered {
+        let has_entered = section != self.section;
+        if has_entered {
             (self.section, self.result) = (section, None);
             self.parse(link);
         }
-        entered
+        has_entered
     }
 
     /// Parses the draft, and evaluates the step at the caret in the background.
@@ -469,9 +477,14 @@ impl LessonEditor {
             self.store.save_texts();
             self.reset(link);
         }
-        let units = quorumscope_model::edit::draft::caret(self.text(), position.unwrap_or((1, 1)));
-        self.move_caret(lesson_text::byte_offset(self.text(), units as u32), link);
+        let utf16_offset =
+            quorumscope_model::edit::draft::caret(self.text(), position.unwrap_or((1, 1)));
+        self.move_caret(
+            lesson_text::byte_offset(self.text(), utf16_offset as u32),
+            link,
+        );
         self.pending = Some(PendingTextEdit::Caret(self.caret, true));
+        // The Check tab stays open if the source is visible beside it.
         if self.tab != LessonEditorTab::Check || frame::is_narrow() {
             self.tab = LessonEditorTab::Source;
         }
@@ -480,6 +493,7 @@ impl LessonEditor {
     fn move_section(&mut self, forward: bool, link: &Scope<Self>) {
         let starts: Vec<usize> = Outline::of(self.text()).starts().collect();
         let next = starts.partition_point(|start| *start <= self.caret);
+        // The caret's section is `next - 1`, so the previous section is `next - 2`.
         let index = if forward {
             next
         } else {
@@ -507,9 +521,9 @@ impl LessonEditor {
         self.report = CommandResult::default();
         self.check.outdate();
         if file == self.store.draft.file {
-            self.parse(link)
+            self.parse(link);
         } else {
-            self.reset(link)
+            self.reset(link);
         }
         result
     }
@@ -518,6 +532,8 @@ impl LessonEditor {
     /// text.
     fn receive(&mut self, intent: Intent, files: Vec<(String, String)>, link: &Scope<Self>) {
         let has_text = files.iter().any(|(name, _)| !is_image(name));
+        // Only a course can take further text files, so for a single lesson they open as a new
+        // draft.
         if intent == Intent::Open || has_text && !self.parsed.is_course {
             return match LessonDraft::open(files) {
                 Ok(Some(draft)) => self.start(draft, link),
@@ -527,6 +543,7 @@ impl LessonEditor {
                 Err(why) => self.show_error(&t!("The files cannot be opened: {why}.", why)),
             };
         }
+        // The files are added to a copy, so that an error leaves the draft unchanged.
         let mut draft = self.store.draft.clone();
         let mut links = Vec::new();
         let description = t!("Describe the image");
@@ -547,15 +564,17 @@ impl LessonEditor {
             }
         }
         self.change_files(|old| *old = draft, link);
+        // Links to lessons go at the end of the text. Images go at the caret, with the description
+        // selected.
         if !links.is_empty() {
             let caret = if has_text { usize::MAX } else { self.caret };
             let links = links.join("\n\n");
-            let selected = if has_text { "" } else { description };
+            let placeholder = if has_text { "" } else { description };
             self.edit(lesson_text::add_paragraph(
                 self.text(),
                 caret,
                 &links,
-                selected,
+                placeholder,
             ));
         }
     }
@@ -572,6 +591,7 @@ impl LessonEditor {
             }
         };
         let lesson = self.parsed.lesson().map_or("", |lesson| &lesson.id);
+        // Steps are numbered from 1 here, and 0 stands for the introduction.
         let step = match self.section {
             LessonSection::Step(index) if !lesson.is_empty() => index + 1,
             _ => 0,

@@ -62,8 +62,10 @@ pub(super) fn is_copy(course: &Curriculum) -> bool {
 /// A name that the author chose is kept. The page gives every new or pasted lesson the same default
 /// name, which is replaced here by the words of the title.
 pub(super) fn download_name(bundle: &Bundle, is_copy: bool) -> String {
-    let own = main_name(bundle);
-    let (stem, extension) = own.rsplit_once('.').unwrap_or((own, "md"));
+    let current_name = main_name(bundle);
+    let (stem, extension) = current_name
+        .rsplit_once('.')
+        .unwrap_or((current_name, "md"));
     let title = title(bundle).unwrap_or_default().to_lowercase();
     let words = title.split(|sign: char| !sign.is_alphanumeric());
     let words: Vec<&str> = words.filter(|word| !word.is_empty()).collect();

@@ -62,6 +62,7 @@ impl Parsed {
         let invalid = |file: &str, error| Finding::of(file, &Diagnostic::error(error));
         let course = bundle.open().map(Rc::new);
         let course = course.map_err(|failure| invalid(&failure.file, failure.error));
+        // The main file was parsed with the bundle. Any other open file is parsed on its own.
         let document = match &course {
             _ if draft.file != bundle.main => Lesson::parse(draft.text())
                 .map(|lesson| Document::Lesson(Rc::new(lesson)))
@@ -72,14 +73,15 @@ impl Parsed {
         };
         let mut warnings = Vec::new();
         for entry in course.iter().flat_map(|course| &course.lessons) {
-            let all = entry
+            let lesson_warnings = entry
                 .lesson
                 .warnings
                 .iter()
                 .cloned()
                 .map(Diagnostic::warning);
             warnings.extend(
-                all.filter_map(|warning| Some(Finding::of(entry.file.as_ref()?, &warning))),
+                lesson_warnings
+                    .filter_map(|warning| Some(Finding::of(entry.file.as_ref()?, &warning))),
             );
         }
         let missing = bundle.missing_images();

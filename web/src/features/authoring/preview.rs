@@ -52,13 +52,17 @@ fn section(
     link: &Scope<LessonEditor>,
 ) -> Html {
     let plain = |text: &Prose| prose(text, &Figures::default(), images);
-    let (place, title, body) = match (editor.section, editor.parsed.step(editor.section)) {
+    let (position_label, title, body) = match (editor.section, editor.parsed.step(editor.section)) {
         (LessonSection::Step(index), Some(step)) => {
             let number = (index + 1).min(lesson.steps.len());
-            let all = lesson.steps.len();
+            let step_count = lesson.steps.len();
             let result = editor.result.clone().unwrap_or_default();
-            let place = t!("Step {number} of {all}", number, all);
-            (place, step_title(step), self::step(step, &result, images))
+            let position_label = t!("Step {number} of {all}", number, all = step_count);
+            (
+                position_label,
+                step_title(step),
+                self::step(step, &result, images),
+            )
         }
         (LessonSection::KeyPoints, _) => (
             t!("Key points").into(),
@@ -91,7 +95,7 @@ fn section(
     html! {
         <>
             <div class="draft-row">
-                <p class="hint">{ place }</p>
+                <p class="hint">{ position_label }</p>
                 { icon_button("left", t!("Previous section"), editor.section == LessonSection::Introduction, link.callback(|_| Message::MoveSection(false))) }
                 { icon_button("right", t!("Next section"), is_last, link.callback(|_| Message::MoveSection(true))) }
             </div>
@@ -103,11 +107,11 @@ fn section(
 
 /// Renders a step's question, task, hint and explanation, filled in with the numbers from `result`.
 fn step(step: &Step, result: &StepResult, images: &Images) -> Html {
-    let unknown = Figures::default();
+    let no_figures = Figures::default();
     let [given, solved] = [&result.given, &result.solved].map(|outcome| {
         outcome
             .as_ref()
-            .map_or(&unknown, |outcome| &outcome.figures)
+            .map_or(&no_figures, |outcome| &outcome.figures)
     });
     let heading = match step.task {
         Task::OwnWords => t!("Model answer"),
@@ -206,12 +210,12 @@ fn staging(step: &Step, outcome: Option<&Outcome>) -> Html {
             .filter(|run| !run.label.is_empty());
         html! { <><dt>{ exhibit.label.clone() }</dt><dd>{ exhibit.text() }{ run.map(|run| format!(" · {}", run.label)) }</dd></> }
     };
-    let stop = outcome.filter(|_| step.goal().is_none());
+    let shown_outcome = outcome.filter(|_| step.goal().is_none());
     html! {
         <dl class="draft-staging" hidden={step.runs.is_empty()}>
             { for step.runs.iter().filter(|run| !run.hidden).filter_map(run) }
-            if let Some(outcome) = stop { <dt>{ t!("Stops at") }</dt><dd>{ format!("{} ms", Figures::number(outcome.stop.ms())) }</dd> }
-            { for stop.iter().flat_map(|outcome| &outcome.exhibits).map(exhibit) }
+            if let Some(outcome) = shown_outcome { <dt>{ t!("Stops at") }</dt><dd>{ format!("{} ms", Figures::number(outcome.stop.ms())) }</dd> }
+            { for shown_outcome.iter().flat_map(|outcome| &outcome.exhibits).map(exhibit) }
             if let Some(view) = &step.view { <dt>{ t!("View") }</dt><dd>{ view.name.clone() }</dd> }
         </dl>
     }

@@ -20,8 +20,11 @@ use yew::prelude::*;
 
 pub(super) fn source(editor: &LessonEditor, link: &Scope<LessonEditor>) -> Html {
     let file = &editor.store.draft.file;
-    let found = current_findings(editor);
-    let marks = found.iter().filter(|finding| finding.file == *file);
+    let shown_findings = current_findings(editor);
+    // Mark the lines of the findings that lie in the open file.
+    let marks = shown_findings
+        .iter()
+        .filter(|finding| finding.file == *file);
     let marks: Vec<_> = marks
         .filter_map(|mark| Some((mark.position?.0, mark.is_error)))
         .collect();
@@ -29,7 +32,7 @@ pub(super) fn source(editor: &LessonEditor, link: &Scope<LessonEditor>) -> Html 
     let oninput = link.callback(|event: InputEvent| {
         Message::Typed(event.target_unchecked_into::<HtmlTextAreaElement>().value())
     });
-    let valid = match (editor.parsed.step(editor.section), &editor.result) {
+    let valid_message = match (editor.parsed.step(editor.section), &editor.result) {
         (None, _) => t!("The file is valid."),
         (Some(_), None) => t!("Running this step…"),
         (Some(_), Some(_)) => t!("This step passes the check with its own seed."),
@@ -47,10 +50,10 @@ pub(super) fn source(editor: &LessonEditor, link: &Scope<LessonEditor>) -> Html 
                 </div>
             </div>
             <div id="draft-findings" role="status">
-                if found.is_empty() {
-                    <p class="hint">{ valid }</p>
+                if shown_findings.is_empty() {
+                    <p class="hint">{ valid_message }</p>
                 } else {
-                    { findings(&found, file, link) }
+                    { findings(&shown_findings, file, link) }
                 }
             </div>
         </>
@@ -68,24 +71,28 @@ fn current_findings(editor: &LessonEditor) -> Vec<Finding> {
     }
     let warnings = parsed.warnings.iter();
     let warnings = warnings.filter(|warning| warning.file == editor.store.draft.file);
-    let of_step = editor.result.iter().flat_map(|result| &result.findings);
-    let elsewhere = parsed.course.as_ref().err().into_iter();
-    elsewhere.chain(of_step).chain(warnings).cloned().collect()
+    let step_findings = editor.result.iter().flat_map(|result| &result.findings);
+    let other_file_error = parsed.course.as_ref().err().into_iter();
+    other_file_error
+        .chain(step_findings)
+        .chain(warnings)
+        .cloned()
+        .collect()
 }
 
 fn toolbar(editor: &LessonEditor, link: &Scope<LessonEditor>) -> Html {
     let draft = &editor.store.draft;
-    let is_list = editor.parsed.is_course && draft.file == draft.bundle.main;
+    let is_course_file = editor.parsed.is_course && draft.file == draft.bundle.main;
     let kind = |kind: StepKind| {
         html! { <button type="button" class="button" onclick={link.callback(move |_| Message::AddStep(kind))}>{ kind.title() }</button> }
     };
     html! {
         <div class="draft-tools">
-            <button type="button" class="button" hidden={is_list} onclick={link.callback(|_| Message::UseRun)}
+            <button type="button" class="button" hidden={is_course_file} onclick={link.callback(|_| Message::UseRun)}
                 title={t!("Gives the step at the caret the run on stage, its time or selected event, and its open view")}>{ t!("Use the current run and moment") }</button>
-            <button type="button" class="button" hidden={is_list} aria-expanded={editor.shows_steps.to_string()} aria-controls="draft-steps"
+            <button type="button" class="button" hidden={is_course_file} aria-expanded={editor.shows_steps.to_string()} aria-controls="draft-steps"
                 onclick={link.callback(|_| Message::ToggleSteps)}>{ icon("plus") }{ t!("Add a step") }</button>
-            <div id="draft-steps" role="group" aria-label={t!("Type of step")} hidden={is_list || !editor.shows_steps}>{ for StepKind::ALL.map(kind) }</div>
+            <div id="draft-steps" role="group" aria-label={t!("Type of step")} hidden={is_course_file || !editor.shows_steps}>{ for StepKind::ALL.map(kind) }</div>
             { picker(t!("Add an image…"), IMAGE_TYPES, Intent::Add, link) }
         </div>
     }
@@ -148,11 +155,13 @@ pub(super) fn caret(area: &HtmlTextAreaElement) -> Option<u32> {
 /// Makes an edit as if it were typed, so that the browser can undo it.
 pub(super) fn apply(area: &HtmlTextAreaElement, text: &str, edit: &TextEdit) {
     set_selection(area, text, &edit.range, true);
+    // The command acts on the focused element, so it is used only if the text area has the focus.
     let document =
         document().filter(|document| document.active_element().as_ref() == Some(area.as_ref()));
     if let Some(document) = document.map(JsCast::unchecked_into::<HtmlDocument>) {
         let _ = document.exec_command_with_show_ui_and_value("insertText", false, &edit.text);
     }
+    // If the command was skipped or had another result, set the text directly.
     let edited = edit.applied(text);
     if area.value() != edited {
         area.set_value(&edited);
@@ -180,6 +189,7 @@ pub(super) fn place_caret(area: &HtmlTextAreaElement, text: &str, at: usize, foc
 /// Scrolls so that the line containing the byte offset `at` is near the top of the pane.
 pub(super) fn reveal(area: &HtmlTextAreaElement, text: &str, at: usize) -> Option<()> {
     let index = text.get(..at)?.matches('\n').count();
+    // The text area has no element for a line, so the line is measured in the copy behind it.
     let line = area
         .previous_element_sibling()?
         .children()

@@ -81,8 +81,8 @@ impl Record {
     async fn with_images(mut self, database: &Database) -> Self {
         let text = database.read(&self.images).await.remove(&self.images);
         let images: Value = serde_json::from_str(&text.unwrap_or_default()).unwrap_or_default();
-        if let Some(whole) = LessonDraft::restored(&self.draft.texts(), &images) {
-            self.draft = whole;
+        if let Some(complete_draft) = LessonDraft::restored(&self.draft.texts(), &images) {
+            self.draft = complete_draft;
         }
         self
     }
@@ -91,11 +91,11 @@ impl Record {
 /// Reads all records, the latest first.
 async fn records(database: &Database) -> Vec<Record> {
     let entries = database.read(RECORDS).await.into_iter();
-    let mut all: Vec<Record> = entries
+    let mut parsed: Vec<Record> = entries
         .filter_map(|(key, text)| Record::parse(key, &text))
         .collect();
-    all.sort_by(|one, other| other.saved_ms.total_cmp(&one.saved_ms));
-    all
+    parsed.sort_by(|one, other| other.saved_ms.total_cmp(&one.saved_ms));
+    parsed
 }
 
 /// What the database held when [`Store::look`] read it.
@@ -153,8 +153,9 @@ impl Store {
         drop(store.database.delete_unused(IMAGES, RECORDS).await);
         migration::migrate(&store.database).await;
         store.earlier = records(&store.database).await;
-        let own = session_storage().and_then(|storage| storage.get_item(MARKER).ok()?);
-        let index = (store.earlier.iter()).position(|record| Some(&record.id) == own.as_ref());
+        let tab_draft_id = session_storage().and_then(|storage| storage.get_item(MARKER).ok()?);
+        let index =
+            (store.earlier.iter()).position(|record| Some(&record.id) == tab_draft_id.as_ref());
         if !store.earlier.is_empty() {
             let record = store.earlier.remove(index.unwrap_or(0));
             let record = record.with_images(&store.database).await;
@@ -172,12 +173,16 @@ impl Store {
     pub(super) fn look(&self) -> impl Future<Output = Snapshot> + use<> {
         let database = Rc::clone(&self.database);
         let revision = self.revision;
-        let own = self.record.clone();
+        let open_record = self.record.clone();
         async move {
             let records = records(&database).await;
-            let replaced = own.filter(|own| records.iter().all(|other| other.key != own.key));
-            let later = replaced.and_then(|own| records.iter().find(|other| other.id == own.id));
-            let successor = match later.cloned() {
+            // If the open record is gone, another tab may have saved a later version under the same
+            // identifier.
+            let replaced = open_record
+                .filter(|open_record| records.iter().all(|other| other.key != open_record.key));
+            let continuation = replaced
+                .and_then(|open_record| records.iter().find(|other| other.id == open_record.id));
+            let successor = match continuation.cloned() {
                 Some(record) => Some(record.with_images(&database).await),
                 None => None,
             };
@@ -198,11 +203,14 @@ impl Store {
         }
         let has_changed = snapshot.successor.is_some();
         if let Some(mut successor) = snapshot.successor {
+            // Stay in the same file if the new version still has it.
             if successor.draft.bundle.files.contains_key(&self.draft.file) {
                 successor.draft.file.clone_from(&self.draft.file);
             }
             self.open(successor);
         }
+        // The open draft is not an earlier one. If its record is missing, another tab has deleted
+        // it.
         self.earlier = snapshot.records;
         let key = self.record.as_ref().map(|record| &record.key);
         let index = (self.earlier.iter()).position(|other| Some(&other.key) == key);

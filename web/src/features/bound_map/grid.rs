@@ -45,7 +45,7 @@ pub(super) fn Grid(props: &Props) -> Html {
     };
     let selected = Some(pointed.unwrap_or(*current)).filter(|cell| survey.has(*cell));
     let selected = selected.unwrap_or(corner);
-    let point = Callback::from(move |cell| pointed.set(Some(cell)));
+    let on_point = Callback::from(move |cell| pointed.set(Some(cell)));
     let mut titles = survey.axis_titles();
     if props.upright {
         titles.reverse();
@@ -58,7 +58,7 @@ pub(super) fn Grid(props: &Props) -> Html {
                 <span class="map-across">{ across }</span>
                 <span class="map-down">{ down }</span>
                 <table role="grid" aria-label={t!("Outcomes by n and f")}>
-                    <tbody>{ rows(props, selected, &point) }</tbody>
+                    <tbody>{ rows(props, selected, &on_point) }</tbody>
                 </table>
             </div>
             { reading(survey, selected, props.cost) }
@@ -71,6 +71,7 @@ pub(super) fn Grid(props: &Props) -> Html {
 fn rows(props: &Props, selected: Cell, point: &Callback<Cell>) -> Html {
     let sizes: Vec<u16> = props.survey.map.sizes().collect();
     let traitors = props.survey.map.traitors();
+    // Unless the grid is upright, f grows upwards, so the rows are reversed.
     let (columns, rows): (Vec<u16>, Vec<u16>) = if props.upright {
         (traitors.collect(), sizes)
     } else {
@@ -120,7 +121,7 @@ fn square(props: &Props, cell: Cell, selected: Cell, point: &Callback<Cell>) -> 
         borders(Cell { n: n - 1, f }).then_some("first-n")
     );
     let worst = survey.worst(cell);
-    let is_idle = worst.is_none_or(|run| matches!(run.measurement, Measurement::Rejected));
+    let is_unplayable = worst.is_none_or(|run| matches!(run.measurement, Measurement::Rejected));
     let mark = worst.map(|run| run.mark());
     let contents = match worst.and_then(|run| run.cost(props.cost?)) {
         Some(value) => html! { <b>{ short_number(value) }</b> },
@@ -140,7 +141,7 @@ fn square(props: &Props, cell: Cell, selected: Cell, point: &Callback<Cell>) -> 
         <td class={edges}>
             <button type="button" id={id(cell)} data-mark={mark.map(Mark::name)} tabindex={if cell == selected { "0" } else { "-1" }}
                 aria-label={survey.label(cell, props.cost)} aria-describedby={(cell == selected).then_some("map-attacks")}
-                aria-current={(cell == props.current).then_some("true")} aria-disabled={is_idle.to_string()}
+                aria-current={(cell == props.current).then_some("true")} aria-disabled={is_unplayable.to_string()}
                 onclick={props.play.reform(move |_| cell)} onfocus={point.reform(move |_| cell)}
                 onpointermove={point.reform(move |_| cell)} {onkeydown}>
                 { contents }
@@ -152,6 +153,7 @@ fn square(props: &Props, cell: Cell, selected: Cell, point: &Callback<Cell>) -> 
 /// Returns the cell to which `key` moves the focus, or `None` if `key` is not a navigation key. At
 /// the edge of the map, the focus stays on `from`.
 fn neighbour(survey: &Survey, from: Cell, key: &str, upright: bool) -> Option<Cell> {
+    // Home and End keep stepping until the edge of the map.
     let (right, down, steps) = match key {
         "ArrowLeft" => (-1, 0, 1),
         "ArrowRight" => (1, 0, 1),
@@ -161,18 +163,19 @@ fn neighbour(survey: &Survey, from: Cell, key: &str, upright: bool) -> Option<Ce
         "End" => (1, 0, usize::MAX),
         _ => return None,
     };
-    let (more_n, more_f) = if upright {
+    // Convert the direction on the screen to steps in n and f.
+    let (n_step, f_step) = if upright {
         (down, right)
     } else {
         (right, -down)
     };
     let next = |cell: &Cell| {
-        let n = cell.n.checked_add_signed(more_n)?;
-        let f = cell.f.checked_add_signed(more_f)?;
+        let n = cell.n.checked_add_signed(n_step)?;
+        let f = cell.f.checked_add_signed(f_step)?;
         Some(Cell { n, f }).filter(|cell| survey.has(*cell))
     };
-    let way = std::iter::successors(next(&from), next);
-    way.take(steps).last().or(Some(from))
+    let cells_ahead = std::iter::successors(next(&from), next);
+    cells_ahead.take(steps).last().or(Some(from))
 }
 
 fn focus(cell: Cell) -> Option<()> {

@@ -106,6 +106,7 @@ fn use_play(context: &PageContext, survey: &Survey) -> Callback<Cell> {
         let Some(Ok(scenario)) = worst.map(|run| survey.map.scenario_of(run.attempt)) else {
             return;
         };
+        // A cell whose run is already on the stage plays again from the start.
         if scenario == **on_stage {
             act.emit(Navigation::Restart.into());
         }
@@ -146,7 +147,7 @@ fn exports(survey: &Survey, cost: Option<Cost>) -> Html {
 
 /// Renders a progress bar for the survey's runs.
 fn progress(survey: &Survey) -> Html {
-    let all = survey.map.attempts().len();
+    let total = survey.map.attempts().len();
     let (state, status) = if survey.is_complete() {
         ("done", t!("The map is complete."))
     } else {
@@ -154,7 +155,7 @@ fn progress(survey: &Survey) -> Html {
     };
     html! {
         <div class="map-progress" data-state={state}>
-            <progress max={all.to_string()} value={survey.done().to_string()} aria-label={t!("Progress of the map")} />
+            <progress max={total.to_string()} value={survey.done().to_string()} aria-label={t!("Progress of the map")} />
             <span class="visually-hidden" role="status">{ status }</span>
         </div>
     }

@@ -27,21 +27,22 @@ const REST_MS: u32 = 150;
 pub(super) fn use_survey(scenario: &Rc<Scenario>) -> Survey {
     // A scenario that differs only in n or f has the same survey, so the work on that survey
     // continues.
-    let kept = use_memo(Rc::clone(scenario), |scenario| {
+    let initial = use_memo(Rc::clone(scenario), |scenario| {
         Survey::of(BoundMap::new(scenario))
     });
     let latest = use_state(|| None::<Survey>);
+    // A reported survey is used only if it belongs to this map and has more results.
     let is_newer =
-        |latest: &&Survey| Rc::ptr_eq(&latest.map, &kept.map) && latest.done() > kept.done();
-    let survey = latest.as_ref().filter(is_newer).unwrap_or(&kept).clone();
+        |latest: &&Survey| Rc::ptr_eq(&latest.map, &initial.map) && latest.done() > initial.done();
+    let survey = latest.as_ref().filter(is_newer).unwrap_or(&initial).clone();
     let report = latest.setter();
-    let start = survey.clone();
+    let unfinished = survey.clone();
     use_effect_with(Rc::as_ptr(&survey.map), move |_| {
         let is_over = Rc::new(Cell::new(false));
         let on_removal = Rc::clone(&is_over);
-        let timer = (!start.is_complete()).then(|| {
+        let timer = (!unfinished.is_complete()).then(|| {
             Timeout::new(REST_MS, move || {
-                spawn_local(measure(start, report, is_over));
+                spawn_local(measure(unfinished, report, is_over));
             })
         });
         move || {
@@ -63,15 +64,15 @@ async fn measure(
     let jobs = survey.done() as u64..map.attempts().len() as u64;
     let task = BoundMap::clone(&map).into_task();
     let mut pool = Pool::with_task(task, KIND, &map.to_value(), jobs);
-    let mut due = deadline(0.0);
+    let mut next_redraw = deadline(0.0);
     while let Some(results) = pool.results().await {
         if is_over.get() {
             return;
         }
         survey.add(&results);
-        if due.passed() || survey.is_complete() {
+        if next_redraw.passed() || survey.is_complete() {
             report.set(Some(survey.clone()));
-            due = deadline(REDRAW_MS);
+            next_redraw = deadline(REDRAW_MS);
         }
     }
 }

@@ -55,7 +55,7 @@ fn banner(context: &PageContext) -> Html {
             None => name.into(),
         });
     let rule = rules::removed(scenario).filter(|_| offers_challenges(context));
-    let is_playing = ui.side.expanded.contains(&CHALLENGE);
+    let is_in_challenge = ui.side.expanded.contains(&CHALLENGE);
     let is_compared = ui.comparison == Some(rules::restored());
     // A run with notes already shows its violation.
     let offers_comparison = rule.is_some() && (is_compared || !context.view.notes.is_empty());
@@ -76,14 +76,14 @@ fn banner(context: &PageContext) -> Html {
                 <p role="status" title={title.clone()}><b>{ icon("broken") }{ t!("Broken protocol") }</b>{ " " }{ title }</p>
                 if offers_comparison {
                     <button type="button" class="button" aria-pressed={is_compared.to_string()} onclick={compare}>{ t!("Compare with the rule") }</button>
-                } else if let Some(rule) = rule.filter(|_| !is_playing && ui.mode.abilities().navigates) {
+                } else if let Some(rule) = rule.filter(|_| !is_in_challenge && ui.mode.abilities().navigates) {
                     <button type="button" class="button" onclick={challenge(context, rule)}>{ t!("Try to break it") }</button>
                 }
                 if !ui.mode.locked && ui.allows(Fact::Faults) {
                     <button type="button" class="button" onclick={restore}>{ t!("Restore the rule") }</button>
                 }
             </div>
-            if let Some(rule) = rule.filter(|_| is_playing) {
+            if let Some(rule) = rule.filter(|_| is_in_challenge) {
                 <Challenge key={rule.name} context={context.clone()} {rule} />
             }
         </section>
@@ -101,17 +101,17 @@ struct Props {
 #[component]
 fn Challenge(Props { context, rule }: &Props) -> Html {
     let view = &context.view;
-    let hinted = use_state(|| false);
+    let shows_hint = use_state(|| false);
     let verdict = use_verdict(&view.scenario, rule.property);
     let (class, text) = challenge_status(view, rule, verdict);
-    let is_hinted = *hinted;
-    let hint = Callback::from(move |_| hinted.set(!*hinted));
+    let is_hinted = *shows_hint;
+    let toggle_hint = Callback::from(move |_| shows_hint.set(!*shows_hint));
     let show = UiAction::ShowDialog(Some(Dialog::Counterexample { searches: false }));
     html! {
         <div class={classes!("challenge", class)}>
             <div class="broken-row">
                 <p id={CHALLENGE} role="status" tabindex="-1">{ text }</p>
-                <button type="button" class="button" aria-expanded={is_hinted.to_string()} onclick={hint}>{ t!("Hint") }</button>
+                <button type="button" class="button" aria-expanded={is_hinted.to_string()} onclick={toggle_hint}>{ t!("Hint") }</button>
                 <button type="button" class="button" aria-haspopup="dialog" onclick={context.on(show)}>{ t!("Show me") }</button>
                 <button type="button" class="button" onclick={context.on(UiAction::Expand(CHALLENGE, false))}>{ t!("End the challenge") }</button>
             </div>
@@ -124,17 +124,19 @@ fn Challenge(Props { context, rule }: &Props) -> Html {
 /// the verdict is ready.
 #[hook]
 fn use_verdict(scenario: &Rc<Scenario>, property: &'static str) -> Option<Ending> {
-    let checked = use_state(|| None::<(Rc<Scenario>, Ending)>);
-    let set_verdict = checked.setter();
+    let judged = use_state(|| None::<(Rc<Scenario>, Ending)>);
+    let set_verdict = judged.setter();
     use_effect_with(Rc::clone(scenario), move |attempt| {
         let attempt = Rc::clone(attempt);
+        // The effect's clean-up drops this token, which ends the loop below.
         let wanted = Rc::new(());
         let alive = Rc::downgrade(&wanted);
         spawn_local(async move {
-            let mut judging = Evaluation::new(&attempt, rules::without(&attempt, None), property);
+            let mut evaluation =
+                Evaluation::new(&attempt, rules::without(&attempt, None), property);
             while alive.strong_count() > 0 {
-                let stop = deadline(SLICE);
-                if let Some(verdict) = judging.advance(&mut || !stop.passed()) {
+                let slice_end = deadline(SLICE);
+                if let Some(verdict) = evaluation.advance(&mut || !slice_end.passed()) {
                     return set_verdict.set(Some((attempt, verdict)));
                 }
                 pause().await;
@@ -142,7 +144,8 @@ fn use_verdict(scenario: &Rc<Scenario>, property: &'static str) -> Option<Ending
         });
         move || drop(wanted)
     });
-    let current = checked.as_ref().filter(|(attempt, _)| attempt == scenario);
+    // A verdict on an earlier scenario is ignored.
+    let current = judged.as_ref().filter(|(attempt, _)| attempt == scenario);
     current.map(|(_, verdict)| *verdict)
 }
 
@@ -153,14 +156,14 @@ fn challenge_status(
     rule: &RemovableRule,
     verdict: Option<Ending>,
 ) -> (&'static str, String) {
-    let some = view.scenario.spec.property_title(rule.property);
+    let property = view.scenario.spec.property_title(rule.property);
     let reached = |at| view.present.now >= at || view.is_over();
     match verdict {
         Some(Ending::Won(at)) if reached(at) && view.scenario.script.is_empty() => (
             "won",
             t!(
                 "No fault is needed: this run violates {some} at {at}. The correct protocol does not.",
-                some,
+                some = property,
                 at = ms(at)
             ),
         ),
@@ -168,7 +171,7 @@ fn challenge_status(
             "won",
             t!(
                 "You broke it: this run violates {some} at {at}. The correct protocol survives the same script.",
-                some,
+                some = property,
                 at = ms(at)
             ),
         ),
@@ -176,7 +179,7 @@ fn challenge_status(
             "void",
             t!(
                 "This does not count: the correct protocol also violates {some} under this script. Use fewer or milder faults.",
-                some
+                some = property
             ),
         ),
         Some(Ending::TooLarge) => ("void", t!("This run is too large to be judged.").into()),
@@ -184,14 +187,14 @@ fn challenge_status(
             "",
             t!(
                 "This run did not violate {some}. Go back in time, and try other faults.",
-                some
+                some = property
             ),
         ),
         _ => (
             "",
             t!(
                 "Challenge: violate {some}. Inject faults, and play the run.",
-                some
+                some = property
             ),
         ),
     }

@@ -21,20 +21,20 @@ pub(crate) fn preview(context: &PageContext) -> Html {
     let view = &context.view;
     let at = |part: f64| view.timeline.time_at(part);
     // An exercise does not reveal future events.
-    let under = if view.ui.allows(Fact::Faults) {
+    let hovered = if view.ui.allows(Fact::Faults) {
         view.ui.timeline.hovered
     } else {
         None
     };
     // Show no preview near the current time, which the caption already describes.
-    let now = view.timeline.fraction(view.present.now);
-    let under = under.filter(|part| (part - now).abs() > NEAR);
-    let fraction = under.unwrap_or_default();
-    let (phase, text) = under
+    let now_fraction = view.timeline.fraction(view.present.now);
+    let hovered = hovered.filter(|part| (part - now_fraction).abs() > NEAR);
+    let fraction = hovered.unwrap_or_default();
+    let (phase, text) = hovered
         .map(|fraction| around(view, at(fraction)))
         .unwrap_or_default();
     html! {
-        <p class="bubble" style={format!("--at:{:.1}%", fraction * 100.0)} aria-hidden="true" hidden={under.is_none()}>
+        <p class="bubble" style={format!("--at:{:.1}%", fraction * 100.0)} aria-hidden="true" hidden={hovered.is_none()}>
             <b>{ instant(at(fraction)) }</b>{ phase }<span>{ text }</span>
         </p>
     }

@@ -33,15 +33,16 @@ pub(crate) fn first_hint(context: &PageContext) -> Html {
     const SIZE: (f32, f32) = (120.0, 32.0);
     let view = &context.view;
     let viewport = &context.view.ui.viewport;
+    // The hint grows with the text, so its size is converted to scene units to find a free place.
     let zoom = viewport.scale / viewport.text_scale;
-    let is_busy = view.clock.playing
+    let has_motion = view.clock.playing
         || view
             .present
             .in_flight_by_kind
             .iter()
             .any(|count| *count > 0);
     let size = (SIZE.0 / zoom, SIZE.1 / zoom);
-    let place = || free_place(size, &view.present, &view.layout(), is_busy);
+    let place = || free_place(size, &view.present, &view.layout(), has_motion);
     let style = view.hints_at_breaking().then(place).flatten().map(|place| {
         let [x, y] = [place.x, place.y].map(|coordinate| hundredths(coordinate * viewport.scale));
         format!("left:{x}px;top:{y}px")
@@ -101,20 +102,20 @@ pub(crate) fn chip(context: &PageContext) -> Html {
     // A lesson's reply already names the event that it highlights.
     let study = view.ui.place.study.as_ref();
     let evidence = study.and_then(|study| study.explained_outcome()?.evidence);
-    let named = evidence
+    let lesson_highlight = evidence
         .filter(|evidence| evidence.run == 0)
         .map(|evidence| Target::Event(evidence.event));
-    let chosen = chosen.filter(|target| Some(*target) != named);
+    let chosen = chosen.filter(|target| Some(*target) != lesson_highlight);
     let shown = hovered.or(chosen);
-    let selected = chosen.is_some() && shown == chosen;
+    let shows_selection = chosen.is_some() && shown == chosen;
     // A node needs no button for its menu, because a click on the node opens the menu.
     let has_actions = view.ui.mode.offers_editors()
         && !matches!(view.fault_target(), None | Some(Target::Node(_)));
-    let busy = view.ui.tools.partitioning || view.ui.tools.stroke.is_some();
+    let is_drawing = view.ui.tools.partitioning || view.ui.tools.stroke.is_some();
     // An open inspector needs no button, unless a narrow layout puts it far below.
-    let is_visible = view.ui.side.panel == Panel::Inspect && !view.ui.viewport.narrow;
-    let can_inspect = selected
-        && !is_visible
+    let is_inspector_visible = view.ui.side.panel == Panel::Inspect && !view.ui.viewport.narrow;
+    let can_inspect = shows_selection
+        && !is_inspector_visible
         && view.ui.mode.abilities().fills_window
         && !view.ui.mode.hidden.contains(&Part::SideTab(Panel::Inspect));
     let label = match shown {
@@ -122,12 +123,12 @@ pub(crate) fn chip(context: &PageContext) -> Html {
         _ => t!("Inspect"),
     };
     html! {
-        <div class={classes!("chip", chosen.map(|_| "selected"))} hidden={shown.is_none() || busy}>
+        <div class={classes!("chip", chosen.map(|_| "selected"))} hidden={shown.is_none() || is_drawing}>
             <span class="what">{ shown.map(|target| view.target_label(target)).unwrap_or_default() }</span>
-            <button type="button" class="button" hidden={!selected || !has_actions} aria-haspopup="menu"
+            <button type="button" class="button" hidden={!shows_selection || !has_actions} aria-haspopup="menu"
                 aria-expanded={view.ui.tools.menu.is_some().to_string()} onclick={context.on(UiAction::MenuHere(None))}>{ t!("Actions…") }</button>
             <button type="button" class="button" hidden={!can_inspect} onclick={inspect(context)}>{ label }</button>
-            <span hidden={!selected}>{ icon_button("cross", t!("Clear selection"), false, context.on(UiAction::Select(None))) }</span>
+            <span hidden={!shows_selection}>{ icon_button("cross", t!("Clear selection"), false, context.on(UiAction::Select(None))) }</span>
         </div>
     }
 }

@@ -82,11 +82,11 @@ fn chart_text(context: &PageContext) -> Html {
 
 /// Renders the toggle that reveals Byzantine nodes in a chart of one node's knowledge.
 fn reveal_toggle(context: &PageContext, chart: &Chart) -> Html {
-    let on = context.view.ui.bottom.revealed;
-    let picked = matches!(chart.plot, ChartSource::Picked(_));
-    let toggle = context.on(UiAction::Reveal(!on));
+    let is_revealed = context.view.ui.bottom.revealed;
+    let is_of_one_node = matches!(chart.plot, ChartSource::Picked(_));
+    let toggle = context.on(UiAction::Reveal(!is_revealed));
     html! {
-        <button type="button" class="button bare" aria-pressed={on.to_string()} hidden={!picked} onclick={toggle}>{ t!("Show Byzantine nodes") }</button>
+        <button type="button" class="button bare" aria-pressed={is_revealed.to_string()} hidden={!is_of_one_node} onclick={toggle}>{ t!("Show Byzantine nodes") }</button>
     }
 }
 
@@ -130,19 +130,19 @@ fn parameter_field(context: &PageContext, chart: &Chart) -> Html {
 /// Returns a handler that moves the chart's cursor with the arrow keys, and removes it with Escape.
 fn on_key(context: &PageContext) -> Callback<KeyboardEvent> {
     let act = context.act.clone();
-    let reading = context.view.ui.bottom.cursor;
+    let old_cursor = context.view.ui.bottom.cursor;
     let (columns, rows) = context
         .view
         .plot
         .as_ref()
         .map_or((1, 1), |plot| plot.places());
     Callback::from(move |event: KeyboardEvent| {
-        let (x, y) = match event.key().as_str() {
+        let (step_x, step_y) = match event.key().as_str() {
             "ArrowLeft" => (-1.0, 0.0),
             "ArrowRight" => (1.0, 0.0),
             "ArrowUp" => (0.0, -1.0),
             "ArrowDown" => (0.0, 1.0),
-            "Escape" if reading.is_some() => {
+            "Escape" if old_cursor.is_some() => {
                 event.prevent_default();
                 return act.emit(Action::Ui(UiAction::ChartCursor(None)));
             }
@@ -156,8 +156,8 @@ fn on_key(context: &PageContext) -> Callback<KeyboardEvent> {
             let count = count as f64;
             (((current * count).floor() + step).clamp(0.0, count - 1.0) + 0.5) / count
         };
-        let cursor = match reading {
-            Some((old_x, old_y)) => (next(old_x, x, columns), next(old_y, y, rows)),
+        let cursor = match old_cursor {
+            Some((old_x, old_y)) => (next(old_x, step_x, columns), next(old_y, step_y, rows)),
             None => (0.5 / columns as f64, 0.5 / rows as f64),
         };
         act.emit(Action::Ui(UiAction::ChartCursor(Some(cursor))));
@@ -202,14 +202,14 @@ fn table(table: &ChartTable) -> Html {
             .map_or(("", &[][..]), |(first, rest)| (first.as_str(), rest));
         html! { <tr><th scope="row">{ first }</th>{ for rest.iter().map(|cell| html! { <td>{ cell }</td> }) }</tr> }
     };
-    let left = table.rows.len().saturating_sub(MAX_ROWS);
+    let omitted_rows = table.rows.len().saturating_sub(MAX_ROWS);
     html! {
         <>
             <table>
                 <thead><tr>{ for table.head.iter().map(|name| html! { <th scope="col">{ name }</th> }) }</tr></thead>
                 <tbody>{ for table.rows.iter().take(MAX_ROWS).map(row) }</tbody>
             </table>
-            <p hidden={left == 0}>{ t!("And {left} more rows: export them all under Files.", left) }</p>
+            <p hidden={omitted_rows == 0}>{ t!("And {left} more rows: export them all under Files.", left = omitted_rows) }</p>
         </>
     }
 }

@@ -46,7 +46,11 @@ impl ChartInputs {
 
 /// Returns the `ref`s of the two canvases.
 pub(super) fn canvases() -> [NodeRef; 2] {
-    CHARTS.with_borrow(|all| all.each_ref().map(|painter| painter.surface.node.clone()))
+    CHARTS.with_borrow(|painters| {
+        painters
+            .each_ref()
+            .map(|painter| painter.surface.node.clone())
+    })
 }
 
 /// Paints both charts, and gives `state` the main chart's scene and a function that converts points
@@ -87,8 +91,8 @@ impl ChartPainter {
         self.version += u64::from(self.inputs.identity() != inputs.identity());
         self.inputs = inputs.clone();
         let mut size = (0.0, 0.0);
-        let scene = self.surface.show(self.version, theme, &mut |room| {
-            size = room;
+        let scene = self.surface.show(self.version, theme, &mut |canvas_size| {
+            size = canvas_size;
             let draw =
                 |plot| chart::compared_chart(plot, inputs.other.as_deref(), size, inputs.cursor);
             inputs.plot.as_deref().map(draw).unwrap_or_default()

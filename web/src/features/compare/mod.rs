@@ -53,7 +53,7 @@ impl Feature for Entry {
         diagrams::paint(state, theme);
         STAGES.with_borrow_mut(|stages| {
             for (run, painter) in state.compared.iter().zip(stages) {
-                let view = StageView {
+                let stage_view = StageView {
                     now: run.session.now(),
                     focus: run.focus,
                     stroke: None,
@@ -61,7 +61,7 @@ impl Feature for Entry {
                     viewpoint: None,
                     ..state.stage_view()
                 };
-                painter.paint(state.pictures.version, &run.present, &view, theme);
+                painter.paint(state.pictures.version, &run.present, &stage_view, theme);
             }
         });
     }
@@ -122,8 +122,8 @@ fn footer(context: &PageContext, other: Option<&ComparisonRun>) -> Html {
     let name = view.third_run.as_ref().map(|_| short_title(present.spec));
     let title = name.or(title.map(|title| &*title.title));
     let label = study.map(|study| study.runs.labels[usize::from(other.is_some())].to_string());
-    let observed = view.ui.allows(Fact::OtherNodes);
-    let verdict = observed.then(|| verdict(context, verdict_of(view, other), other.is_none()));
+    let shows_verdict = view.ui.allows(Fact::OtherNodes);
+    let verdict = shows_verdict.then(|| verdict(context, verdict_of(view, other), other.is_none()));
     html! {
         <>
             <div class="sums">

@@ -66,8 +66,8 @@ pub(super) fn panel(context: &PageContext) -> Html {
 
 /// Returns whether the compared runs use different systems of the same family.
 fn is_one_family(view: &View) -> bool {
-    let own = view.scenario.spec.name;
-    let is_relative = |name| name != own && family(own).contains(&name);
+    let main_system = view.scenario.spec.name;
+    let is_relative = |name| name != main_system && family(main_system).contains(&name);
     view.comparison.is_some()
         && view
             .compared_runs()
@@ -102,14 +102,14 @@ fn VariationSelect(props: &VariationSelectProps) -> Html {
     let chosen = props.chosen.as_ref();
     let mut all = vec![(AttrValue::default(), AttrValue::from(t!("Nothing")))];
     let mut groups = vec![AttrValue::default()];
-    let mut known = chosen.is_none();
+    let mut is_listed = chosen.is_none();
     for (group, variation, title) in available_variations(scenario) {
-        known |= chosen == Some(&variation);
+        is_listed |= chosen == Some(&variation);
         all.push((variation.to_string().into(), title.into()));
         groups.push(group.into());
     }
     // The URL may name a variation that is not in the list.
-    if let Some(chosen) = chosen.filter(|_| !known) {
+    if let Some(chosen) = chosen.filter(|_| !is_listed) {
         all.push((chosen.to_string().into(), title(scenario, chosen).into()));
         groups.push(t!("As given in the URL").into());
     }
@@ -128,14 +128,14 @@ fn results(context: &PageContext, second: &ComparisonRun) -> Html {
     let view = &context.view;
     let (result, difference) = view.compare_with(second);
     let has_three = view.third_run.is_some();
-    let is_same = view.present.spec == second.present.spec;
-    let here = if is_same {
+    let is_same_system = view.present.spec == second.present.spec;
+    let main_title = if is_same_system {
         t!("This run")
     } else {
         short_title(view.present.spec)
     };
     let others = view.compared_runs().map(|run| (&*run.title, &*run.present));
-    let runs: Vec<(&str, &Present)> = once((here, &*view.present)).chain(others).collect();
+    let runs: Vec<(&str, &Present)> = once((main_title, &*view.present)).chain(others).collect();
     let titles: Vec<&str> = runs.iter().map(|(title, _)| *title).collect();
     let status = if runs
         .iter()
@@ -160,7 +160,7 @@ fn results(context: &PageContext, second: &ComparisonRun) -> Html {
         <section class={classes!("futures", "theory", has_three.then_some("three"))} aria-label={label}>
             { faults(view) }
             <p role="status">{ status }</p>
-            <p class="lead" hidden={!is_same}>{ format!("{}: {}", second.title, difference.description) }</p>
+            <p class="lead" hidden={!is_same_system}>{ format!("{}: {}", second.title, difference.description) }</p>
             <table class="verdicts">
                 <thead><tr><th scope="col"><span class="visually-hidden">{ t!("Metric") }</span></th>{ for titles.iter().map(|title| html! { <th scope="col">{ *title }</th> }) }</tr></thead>
                 <tbody>{ for rows.iter().map(row) }</tbody>
@@ -194,8 +194,10 @@ fn alone_button(context: &PageContext, other: &ComparisonRun) -> Html {
 fn faults(view: &View) -> Html {
     let mut items = Vec::new();
     for (index, action) in view.scenario.script.iter().enumerate() {
-        let all = view.compared_runs();
-        let remarks: Vec<String> = all.filter_map(|run| remark(view, run, index)).collect();
+        let other_runs = view.compared_runs();
+        let remarks: Vec<String> = other_runs
+            .filter_map(|run| remark(view, run, index))
+            .collect();
         if !remarks.is_empty() {
             let text = sentence(&action.unbound(), &view.scenario, None, false).text;
             items.push(html! { <li key={index.to_string()}>{ text }{ for remarks.iter().map(|remark| html! { <>{ " " }<span class="why">{ remark }</span></> }) }</li> });
@@ -207,19 +209,26 @@ fn faults(view: &View) -> Html {
 /// Describes how the main script's action at `index` was left out, adapted or ineffective in the
 /// run `other`. Returns `None` if there is nothing to say.
 fn remark(view: &View, other: &ComparisonRun, index: usize) -> Option<String> {
-    if let Some((_, why)) = other.omitted.iter().find(|(of, _)| *of == index) {
+    if let Some((_, why)) = other
+        .omitted
+        .iter()
+        .find(|(action_index, _)| *action_index == index)
+    {
         return Some(match view.third_run {
             Some(_) => t!("Left out in {system}: {why}.", system = other.title, why),
             None => t!("Left out: {why}.", why),
         });
     }
-    let changed = other.adapted.iter().find(|(of, _)| *of == index);
+    let adapted = other
+        .adapted
+        .iter()
+        .find(|(action_index, _)| *action_index == index);
     let describe = |action: &FaultInjection| sentence(action, &other.scenario, None, false).text;
     // An attack with a comparable behaviour comes with its own occasion.
-    let occasion = changed
+    let occasion = adapted
         .filter(|_| index == 0)
         .and_then(|_| occasion(&other.scenario));
-    let sentences = changed.map(|(_, action)| describe(action)).into_iter();
+    let sentences = adapted.map(|(_, action)| describe(action)).into_iter();
     let sentences = sentences.chain(occasion.map(String::from));
     let fault = Vec::from_iter(sentences.chain(without_effect(view, other, index))).join(" ");
     (!fault.is_empty()).then(|| t!("In {system}: {fault}", system = other.title, fault))
@@ -229,7 +238,11 @@ fn remark(view: &View, other: &ComparisonRun, index: usize) -> Option<String> {
 fn violations(run: &str, present: &Present) -> String {
     match violated_titles(present).as_slice() {
         [] => t!("{run} violates no property.", run),
-        some => t!("{run} violates {properties}.", run, properties = list(some)),
+        titles => t!(
+            "{run} violates {properties}.",
+            run,
+            properties = list(titles)
+        ),
     }
 }
 
@@ -248,20 +261,24 @@ fn message_breakdown(runs: &[(&str, &Present)]) -> Html {
         let overhead = (!overhead.is_empty()).then(|| t(overhead));
         html! { <p>{ sent }{ " " }{ overhead }</p> }
     };
-    let differ = runs
+    let systems_differ = runs
         .iter()
         .any(|(_, present)| present.spec != runs[0].1.spec);
-    html! { <div class="counted">{ for runs.iter().filter(|_| differ).map(part) }</div> }
+    html! { <div class="counted">{ for runs.iter().filter(|_| systems_differ).map(part) }</div> }
 }
 
 /// Returns a table row for each metric that all runs have. `difference` compares the first two
 /// runs.
 fn rows(view: &View, difference: &Difference, runs: &[(&str, &Present)]) -> Vec<MetricRow> {
-    let third = view.third_run.as_ref().map(|run| view.compare_with(run).1);
+    let third_difference = view.third_run.as_ref().map(|run| view.compare_with(run).1);
+    // Add the third run's value to a row, or drop the row if that run lacks the metric.
     let extended = |(name, values): &(String, [String; 2])| {
         let mut values = values.to_vec();
-        if let Some(third) = &third {
-            let (_, [_, value]) = third.rows.iter().find(|(other, _)| other == name)?;
+        if let Some(third_difference) = &third_difference {
+            let (_, [_, value]) = third_difference
+                .rows
+                .iter()
+                .find(|(other, _)| other == name)?;
             values.push(value.clone());
         }
         Some((name.clone(), values))
@@ -272,22 +289,23 @@ fn rows(view: &View, difference: &Difference, runs: &[(&str, &Present)]) -> Vec<
             none if none.is_empty() => t!("none violated").into(),
             names => names,
         });
-    let last = (t!("Violated properties").into(), violated.collect());
+    let violations_row = (t!("Violated properties").into(), violated.collect());
     difference
         .rows
         .iter()
         .filter_map(extended)
         .chain(message_delays(view))
-        .chain([last])
+        .chain([violations_row])
         .collect()
 }
 
 /// Returns the row that counts message delays without faults, or `None` if a run has no such
 /// number.
 fn message_delays(view: &View) -> Option<MetricRow> {
+    // Each comparison run holds a pair: the main run's number, and then its own.
     let others = view.compared_runs().map(|run| run.message_delays[1]);
-    let all = once(view.comparison.as_ref()?.message_delays[0]).chain(others);
-    let values = all
+    let per_run = once(view.comparison.as_ref()?.message_delays[0]).chain(others);
+    let values = per_run
         .map(|delays| Some(delays?.to_string()))
         .collect::<Option<_>>()?;
     Some((t!("Message delays without faults").into(), values))
@@ -306,6 +324,7 @@ fn divergence_button(context: &PageContext, difference: &Difference) -> Html {
 /// Encodes the table as a CSV file in a `data:` URL.
 fn csv_url(titles: &[&str], rows: &[MetricRow]) -> String {
     let cell = |text: &str| format!("\"{}\"", inert(text).replace('"', "\"\""));
+    // The header begins with an empty cell, above the names of the metrics.
     let head = titles.iter().map(|title| cell(title));
     let mut lines = vec![Vec::from_iter(once(String::new()).chain(head)).join(",")];
     for (name, values) in rows {

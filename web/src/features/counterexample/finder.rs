@@ -36,6 +36,8 @@ pub(super) fn Finder(
     let report = use_state(|| None::<SearchReport>);
     let pane = use_node_ref();
     let searcher = use_memo((), |()| Searcher::new(report.setter()));
+    // Stop the search when the tab is hidden, and prepare the form when the tab or another rule is
+    // shown.
     use_effect_with(is_shown.then_some(*rule), {
         let inputs = inputs.clone();
         let searcher = searcher.clone();
@@ -49,9 +51,9 @@ pub(super) fn Finder(
             // Keep the report if it is for this search, or if the run on the stage is the
             // counterexample that it found.
             let is_on_stage = example.is_some_and(|example| example.scenario == *scenario);
-            let is_known = inputs.search.scenario == fresh.search.scenario
+            let keeps_report = inputs.search.scenario == fresh.search.scenario
                 || is_on_stage && rule == rules::removed(&scenario);
-            if !is_known {
+            if !keeps_report {
                 searcher.clear();
                 inputs.set(fresh);
             }
@@ -139,10 +141,10 @@ fn actions(
                 Some(SearchPhase::NotFound { .. }) => t!("Keep searching"),
                 _ => t!("Start the search"),
             };
-            let earlier = report.cloned();
+            let previous_report = report.cloned();
             (
                 label,
-                Callback::from(move |_| searcher.start(&inputs, earlier.clone())),
+                Callback::from(move |_| searcher.start(&inputs, previous_report.clone())),
             )
         }
     };

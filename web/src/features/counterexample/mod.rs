@@ -66,9 +66,9 @@ impl ChosenRule {
     /// such a rule, the choice is the system's first rule, or no rule if the dialog was opened to
     /// search.
     fn initial(scenario: &Scenario, searches: bool) -> Self {
-        let first = registry::system(scenario.spec.name).removable().first();
+        let first_rule = registry::system(scenario.spec.name).removable().first();
         Self {
-            rule: rules::removed(scenario).or(first.filter(|_| !searches)),
+            rule: rules::removed(scenario).or(first_rule.filter(|_| !searches)),
             tab: if searches {
                 RuleTab::Search
             } else {
@@ -87,18 +87,20 @@ fn counterexample(context: &PageContext) -> Html {
 fn Contents(context: &PageContext) -> Html {
     let scenario = &context.view.scenario;
     let choice = use_state_eq(|| None::<ChosenRule>);
-    let opened = match context.view.ui.place.dialog {
+    let opened_to_search = match context.view.ui.place.dialog {
         Some(Dialog::Counterexample { searches }) => Some(searches),
         _ => None,
     };
     let choose = choice.setter();
-    use_effect_with((opened, scenario.spec.name), {
+    // Forget the user's choice when the dialog opens or closes, or the system changes.
+    use_effect_with((opened_to_search, scenario.spec.name), {
         let choose = choose.clone();
         move |_| choose.set(None)
     });
     let first = |searches| ChosenRule::initial(scenario, searches || story::is_found(scenario));
-    let chosen = opened.map(|searches| choice.unwrap_or_else(|| first(searches)));
+    let chosen = opened_to_search.map(|searches| choice.unwrap_or_else(|| first(searches)));
     let rule = chosen.and_then(|chosen| chosen.rule);
+    // Without a rule, only the search is offered.
     let tab = chosen.map(|chosen| rule.map_or(RuleTab::Search, |_| chosen.tab));
     // The search stays mounted while it is not shown, to keep its result.
     html! {
@@ -125,10 +127,10 @@ fn rule_field(
     chosen: ChosenRule,
     choose: UseStateSetter<Option<ChosenRule>>,
 ) -> Html {
-    let each = registry::system(spec.name).removable().iter();
-    let each = each.map(|rule| (rule.name, rules::title(spec, rule.name)));
-    let all = each.chain([(NONE, t!("None: search with all rules in place").into())]);
-    let options: Rc<[(AttrValue, AttrValue)]> = all
+    let rule_entries = registry::system(spec.name).removable().iter();
+    let rule_entries = rule_entries.map(|rule| (rule.name, rules::title(spec, rule.name)));
+    let entries = rule_entries.chain([(NONE, t!("None: search with all rules in place").into())]);
+    let options: Rc<[(AttrValue, AttrValue)]> = entries
         .map(|(name, title)| (name.into(), title.into()))
         .collect();
     let change = Callback::from(move |name: String| {
@@ -150,14 +152,14 @@ fn tabs(
     chosen: ChosenRule,
     choose: UseStateSetter<Option<ChosenRule>>,
 ) -> Html {
-    let mut all = vec![RuleTab::Watch, RuleTab::Search];
-    all.extend(offers_challenges(context).then_some(RuleTab::Try));
-    let tabs: Vec<_> = all
+    let mut offered = vec![RuleTab::Watch, RuleTab::Search];
+    offered.extend(offers_challenges(context).then_some(RuleTab::Try));
+    let tabs: Vec<_> = offered
         .iter()
         .map(|tab| (tab.title(), *tab == chosen.tab))
         .collect();
     let choose = Callback::from(move |index: usize| {
-        choose.set(all.get(index).map(|&tab| ChosenRule { tab, ..chosen }));
+        choose.set(offered.get(index).map(|&tab| ChosenRule { tab, ..chosen }));
     });
     html! { <Tabs label={t!("Without this rule")} controls={PANEL} {tabs} {choose} /> }
 }

@@ -16,10 +16,10 @@ pub(super) fn status(report: &SearchReport) -> String {
         SearchPhase::Searching(_) => t!("Searching…").into(),
         SearchPhase::Shrinking(_) => t!("Found a violation. Shrinking it…").into(),
         SearchPhase::Found(example) => {
-            let some = example.scenario.spec.property_title(example.property.name);
+            let property = example.scenario.spec.property_title(example.property.name);
             t!(
                 "Found a counterexample to {some} just now, in run {runs}.",
-                some,
+                some = property,
                 runs
             )
         }

@@ -44,6 +44,7 @@ fn Cover(props: &Props) -> Html {
 /// Returns the HTML of a lesson's picture. An instructor's own lesson has no picture, and borrows
 /// the first one that shows the same system.
 fn picture(entry: &curriculum::Entry) -> Option<&'static str> {
+    // A label has the form `<!-- lesson: system -->`, so either half can be searched for.
     let key = match entry.file {
         None => format!("<!-- {}:", entry.lesson.id),
         Some(_) => format!(": {} -->", system(&entry.lesson)?),

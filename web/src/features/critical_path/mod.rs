@@ -104,38 +104,39 @@ struct BreakdownProps {
 /// Segments can be too narrow to hit, so the whole bar is a single slider that steps through them.
 #[function_component]
 fn Breakdown(BreakdownProps { context, path }: &BreakdownProps) -> Html {
-    let state = use_state_eq(|| None::<usize>);
-    let chosen = state.filter(|state| *state < path.segments.len());
+    let chosen_state = use_state_eq(|| None::<usize>);
+    let chosen = chosen_state.filter(|chosen_state| *chosen_state < path.segments.len());
     let words = PathWords {
         scenario: &context.view.scenario,
         kinds: context.view.present.kinds,
     };
     let act = context.act.clone();
-    let shown = Rc::clone(path);
+    let shared_path = Rc::clone(path);
     let choose = Callback::from(move |index: Option<usize>| {
         let target = index
-            .and_then(|index| shown.segments.get(index))
+            .and_then(|index| shared_path.segments.get(index))
             .map(|segment| match segment.subject {
                 SegmentSubject::Message(transit, _) => Target::Message(transit.message, transit.to),
                 _ => Target::Node(segment.nodes[0]),
             });
-        state.set(index);
+        chosen_state.set(index);
         act.emit(UiAction::Hover(target).into());
     });
     let index = chosen.unwrap_or(0);
     let last = path.segments.len().saturating_sub(1);
     let onkeydown = arrow_keys(index, last, choose.clone());
-    let on_tab = choose.clone();
+    let on_keyboard_focus = choose.clone();
+    // Only focus from the keyboard chooses a segment.
     let onfocus = Callback::from(move |event: FocusEvent| {
         let bar = event.target_unchecked_into::<HtmlElement>();
         if bar.matches(":focus-visible") == Ok(true) {
-            on_tab.emit(Some(index));
+            on_keyboard_focus.emit(Some(index));
         }
     });
     // A segment that was chosen by touch stays chosen until the bar loses the focus.
     let onpointerleave = choose
         .reform(move |event: PointerEvent| chosen.filter(|_| event.pointer_type() == "touch"));
-    let described = path
+    let description = path
         .segments
         .get(index)
         .map(|segment| words.describe(segment));
@@ -148,12 +149,12 @@ fn Breakdown(BreakdownProps { context, path }: &BreakdownProps) -> Html {
     html! {
         <>
             <div class="path-bar" role="slider" tabindex="0" aria-label={t!("Segment of the critical path")}
-                aria-valuemin="0" aria-valuemax={last.to_string()} aria-valuenow={index.to_string()} aria-valuetext={described.clone()}
+                aria-valuemin="0" aria-valuemax={last.to_string()} aria-valuenow={index.to_string()} aria-valuetext={description.clone()}
                 {onkeydown} {onfocus} onblur={choose.reform(|_| None)} {onpointerleave}>
                 { segments(path, words, chosen, &choose) }
             </div>
             <ul class="path-totals">{ for totals }</ul>
-            <p class="path-sentence">{ chosen.and(described).unwrap_or_else(|| words.summary(path)) }</p>
+            <p class="path-sentence">{ chosen.and(description).unwrap_or_else(|| words.summary(path)) }</p>
         </>
     }
 }
@@ -183,7 +184,7 @@ fn segments(
     choose: &Callback<Option<usize>>,
 ) -> Html {
     let mut hops = 0;
-    let all = path.segments.iter().enumerate().map(|(index, segment)| {
+    let rendered = path.segments.iter().enumerate().map(|(index, segment)| {
         let is_hop = segment.kind == SegmentKind::Network;
         hops += u32::from(is_hop);
         html! {
@@ -194,5 +195,5 @@ fn segments(
             </div>
         }
     });
-    all.collect()
+    rendered.collect()
 }

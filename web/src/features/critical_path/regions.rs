@@ -42,7 +42,7 @@ pub(super) fn table(context: &PageContext, placement: &Placement, is_stale: bool
         }
     };
     let regions = || placement.regions.iter();
-    let moves = placement.leader.map(|(leader, home)| {
+    let leader_row = placement.leader.map(|(leader, leader_region)| {
         let node = context.view.scenario.membership.short(leader);
         let cells = regions().enumerate().map(|(index, region)| {
             let label = |time| {
@@ -53,7 +53,7 @@ pub(super) fn table(context: &PageContext, placement: &Placement, is_stale: bool
                     time
                 )
             };
-            cell(region.with_leader.as_ref(), index == home, &label)
+            cell(region.with_leader.as_ref(), index == leader_region, &label)
         });
         let title = if placement.leader_changes {
             t!("Move the first leader")
@@ -67,7 +67,7 @@ pub(super) fn table(context: &PageContext, placement: &Placement, is_stale: bool
         1 => t!("Mean: {time}", time),
         _ => t!("Slowest client's mean: {time}", time),
     };
-    let crashes = regions().map(|region| {
+    let crash_cells = regions().map(|region| {
         let label = |time| {
             t!(
                 "Crash the servers in {name}: {time}",
@@ -84,7 +84,7 @@ pub(super) fn table(context: &PageContext, placement: &Placement, is_stale: bool
                     <th scope="col">{ current }</th>
                     { for regions().map(|region| html! { <th scope="col">{ &region.title }</th> }) }
                 </tr></thead>
-                <tbody>{ moves }<tr><th scope="row">{ t!("Crash the region") }</th>{ for crashes }</tr></tbody>
+                <tbody>{ leader_row }<tr><th scope="row">{ t!("Crash the region") }</th>{ for crash_cells }</tr></tbody>
             </table>
         </div>
     }

@@ -41,6 +41,7 @@ impl Feature for Entry {
         let version = pictures::diagram_version(state);
         let now = state.track.session.now();
         CANVASES.with_borrow_mut(|[first, second]| {
+            // Remember the main diagram's width and scene for the model.
             let built = first.show(version, theme, &mut |size| {
                 state.pictures.diagram_width = size.0;
                 scene(state, size)
@@ -64,7 +65,7 @@ thread_local! {
 
 fn diagrams(context: &PageContext) -> Html {
     let [first, second] =
-        CANVASES.with_borrow(|all| all.each_ref().map(|surface| surface.node.clone()));
+        CANVASES.with_borrow(|surfaces| surfaces.each_ref().map(|surface| surface.node.clone()));
     let other = first_label(context).and(context.view.comparison.as_ref());
     let second = other.map(|run| second_run::picture(run, second, t!("Space-time diagram").into()));
     second_run::after(diagram(context, &first), second)
@@ -73,8 +74,8 @@ fn diagrams(context: &PageContext) -> Html {
 /// Returns the caption of the first run, if the diagrams of a lesson's two runs are shown.
 fn first_label(context: &PageContext) -> Option<String> {
     let ui = &context.view.ui;
-    let both = context.view.comparison.is_some() && ui.bottom.panel == BottomPanel::SpaceTime;
-    let study = ui.place.study.as_ref().filter(|_| both)?;
+    let shows_both = context.view.comparison.is_some() && ui.bottom.panel == BottomPanel::SpaceTime;
+    let study = ui.place.study.as_ref().filter(|_| shows_both)?;
     Some(study.runs.labels[0].to_string())
 }
 

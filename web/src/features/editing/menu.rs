@@ -41,20 +41,21 @@ fn OpenMenu(context: &PageContext) -> Html {
     let menu = use_node_ref();
     // The page that is shown, and the one before it.
     let pages = use_state(|| (FIRST, FIRST));
-    let (page, from) = *pages;
+    let (page, previous_page) = *pages;
     // A menu that a click has opened can be requested again from another element, so the element
     // that gets the focus back is recorded again when the cause changes.
     use_effect_with(view.ui.tools.menu_cause == MenuCause::Click, {
         let close = context.on(UiAction::Menu(None));
         move |_| {
-            let before = focus::focused();
-            let outside = press_outside(close);
+            let focused_before = focus::focused();
+            let outside_listener = press_outside(close);
             move || {
-                drop(outside);
-                focus::restore(before);
+                drop(outside_listener);
+                focus::restore(focused_before);
             }
         }
     });
+    // Return to the first page whenever the menu is opened anew.
     let opening = (
         view.ui.tools.menu,
         view.fault_target(),
@@ -64,15 +65,16 @@ fn OpenMenu(context: &PageContext) -> Html {
         let pages = pages.clone();
         move |_| pages.set((FIRST, FIRST))
     });
-    let takes_focus = view.ui.tools.menu_cause != MenuCause::Click || page != from;
-    use_effect_with((opening, page, from), {
+    // A menu that a click has opened takes the focus only once the user turns a page.
+    let takes_focus = view.ui.tools.menu_cause != MenuCause::Click || page != previous_page;
+    use_effect_with((opening, page, previous_page), {
         let menu = menu.clone();
         let scale = view.ui.viewport.scale;
         let pressed = view.ui.tools.menu.unwrap_or(at(0.0, 0.0));
         move |_| {
             focus::fit_to_viewport(&menu, at(pressed.x * scale, pressed.y * scale));
             if takes_focus {
-                focus::enter(&menu, from);
+                focus::enter(&menu, previous_page);
             }
         }
     });
@@ -150,6 +152,7 @@ fn beside(view: &View, node: NodeId, count: usize) -> Option<Point> {
     // The items grow with the text size, so convert their size to the scene units in which a place
     // is found.
     let zoom = view.ui.viewport.scale / view.ui.viewport.text_scale;
+    // The items are laid out in two columns.
     let height = count.div_ceil(2) as f32 * COMPACT_ROW + 4.0;
     let size = (COMPACT_WIDTH / zoom, height / zoom);
     let place = node_button::place(node, size, &view.present, &view.layout())?;
@@ -164,8 +167,8 @@ fn anchored(view: &View, point: Point) -> String {
 
 /// Returns the name of the menu's target.
 fn subject(view: &View) -> String {
-    let aim = view.fault_target();
-    aim.map_or_else(
+    let menu_target = view.fault_target();
+    menu_target.map_or_else(
         || t!("The whole run").into(),
         |target| view.target_label(target),
     )

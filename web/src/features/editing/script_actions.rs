@@ -32,25 +32,25 @@ pub(crate) fn ScriptActions(context: &PageContext) -> Html {
     let read_only = !view.ui.mode.offers_editors() || !view.ui.allows(Fact::GlobalState);
     let script = &view.scenario.script;
     // The script of an unchanged preset has handles only while the Faults panel is open.
-    let is_given = view.preset.is_some() && view.ui.side.panel != Panel::Faults;
-    let shown = if read_only || is_given || script.len() > MAX_HANDLES {
+    let is_unchanged_preset = view.preset.is_some() && view.ui.side.panel != Panel::Faults;
+    let shown = if read_only || is_unchanged_preset || script.len() > MAX_HANDLES {
         &[][..]
     } else {
         script.as_slice()
     };
     let narrator = view.narrator();
     let handle = |(index, action): (usize, &quorumscope_engine::fault::FaultInjection)| {
-        let moved = dragged.filter(|(which, _)| *which == index);
-        let at = moved.map_or(action.at, |(_, at)| at);
+        let drag = dragged.filter(|(dragged_index, _)| *dragged_index == index);
+        let at = drag.map_or(action.at, |(_, at)| at);
         // A node reference such as `leader` is resolved only once the action has begun.
-        let label = if moved.is_some() || action.at > view.present.now {
+        let label = if drag.is_some() || action.at > view.present.now {
             narrator.describe_action(&action.unbound())
         } else {
             narrator.describe_action(action)
         };
         let position = format!("left:{}", x(view.timeline.fraction(at)));
         html! {
-            <button key={index.to_string()} type="button" role="slider" class={classes!("handle", moved.map(|_| "pulled"))} style={position}
+            <button key={index.to_string()} type="button" role="slider" class={classes!("handle", drag.map(|_| "pulled"))} style={position}
                 aria-label={label.clone()} title={format!("{label} {}", t!("Drag it to another time."))} aria-valuemin="0" aria-valuemax={format!("{:.0}", view.timeline.end().max(at).ms())}
                 aria-valuenow={format!("{:.0}", at.ms())} aria-valuetext={instant(at)}
                 onpointerdown={capture_pointer()} onpointermove={on_drag(context, index, &dragged)} onpointerup={on_release(context, action.at, &dragged)}
@@ -83,13 +83,14 @@ fn on_drag(
         };
         if event.buttons() != 0 {
             let track = track.get_bounding_client_rect();
+            // The timeline is inset by `THUMB` at each end of the track.
             let offset = f64::from(event.client_x()) - track.left() - THUMB;
-            let part = (offset / (track.width() - 2.0 * THUMB).max(1.0)).clamp(0.0, 1.0);
+            let fraction = (offset / (track.width() - 2.0 * THUMB).max(1.0)).clamp(0.0, 1.0);
             dragged.set(Some((
                 index,
-                Time(timeline.time_at(part).ms().round() as u64 * 1000),
+                Time(timeline.time_at(fraction).ms().round() as u64 * 1000),
             )));
-            act.emit(Action::Pointer(Pointer::Hover(Some(part))));
+            act.emit(Action::Pointer(Pointer::Hover(Some(fraction))));
         }
     })
 }

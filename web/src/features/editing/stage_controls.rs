@@ -72,6 +72,7 @@ pub(super) fn heal(context: &PageContext) -> Option<Html> {
     };
     let card = selected_card(view, &layout);
     let stage = rect(0.0, 0.0, layout.size.0, layout.size.1);
+    // Move the button aside if the selected node's card would be under it.
     let place = card.map_or(border.label, |card| {
         border.label.clear_of(card.inflate(REACH), stage)
     });

@@ -38,33 +38,37 @@ pub(super) async fn files(
     course: &Curriculum,
     query: &str,
 ) -> Result<Vec<ArchiveEntry>, String> {
-    let worker = download("sw.js").await?;
-    let names = site_files(&String::from_utf8_lossy(&worker));
+    // List the site's files. The sandbox's files are included only if a lesson runs code.
+    let service_worker = download("sw.js").await?;
+    let names = site_files(&String::from_utf8_lossy(&service_worker));
     let mut names = names.ok_or(t!("this copy of the page has no list of its files"))?;
     if !runs_code(course) {
         names.retain(|name| !sandbox::FILES.iter().any(|file| name.ends_with(file)));
     }
+    // The added script tells the page which course to open and report on.
     let main = site::url(&format!("{LESSONS}/{}", package::main_name(bundle)));
     let start = escape(&format!("?lesson={main}{query}"));
-    let element = format!(
+    let script_tag = format!(
         r#"<script src="lms.js" data-scorm="{}" data-course="{}" data-start="{start}"></script>"#,
         version.name,
         escape(&course.id)
     );
-    let mut all: Vec<ArchiveEntry> = vec![
-        (PAGE.into(), page(&names, &element).await?.into()),
+    // Collect the page, the site's other files and the lessons.
+    let mut entries: Vec<ArchiveEntry> = vec![
+        (PAGE.into(), page(&names, &script_tag).await?.into()),
         ("lms.js".into(), lms::SCRIPT.into()),
     ];
     for name in names.into_iter().filter(|name| name != PAGE) {
         let bytes = download(&name).await?;
-        all.push((name, bytes));
+        entries.push((name, bytes));
     }
     let lessons = package::lesson_files(bundle, package::main_name(bundle)).into_iter();
-    all.extend(lessons.map(|(path, bytes)| (format!("{LESSONS}/{path}"), bytes)));
-    let urls: Vec<String> = all.iter().map(|(path, _)| site::url(path)).collect();
+    entries.extend(lessons.map(|(path, bytes)| (format!("{LESSONS}/{path}"), bytes)));
+    // The manifest lists all the other files.
+    let urls: Vec<String> = entries.iter().map(|(path, _)| site::url(path)).collect();
     let manifest = manifest(version, course, &start, &urls);
-    all.insert(0, ("imsmanifest.xml".into(), manifest.into()));
-    Ok(all)
+    entries.insert(0, ("imsmanifest.xml".into(), manifest.into()));
+    Ok(entries)
 }
 
 /// Returns whether any lesson runs the system `own`, which needs the sandbox's files. The system
@@ -90,6 +94,7 @@ async fn download(name: &str) -> Result<Vec<u8>, String> {
 /// Extracts the paths of the site's files from the two lists in the source of a built service
 /// worker.
 fn site_files(worker: &str) -> Option<Vec<String>> {
+    // Each list is a JSON array on one line of the script.
     let list = |start: &str| {
         let line = worker.lines().find_map(|line| line.strip_prefix(start))?;
         line.trim_end().strip_suffix(';')
@@ -103,6 +108,7 @@ fn site_files(worker: &str) -> Option<Vec<String>> {
 /// Downloads the `index.html` of the same release as the files in `names`, and inserts `element`
 /// before its first script.
 async fn page(names: &[String], element: &str) -> Result<String, String> {
+    // The folder of the program's files identifies the release.
     let folder = names.iter().find_map(|name| name.split_once('/'));
     let folder = folder.map_or("", |(folder, _)| folder);
     // The service worker serves `index.html` from its cache, which may hold an earlier release.

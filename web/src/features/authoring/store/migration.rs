@@ -17,11 +17,11 @@ fn read(key: &str) -> Value {
 /// Moves any old drafts into the database. They are removed from local storage only once the
 /// database has stored them.
 pub(super) async fn migrate(database: &Database) {
-    let open = LessonDraft::restored(&read(TEXTS), &read(IMAGES));
+    let open_draft = LessonDraft::restored(&read(TEXTS), &read(IMAGES));
     let list = read(EARLIER);
     let earlier = list.as_array().into_iter().flatten();
     let earlier = earlier.filter_map(|entry| LessonDraft::restored(&entry[0], &entry[1]));
-    let drafts: Vec<LessonDraft> = open.into_iter().chain(earlier).collect();
+    let drafts: Vec<LessonDraft> = open_draft.into_iter().chain(earlier).collect();
     if drafts.is_empty() {
         return;
     }

@@ -14,8 +14,9 @@ pub(super) fn focused() -> Option<HtmlElement> {
 /// Returns the focus to the element that had it before the menu opened, unless the user has since
 /// moved it elsewhere.
 pub(super) fn restore(before: Option<HtmlElement>) {
-    let lost = focused().is_none_or(|now| now.matches("body, [data-parked], .deeds *") == Ok(true));
-    if let Some(before) = before.filter(|_| lost) {
+    let is_focus_lost = focused()
+        .is_none_or(|current| current.matches("body, [data-parked], .deeds *") == Ok(true));
+    if let Some(before) = before.filter(|_| is_focus_lost) {
         focus(&before);
     }
 }
@@ -44,6 +45,8 @@ fn go_to(menu: &NodeRef, item: &HtmlElement) {
     if let Some(menu) = menu.cast::<Element>() {
         let top = item.offset_top();
         let bottom = item.offset_top() + item.offset_height();
+        // Scroll as little as possible, leaving 8 pixels below the item and the height of one item
+        // above it.
         let min_top = menu.scroll_top().max(bottom + 8 - menu.client_height());
         menu.set_scroll_top(min_top.min(top - item.offset_height()));
     }
@@ -53,10 +56,15 @@ fn go_to(menu: &NodeRef, item: &HtmlElement) {
 /// button.
 pub(super) fn enter(menu: &NodeRef, from: &str) {
     let items = items(menu);
-    let leads = |item: &&HtmlElement| item.get_attribute("data-opens").as_deref() == Some(from);
-    let onward = |item: &&HtmlElement| !item.has_attribute("data-back");
-    let mut all = items.iter();
-    if let Some(item) = all.clone().find(leads).or_else(|| all.find(onward)) {
+    let opens_submenu =
+        |item: &&HtmlElement| item.get_attribute("data-opens").as_deref() == Some(from);
+    let is_not_back = |item: &&HtmlElement| !item.has_attribute("data-back");
+    let mut candidates = items.iter();
+    if let Some(item) = candidates
+        .clone()
+        .find(opens_submenu)
+        .or_else(|| candidates.find(is_not_back))
+    {
         go_to(menu, item);
     }
 }
@@ -64,25 +72,36 @@ pub(super) fn enter(menu: &NodeRef, from: &str) {
 /// Handles a key press in the menu. Returns whether the key was handled.
 pub(super) fn key(menu: &NodeRef, event: &KeyboardEvent) -> bool {
     let items = items(menu);
-    let now = focused();
+    let focused_item = focused();
     let key = event.key();
     let count = items.len();
     if count == 0 || event.ctrl_key() || event.meta_key() || event.alt_key() {
         return false;
     }
-    let at = items.iter().position(|item| Some(item) == now.as_ref());
-    let after = at.map_or(0, |at| at + 1);
+    let focused_index = items
+        .iter()
+        .position(|item| Some(item) == focused_item.as_ref());
+    let next_index = focused_index.map_or(0, |focused_index| focused_index + 1);
     let press = |item: Option<&HtmlElement>| item.map(HtmlElement::click).is_some();
     let back = items.iter().find(|item| item.has_attribute("data-back"));
     match &*key {
-        "ArrowDown" => go_to(menu, &items[after % count]),
-        "ArrowUp" => go_to(menu, &items[(at.unwrap_or(0) + count - 1) % count]),
+        "ArrowDown" => go_to(menu, &items[next_index % count]),
+        "ArrowUp" => go_to(
+            menu,
+            &items[(focused_index.unwrap_or(0) + count - 1) % count],
+        ),
         "Home" | "PageUp" => go_to(menu, &items[0]),
         "End" | "PageDown" => go_to(menu, &items[count - 1]),
-        "ArrowRight" => _ = press(now.as_ref().filter(|item| item.has_attribute("data-opens"))),
+        "ArrowRight" => {
+            _ = press(
+                focused_item
+                    .as_ref()
+                    .filter(|item| item.has_attribute("data-opens")),
+            );
+        }
         "ArrowLeft" => _ = press(back),
         "Escape" => return press(back),
-        " " => _ = press(at.map(|at| &items[at])),
+        " " => _ = press(focused_index.map(|focused_index| &items[focused_index])),
         // A letter moves to the next item that begins with it.
         letter if letter.chars().count() == 1 => {
             let begins = |item: &&HtmlElement| {
@@ -90,7 +109,13 @@ pub(super) fn key(menu: &NodeRef, event: &KeyboardEvent) -> bool {
                 let start = text.get(..letter.len());
                 start.is_some_and(|start| start.eq_ignore_ascii_case(letter))
             };
-            if let Some(item) = items.iter().cycle().skip(after).take(count).find(begins) {
+            if let Some(item) = items
+                .iter()
+                .cycle()
+                .skip(next_index)
+                .take(count)
+                .find(begins)
+            {
                 go_to(menu, item);
             }
         }
@@ -111,6 +136,7 @@ pub(super) fn fit_to_viewport(menu: &NodeRef, pressed: Point) {
     let (Some(menu), Some(root)) = (menu.cast::<HtmlElement>(), root) else {
         return;
     };
+    // Measure the menu without the shift of an earlier call.
     let style = menu.style();
     let _ = style.remove_property("transform");
     let bounds = menu.get_bounding_client_rect();
@@ -120,6 +146,7 @@ pub(super) fn fit_to_viewport(menu: &NodeRef, pressed: Point) {
         bounds.width() as f32,
         bounds.height() as f32,
     );
+    // Convert the pressed point to the window's coordinates.
     let x = wanted.x - menu.offset_left() as f32 + pressed.x;
     let y = wanted.y - menu.offset_top() as f32 + pressed.y;
     let finger = rect(x, y, 0.0, 0.0).inflate(FINGER);

@@ -50,14 +50,15 @@ impl Pages<'_> {
             item(offer.title, description, self.choose(offer))
         }));
         let title = t!("Make it a lie");
-        let mut several = Vec::new();
+        // A single lie joins the other faults, while several lies get a group of their own.
+        let mut lie_items = Vec::new();
         match self.lies {
             [only] => faults.push(item(title, &capital(only.title), self.choose(only))),
-            all => several
-                .extend((all.iter()).map(|lie| item(&capital(lie.title), "", self.choose(lie)))),
+            lies => lie_items
+                .extend((lies.iter()).map(|lie| item(&capital(lie.title), "", self.choose(lie)))),
         }
         let details = has_editors.then(|| item(t!("Inspect"), "", inspect(self.context)));
-        html! { <>{ group("", "", faults) }{ group(title, "", several) }{ group("", "", Vec::from_iter(details)) }</> }
+        html! { <>{ group("", "", faults) }{ group(title, "", lie_items) }{ group("", "", Vec::from_iter(details)) }</> }
     }
 
     /// Renders the item that opens the list of a node's messages, if the node has sent any.

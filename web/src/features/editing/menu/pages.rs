@@ -74,30 +74,30 @@ impl Pages<'_> {
         if let Some(transit) = messages::selected(view) {
             return self.message(transit);
         }
-        let all = applicable(view.fault_target(), &view.scenario);
+        let faults = applicable(view.fault_target(), &view.scenario);
         match (
-            all.iter().find(|offer| offer.fault.name == page),
+            faults.iter().find(|offer| offer.fault.name == page),
             view.fault_target(),
         ) {
             (Some(offer), _) => self.variants(offer),
             (_, Some(Target::Node(node))) if page == MESSAGES => self.messages(node),
-            _ if page == MORE => self.more(&all),
+            _ if page == MORE => self.more(&faults),
             _ if page == REGIONS => self.destinations().unwrap_or_default(),
             _ => {
-                let own = self.offers();
-                html! { <>{ group(t!("Common faults"), "", self.frequent(&own)) }{ group("", "", self.others(&own)) }</> }
+                let node_offers = self.offers();
+                html! { <>{ group(t!("Common faults"), "", self.frequent(&node_offers)) }{ group("", "", self.others(&node_offers)) }</> }
             }
         }
     }
 
     /// Returns the items of a node's first page.
     pub(super) fn of_node(&self, node: NodeId) -> Vec<Html> {
-        let own = self.offers();
-        let mut items = self.frequent(&own);
+        let node_offers = self.offers();
+        let mut items = self.frequent(&node_offers);
         items.extend(self.to_messages(node));
         if self.context.view.ui.mode.offers_editors() {
             items.extend(self.region());
-            items.extend(self.others(&own));
+            items.extend(self.others(&node_offers));
         }
         items
     }
@@ -117,9 +117,9 @@ impl Pages<'_> {
         } else {
             &[]
         };
-        for one in common(view.fault_target(), &view.scenario, actors) {
-            let onclick = self.apply(one.fault, &one.draft);
-            items.push(item(&one.title, &one.description, onclick));
+        for fault in common(view.fault_target(), &view.scenario, actors) {
+            let onclick = self.apply(fault.fault, &fault.draft);
+            items.push(item(&fault.title, &fault.description, onclick));
         }
         items
     }
@@ -128,26 +128,29 @@ impl Pages<'_> {
     /// actions and the inspector.
     fn others(&self, own: &[Offer]) -> Vec<Html> {
         let view = &self.context.view;
-        let all = applicable(view.fault_target(), &view.scenario);
-        let byzantine = Field::first(view.scenario.spec).contains(&Field::Byzantine);
+        let faults = applicable(view.fault_target(), &view.scenario);
+        let features_traitors = Field::first(view.scenario.spec).contains(&Field::Byzantine);
         let typical = |offer: &&ApplicableFault| match offer.fault.name {
-            names::CORRUPT => byzantine && own.iter().all(|other| other.fault != names::CORRUPT),
+            names::CORRUPT => {
+                features_traitors && own.iter().all(|other| other.fault != names::CORRUPT)
+            }
             names::REQUEST | names::EVENT | names::SURGE => true,
             _ => view.scenario.spec.owns(offer.fault),
         };
-        let mut others: Vec<Html> = all
+        let mut items: Vec<Html> = faults
             .iter()
             .filter(typical)
             .map(|offer| self.line(offer))
             .collect();
-        others.push(match &all[..] {
+        // A single fault needs no page of further actions, so its form is offered instead.
+        items.push(match &faults[..] {
             [only] => self.options(only),
             _ => self.opens(MORE, t!("More actions")),
         });
         if view.fault_target().is_some() && view.ui.offers(Panel::Inspect) {
-            others.push(item(t!("Inspect"), "", inspect(self.context)));
+            items.push(item(t!("Inspect"), "", inspect(self.context)));
         }
-        others
+        items
     }
 
     /// Returns a callback that applies an offer.
@@ -161,16 +164,18 @@ impl Pages<'_> {
         let Some(Target::Node(node) | Target::Cell(node, _)) = view.fault_target() else {
             return Vec::new();
         };
-        let known = view.world_for(Fact::GlobalState, |world| {
+        // The offers depend on the run's state only if the visitor may see that state.
+        let with_state = view.world_for(Fact::GlobalState, |world| {
             offers(node, &view.scenario, Some(world))
         });
-        let mut all = known.unwrap_or_else(|| offers(node, &view.scenario, None));
+        let mut node_offers = with_state.unwrap_or_else(|| offers(node, &view.scenario, None));
+        // Leave out the faults that the figure's own slider controls.
         if let Some(figure) = &view.figure {
-            all.retain(|offer| !figure.is_moved_by(offer, &view.scenario));
+            node_offers.retain(|offer| !figure.is_moved_by(offer, &view.scenario));
         }
         match view.ui.place.study {
-            Some(_) => in_lesson(all),
-            None => all,
+            Some(_) => in_lesson(node_offers),
+            None => node_offers,
         }
     }
 
@@ -231,9 +236,9 @@ impl Pages<'_> {
     }
 
     /// Renders the page with all applicable faults, grouped by family.
-    fn more(&self, all: &[ApplicableFault]) -> Html {
+    fn more(&self, offers: &[ApplicableFault]) -> Html {
         let line = |fault: &'static Fault| {
-            let offer = all.iter().find(|offer| offer.fault.name == fault.name)?;
+            let offer = offers.iter().find(|offer| offer.fault.name == fault.name)?;
             // The first page applies a system's own action at once, so this page opens its form
             // instead.
             Some(
@@ -244,7 +249,7 @@ impl Pages<'_> {
                 },
             )
         };
-        let groups = grouped(&Vec::from_iter(all.iter().map(|offer| offer.fault))).into_iter();
+        let groups = grouped(&Vec::from_iter(offers.iter().map(|offer| offer.fault))).into_iter();
         let groups = groups.map(|(title, faults)| {
             group(t(title), "", faults.into_iter().filter_map(line).collect())
         });
@@ -280,10 +285,10 @@ impl Pages<'_> {
     fn line(&self, offer: &ApplicableFault) -> Html {
         let fault = offer.fault;
         let title = t(offer.fault.title);
-        let plain = fault.parameters.len() < 2 || fault.family == Family::Control;
+        let needs_no_form = fault.parameters.len() < 2 || fault.family == Family::Control;
         match offer.variants.as_slice() {
             [_, _, ..] => self.opens(fault.name, title),
-            [(_, draft)] if plain => item(title, "", self.apply(fault, draft)),
+            [(_, draft)] if needs_no_form => item(title, "", self.apply(fault, draft)),
             _ => item(&format!("{title}…"), "", self.form(offer)),
         }
     }
