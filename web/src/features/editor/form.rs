@@ -38,7 +38,7 @@ struct Fields<'a> {
 pub(super) fn form(editor: &EditorDialog, now: u64, link: &Scope<EditorDialog>) -> Html {
     let fields = Fields { editor, link };
     let form = &editor.draft.form;
-    let full = form.notes.len() >= Commentary::MAX_NOTES;
+    let has_max_notes = form.notes.len() >= Commentary::MAX_NOTES;
     html! {
         <div class="editor-form">
             <p class="hint">{ t!("These texts are part of the link and of exports. They do not affect the run.") }</p>
@@ -57,10 +57,10 @@ pub(super) fn form(editor: &EditorDialog, now: u64, link: &Scope<EditorDialog>) 
                 <h3 id="editor-notes">{ t!("Notes") }</h3>
                 <p class="hint">{ t!("A note is a caption that appears at a given time, and can pause playback there.") }</p>
                 <ol>{ for form.notes.iter().enumerate().map(|(row, note)| fields.note(row, note)) }</ol>
-                <button type="button" class="button" id="editor-add-note" disabled={full} onclick={link.callback(|_| Message::AddNote)}>
+                <button type="button" class="button" id="editor-add-note" disabled={has_max_notes} onclick={link.callback(|_| Message::AddNote)}>
                     { icon("plus") }{ t!("Add a note at {now} ms", now) }
                 </button>
-                <p class="hint" hidden={!full}>{ t!("A scenario has at most {most} notes.", most = Commentary::MAX_NOTES) }</p>
+                <p class="hint" hidden={!has_max_notes}>{ t!("A scenario has at most {most} notes.", most = Commentary::MAX_NOTES) }</p>
             </section>
             { fields.names() }
         </div>

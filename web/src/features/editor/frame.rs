@@ -25,8 +25,8 @@ pub(super) fn frame(editor: &EditorDialog, ctx: &Context<EditorDialog>) -> Html 
     let link = ctx.link();
     let open = start(context).is_some();
     let onkeydown = link.batch_callback(|event: KeyboardEvent| {
-        let applies = event.key() == "Enter" && (event.ctrl_key() || event.meta_key());
-        applies.then(|| {
+        let is_apply_shortcut = event.key() == "Enter" && (event.ctrl_key() || event.meta_key());
+        is_apply_shortcut.then(|| {
             event.prevent_default();
             Message::Apply
         })

@@ -122,6 +122,7 @@ impl Component for EditorDialog {
     fn create(ctx: &Context<Self>) -> Self {
         let run = Rc::clone(&ctx.props().view.scenario);
         let saved = &ctx.props().view.ui.dialogs.draft;
+        // A text that was saved before a reload is offered as the earlier draft.
         let previous = (!saved.is_empty()).then(|| {
             let mut draft = EditorDraft::of(&run);
             draft.edit_source(saved);
@@ -145,13 +146,13 @@ impl Component for EditorDialog {
     }
 
     fn changed(&mut self, ctx: &Context<Self>, before: &PageContext) -> bool {
-        let was = start(before);
-        let is = start(ctx.props());
-        if was != is {
+        let old_start = start(before);
+        let new_start = start(ctx.props());
+        if old_start != new_start {
             self.pending = None;
             self.open(ctx);
         }
-        was.is_some() || is.is_some()
+        old_start.is_some() || new_start.is_some()
     }
 
     fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
@@ -177,6 +178,7 @@ impl Component for EditorDialog {
                 self.timer = Some(Timeout::new(CHECK_AFTER, idle));
             }
             Message::Idle => self.synchronize(ctx.link()),
+            // The draft has changed since this check began.
             Message::Checked(revision, _) if revision != self.revision => {}
             Message::Checked(_, result) => {
                 self.draft.checked(*result);
@@ -226,6 +228,7 @@ impl EditorDialog {
             context.act.emit(Navigation::Toggle.into());
         }
         self.report.clear();
+        // The run has been changed elsewhere, so the draft starts afresh.
         if view.scenario != self.run {
             self.run = Rc::clone(&view.scenario);
             self.replace(EditorDraft::of(&self.run));
@@ -238,6 +241,7 @@ impl EditorDialog {
         ) {
             (EditorStart::Resume, _) => {}
             (EditorStart::Form, _) => self.tab = EditorTab::Form,
+            // Open the text that the page rejected, and go to its error once the text is checked.
             (EditorStart::Rejected, Some(rejected)) => {
                 self.replace(EditorDraft::of(&self.run));
                 self.draft.edit_source(rejected);
@@ -255,6 +259,8 @@ impl EditorDialog {
         let draft = Some(&self.draft)
             .filter(|draft| draft.has_own_text())
             .or(self.previous.as_ref());
+        // An outdated source is first updated from the form. If the form has an error, the saved
+        // text stays.
         let text = match draft.map(|draft| (draft.state, &draft.scenario, &draft.source)) {
             Some((SourceState::Outdated, Ok(scenario), source)) => yaml::update(source, scenario),
             Some((SourceState::Outdated, Err(_), _)) => return,
@@ -347,6 +353,7 @@ impl EditorDialog {
 
     /// Moves the focus to the first error, in whichever tab it is.
     fn show_error(&mut self) {
+        // The form has no error, so the error is in the source.
         if self.draft.errors().is_empty() {
             (self.tab, self.focus) = (EditorTab::Source, Some(Focus::Source));
             return;
@@ -364,6 +371,7 @@ impl EditorDialog {
 
     fn download(&self, link: &Scope<Self>) {
         let text = &self.draft.source;
+        // JSON begins with a brace or with a comment.
         let is_json = text.trim_start().starts_with(['{', '/']);
         let name = format!(
             "quorumscope-{}.{}",

@@ -12,10 +12,11 @@ use yew::prelude::*;
 pub(super) fn source_text(draft: &EditorDraft, link: &Scope<EditorDialog>) -> Html {
     let lines = draft.source.split('\n').count();
     let position = draft.problem.as_ref().and_then(|problem| problem.position);
-    let marked = position.map(|(line, _)| line.clamp(1, lines));
+    let error_line = position.map(|(line, _)| line.clamp(1, lines));
     let oninput = link.callback(|event: InputEvent| {
         Message::Typed(event.target_unchecked_into::<HtmlTextAreaElement>().value())
     });
+    // Keep the column of line numbers level with the text.
     let onscroll = Callback::from(|event: Event| {
         let area: Element = event.target_unchecked_into();
         if let Some(numbers) = area.previous_element_sibling() {
@@ -24,8 +25,8 @@ pub(super) fn source_text(draft: &EditorDraft, link: &Scope<EditorDialog>) -> Ht
     });
     html! {
         <div class="editor-source">
-            <div class="editor-code" style={marked.map(|line| format!("--error-line: {line}"))}>
-                { numbers(lines, marked) }
+            <div class="editor-code" style={error_line.map(|line| format!("--error-line: {line}"))}>
+                { numbers(lines, error_line) }
                 <textarea id="editor-source" value={draft.source.clone()} aria-label={t!("Scenario as YAML or JSON")} aria-describedby="editor-check"
                     aria-invalid={draft.problem.is_some().to_string()} wrap="off" spellcheck="false" autocapitalize="off" autocomplete="off" autocorrect="off"
                     {oninput} {onscroll} />
@@ -47,6 +48,7 @@ fn numbers(lines: usize, marked: Option<usize>) -> Html {
     let list = |from: usize, to: usize| -> String {
         (from..=to).map(|line| line.to_string() + "\n").collect()
     };
+    // Without a marked line, all numbers fall into the first list.
     let split = marked.unwrap_or(lines + 1);
     html! {
         <pre aria-hidden="true">
@@ -75,6 +77,7 @@ fn error(problem: &SourceProblem, link: &Scope<EditorDialog>) -> Html {
 pub(super) fn go_to(area: &HtmlTextAreaElement, text: &str, position: (usize, usize)) {
     let offset = caret(text, position) as u32;
     let _ = area.set_selection_range(offset, offset);
+    // This scroll offset centres item `index`, counted from 1, among `count` items of equal size.
     let centred = |index: usize, count: usize, total: i32, visible: i32| {
         (f64::from(total) * (index as f64 - 0.5) / count.max(1) as f64) as i32 - visible / 2
     };

@@ -57,8 +57,8 @@ fn is_highlighted(view: &View, line: &Line) -> bool {
         return true;
     }
     let sent = view.details.as_ref().and_then(|details| details.sent);
-    let here = |node| line.nodes.contains(&node);
-    sent.is_some_and(within) || focus.transit.is_none() && focus.node.is_some_and(here)
+    let involves_node = |node| line.nodes.contains(&node);
+    sent.is_some_and(within) || focus.transit.is_none() && focus.node.is_some_and(involves_node)
 }
 
 fn tone_icon(present: &Present, tone: Tone) -> Html {

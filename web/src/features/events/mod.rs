@@ -69,7 +69,7 @@ struct VisibleLines {
 fn Log(context: &PageContext) -> Html {
     let filter = use_state(LogFilter::default);
     let list = use_node_ref();
-    let now = use_node_ref();
+    let now_marker = use_node_ref();
     let view = &context.view;
     let lines = visible_lines(view, &filter);
     // The most recently extended line, which the caption also shows.
@@ -78,10 +78,10 @@ fn Log(context: &PageContext) -> Html {
     {
         // Keep the current time visible, scrolling only the panel.
         let list = list.clone();
-        let now = now.clone();
+        let now_marker = now_marker.clone();
         use_effect_with(newest, move |_| {
-            if let (Some(list), Some(now)) = (list.cast(), now.cast()) {
-                scroll_into_view(&list, &now);
+            if let (Some(list), Some(now_marker)) = (list.cast(), now_marker.cast()) {
+                scroll_into_view(&list, &now_marker);
             }
         });
     }
@@ -94,9 +94,9 @@ fn Log(context: &PageContext) -> Html {
             }
         })
     };
-    let earlier = change(&filter, |filter, _: MouseEvent| filter.earlier += 1);
-    let narrowed = *filter != LogFilter::default();
-    let none = if narrowed {
+    let show_earlier = change(&filter, |filter, _: MouseEvent| filter.earlier += 1);
+    let is_filtered = *filter != LogFilter::default();
+    let empty_message = if is_filtered {
         t!("No event matches.")
     } else {
         t!("No events yet.")
@@ -109,12 +109,12 @@ fn Log(context: &PageContext) -> Html {
         <div class="logroom">
             { levels(context) }
             { filters(view, &filter) }
-            <p class="lead" role="status" hidden={!lines.past.is_empty() || !lines.ahead.is_empty()}>{ none }</p>
+            <p class="lead" role="status" hidden={!lines.past.is_empty() || !lines.ahead.is_empty()}>{ empty_message }</p>
             <ol class="log" ref={list} tabindex="0" aria-label={t!("Events, newest last")} {onclick}>
-                <li key="earlier" hidden={!lines.more}><button type="button" class="button earlier" onclick={earlier}>{ t!("Earlier") }</button></li>
+                <li key="earlier" hidden={!lines.more}><button type="button" class="button earlier" onclick={show_earlier}>{ t!("Earlier") }</button></li>
                 <li key="since" class="now" hidden={lines.since.is_none()}>{ lines.since.map(truncation_notice) }</li>
                 { for lines.past.iter().map(|line| entry(view, line, newest, false)) }
-                <li key="now" class="now" ref={now} data-ahead={(!lines.ahead.is_empty()).to_string()}>
+                <li key="now" class="now" ref={now_marker} data-ahead={(!lines.ahead.is_empty()).to_string()}>
                     <span hidden={lines.ahead.is_empty()}>{ now_label }</span>
                 </li>
                 { for lines.ahead.iter().map(|line| entry(view, line, newest, true)) }
@@ -157,17 +157,17 @@ fn filters(view: &View, filter: &UseStateHandle<LogFilter>) -> Html {
         let index = selected_index(&event);
         filter.category = index.map(|index| Category::ALL[index.min(6)].1);
     });
-    let nodes = change(filter, |filter, event: DomEvent| {
+    let on_node = change(filter, |filter, event: DomEvent| {
         filter.node = selected_index(&event).map(|index| NodeId(index as u16));
     });
     let category = |(name, category): &(&'static str, Category)| {
         html! { <option key={*name} selected={filter.category == Some(*category)}>{ t(name) }</option> }
     };
-    let listed = view.present.actors.len() <= MAX_LISTED;
+    let lists_nodes = view.present.actors.len() <= MAX_LISTED;
     let node = |actor: &quorumscope_session::present::Actor| {
         html! { <option key={actor.id.0.to_string()} selected={filter.node == Some(actor.id)}>{ view.name(actor.id) }</option> }
     };
-    let all = if listed {
+    let listed_actors = if lists_nodes {
         view.present.actors.as_slice()
     } else {
         &[]
@@ -178,9 +178,9 @@ fn filters(view: &View, filter: &UseStateHandle<LogFilter>) -> Html {
                 <option key="all" selected={filter.category.is_none()}>{ t!("All") }</option>
                 { for Category::ALL.iter().map(category) }
             </select>
-            <select aria-label={t!("Which node")} onchange={nodes} hidden={!listed}>
+            <select aria-label={t!("Which node")} onchange={on_node} hidden={!lists_nodes}>
                 <option key="all" selected={filter.node.is_none()}>{ t!("All nodes") }</option>
-                { for all.iter().map(node) }
+                { for listed_actors.iter().map(node) }
             </select>
             <input type="search" aria-label={t!("Search the log")} placeholder={example(view)} value={filter.query.clone()} {oninput} />
         </div>
@@ -235,7 +235,8 @@ fn visible_lines(view: &View, filter: &LogFilter) -> VisibleLines {
             && filter.node.is_none_or(|node| involves(event, node))
     };
     let limit = LINES * (1 + filter.earlier);
-    let scanned = if search.is_empty() {
+    // A text search discards lines, so it must read more lines than it shows.
+    let scan_count = if search.is_empty() {
         limit
     } else {
         MAX_SEARCHED_LINES.max(limit)
@@ -243,8 +244,9 @@ fn visible_lines(view: &View, filter: &LogFilter) -> VisibleLines {
     view.story(wanted, |story| {
         let happened = view.present.events as usize;
         let story = story.scale_scan_limit(1 + filter.earlier);
-        let mut past = story.before(happened, scanned);
-        let more = past.len() == scanned || happened > story.scan_limit();
+        let mut past = story.before(happened, scan_count);
+        // Earlier lines may exist if the scan stopped at either of its limits.
+        let has_earlier = past.len() == scan_count || happened > story.scan_limit();
         past.retain(|line| search.matches(line));
         let surplus = past.len().saturating_sub(limit);
         past.drain(..surplus);
@@ -265,12 +267,16 @@ fn visible_lines(view: &View, filter: &LogFilter) -> VisibleLines {
         };
         let ahead = ahead.into_iter().map(|line| search.retarget(first(line)));
         let ahead = ahead.collect();
-        let more = more || surplus > 0;
+        let has_earlier = has_earlier || surplus > 0;
         VisibleLines {
             past,
             ahead,
-            more,
-            since: if more { None } else { view.log_kept_since() },
+            more: has_earlier,
+            since: if has_earlier {
+                None
+            } else {
+                view.log_kept_since()
+            },
         }
     })
 }
@@ -282,13 +288,13 @@ fn scroll_into_view(list: &HtmlElement, now: &HtmlElement) {
     let height = list.client_height();
     let bottom = offset + now.offset_height();
     // Leave room for some future lines.
-    let ahead = if now.next_element_sibling().is_some() {
+    let future_room = if now.next_element_sibling().is_some() {
         height / 4
     } else {
         0
     };
-    if offset < top || bottom > top + height - ahead {
-        list.set_scroll_top(bottom + ahead - height);
+    if offset < top || bottom > top + height - future_room {
+        list.set_scroll_top(bottom + future_room - height);
     }
 }
 

@@ -35,7 +35,7 @@ impl Feature for Entry {
 #[component]
 fn Experiments(context: &PageContext) -> Html {
     let view = &context.view;
-    let offered = use_memo(Rc::clone(&view.scenario), |scenario| fitting(scenario));
+    let experiments = use_memo(Rc::clone(&view.scenario), |scenario| fitting(scenario));
     let button = |experiment: &'static Experiment| {
         let act = context.act.clone();
         // A double click runs it once.
@@ -54,10 +54,10 @@ fn Experiments(context: &PageContext) -> Html {
     });
     let game = game.map(|game| html! { <button key="game" type="button" class="button" onclick={context.on_all(game.actions)}>{ t(game.title) }</button> });
     html! {
-        <section class="experiments" aria-labelledby="experiments" hidden={offered.is_empty() && !view.can_undo_experiment()}>
+        <section class="experiments" aria-labelledby="experiments" hidden={experiments.is_empty() && !view.can_undo_experiment()}>
             <h2 id="experiments">{ t!("Try this") }</h2>
             <button type="button" class="button bare" hidden={!view.can_undo_experiment()} onclick={context.on(History::Undo)}>{ icon("undo") }{ t!("Undo") }</button>
-            <div>{ for offered.iter().copied().map(button).chain(game) }</div>
+            <div>{ for experiments.iter().copied().map(button).chain(game) }</div>
             { compare_costs(context) }
             <p role="status">{ view.experiment_line().unwrap_or_default().to_owned() }</p>
         </section>
@@ -68,24 +68,24 @@ fn Experiments(context: &PageContext) -> Html {
 /// game, the button is left off the first screen.
 fn compare_costs(context: &PageContext) -> Option<Html> {
     let view = &context.view;
-    let is_due = view.can_undo_experiment() || view.comparison.is_some();
-    let relatives = Variation::relatives(&view.scenario).filter(|_| is_due)?;
+    let is_offered = view.can_undo_experiment() || view.comparison.is_some();
+    let relatives = Variation::relatives(&view.scenario).filter(|_| is_offered)?;
     let context = context.clone();
     let onclick = move |_: MouseEvent| {
-        let mut plain = with_traitors(&context.view.scenario.unannotated(), 0, "");
-        plain.script.clear();
+        let mut fault_free = with_traitors(&context.view.scenario.unannotated(), 0, "");
+        fault_free.script.clear();
         // With equal delays, the phases can be counted in the diagrams.
-        if plain.latency == Latency::default() {
-            plain.latency = Latency::Constant(latency::mean(&plain.latency));
+        if fault_free.latency == Latency::default() {
+            fault_free.latency = Latency::Constant(latency::mean(&fault_free.latency));
         }
-        let open = [
-            Change::Watch(Rc::new(plain)).into(),
+        let actions = [
+            Change::Watch(Rc::new(fault_free)).into(),
             Navigation::Restart.into(),
             UiAction::Compare(Some(relatives.clone())).into(),
             UiAction::SuggestBottomPanel(BottomPanel::SpaceTime).into(),
         ];
         let panel = commands::Command::panel(&context.view, Panel::Comparison);
-        for action in open.into_iter().chain(panel.actions) {
+        for action in actions.into_iter().chain(panel.actions) {
             context.act.emit(action);
         }
     };

@@ -30,8 +30,8 @@ const HOLD_MS: u32 = 1_500;
 
 /// Runs `work` in time slices between the browser's frames. Fails if the export is cancelled.
 async fn compute<T>(work: impl Future<Output = T>, progress: &ProgressFn) -> Result<T, String> {
-    let done = tasks::in_slices(Box::pin(work), &|| progress(0.0)).await;
-    done.ok_or_else(|| t!("export cancelled").into())
+    let result = tasks::in_slices(Box::pin(work), &|| progress(0.0)).await;
+    result.ok_or_else(|| t!("export cancelled").into())
 }
 
 /// Returns the page's speed and viewpoint, and whether the page hides the faults.
@@ -65,18 +65,19 @@ fn even(Stretch { from, to }: Stretch, speed: f64, rate: f64) -> Result<Vec<Fram
     if from >= to {
         return Err(t!("the time range must end after it begins").into());
     }
-    let length = to.since(from).0 as f64;
-    let count = ((length / 1000.0 / speed).clamp(SECONDS.0, SECONDS.1) * rate) as u32;
+    let length_us = to.since(from).0 as f64;
+    // The film's length in seconds, within its limits, gives the number of frames.
+    let last_frame = ((length_us / 1000.0 / speed).clamp(SECONDS.0, SECONDS.1) * rate) as u32;
     let frame = |index: u32| Frame {
-        at: Time(from.0 + (length * f64::from(index) / f64::from(count)) as u64),
-        ms: if index == count {
+        at: Time(from.0 + (length_us * f64::from(index) / f64::from(last_frame)) as u64),
+        ms: if index == last_frame {
             HOLD_MS
         } else {
             (1000.0 / rate) as u32
         },
         caption: None,
     };
-    Ok((0..=count).map(frame).collect())
+    Ok((0..=last_frame).map(frame).collect())
 }
 
 /// Records the stage, then restores the playback position. Returns the file and its extension.
@@ -95,9 +96,9 @@ pub(super) async fn record(
         let scenario = view.whole_scenario();
         let (shown, hides_faults) = view_settings(view);
         let speed = Some(view.clock.normal_speed);
-        let played = animation::frames(&scenario, &shown, speed, hides_faults);
+        let playback = animation::frames(&scenario, &shown, speed, hides_faults);
         Vec::from_iter(
-            compute(played, progress)
+            compute(playback, progress)
                 .await?
                 .into_iter()
                 .map(|frame| Frame {
@@ -113,6 +114,7 @@ pub(super) async fn record(
             if is_gif { RATES.0 } else { RATES.1 },
         )?
     };
+    // Pause playback, because the recording moves the run itself.
     if view.clock.playing {
         context.act.emit(Navigation::Toggle.into());
     }
@@ -123,13 +125,13 @@ pub(super) async fn record(
         seek: &|at| context.act.emit(Navigation::Seek(at).into()),
         report: progress,
     };
-    let filmed = if is_gif {
+    let recording = if is_gif {
         film::gif(&clip).await.map(|blob| (blob, "gif"))
     } else {
         film::video(&clip).await
     };
     context.act.emit(restore_position(view));
-    filmed.map_err(js::message)
+    recording.map_err(js::message)
 }
 
 /// Returns the canvas and title of each displayed run. A single run has only the title of its
@@ -155,8 +157,8 @@ fn stages(view: &View) -> Option<Vec<(HtmlCanvasElement, String)>> {
 /// that is at this instant, and otherwise the time.
 fn restore_position(view: &View) -> Action {
     let now = view.present.now;
-    let last = view.position_in_instant();
-    last.map_or(Action::Navigation(Navigation::Seek(now)), |event| {
+    let last_event = view.position_in_instant();
+    last_event.map_or(Action::Navigation(Navigation::Seek(now)), |event| {
         Action::Navigation(Navigation::GoTo(event))
     })
 }

@@ -13,6 +13,7 @@ use web_sys::File;
 /// Opens a pasted lesson, or a link that contains one. Returns `false` if the text is neither.
 pub(super) fn open_text(context: &PageContext, text: &str) -> bool {
     let link = text.trim();
+    // A bare link has no spaces and no markup, unlike a lesson that merely contains a link.
     let action = if link.contains(MARK)
         && !link.contains(char::is_whitespace)
         && !link.contains(['<', '[', '"'])
@@ -38,8 +39,8 @@ pub(super) async fn open_files(
     files: &[File],
     decoder: &Decoder,
 ) -> Result<bool, (String, String)> {
-    let mut read = Vec::new();
-    let mut found = false;
+    let mut dropped = Vec::new();
+    let mut has_lesson = false;
     for file in files.iter().filter(|file| file.size() <= MAX_BUNDLE as f64) {
         // Skip what cannot be read, such as a folder.
         let Ok(buffer) = JsFuture::from(file.array_buffer()).await else {
@@ -48,13 +49,13 @@ pub(super) async fn open_files(
         let name = file.name();
         let bytes = Uint8Array::new(&buffer).to_vec();
         if Bundle::image_type(&name).is_some() {
-            read.push(DroppedFile { name, bytes });
+            dropped.push(DroppedFile { name, bytes });
             continue;
         }
         match decoder.apply(|| Bundle::decode_file(&bytes)) {
             Ok(text) if is_lesson(&text) => {
-                found = true;
-                read.push(DroppedFile {
+                has_lesson = true;
+                dropped.push(DroppedFile {
                     name,
                     bytes: text.into(),
                 });
@@ -63,10 +64,10 @@ pub(super) async fn open_files(
             _ => {}
         }
     }
-    if found {
-        open(context, CourseAction::OpenFiles(read.into()));
+    if has_lesson {
+        open(context, CourseAction::OpenFiles(dropped.into()));
     }
-    Ok(found)
+    Ok(has_lesson)
 }
 
 fn open(context: &PageContext, action: CourseAction) {

@@ -39,9 +39,9 @@ impl Controller for Importer {
             transfer::take().filter(|_| state.ui.place.dialog != Some(Dialog::Checker))
         {
             if received.files.is_empty() {
-                text(PageContext::of(state), received.name.into(), received.text)
+                text(PageContext::of(state), received.name.into(), received.text);
             } else {
-                files(PageContext::of(state), received.files)
+                files(PageContext::of(state), received.files);
             }
         }
         true
@@ -49,20 +49,20 @@ impl Controller for Importer {
 }
 
 /// Opens the lesson or course among the files, or else the first file.
-pub(super) fn files(context: PageContext, all: Vec<File>) {
-    files_as(context, all, None);
+pub(super) fn files(context: PageContext, chosen_files: Vec<File>) {
+    files_as(context, chosen_files, None);
 }
 
 /// Opens files in the given text encoding. If a file cannot be decoded, the error notice lets the
 /// user retry with another encoding.
-fn files_as(context: PageContext, all: Vec<File>, encoding: Option<&'static str>) {
+fn files_as(context: PageContext, chosen_files: Vec<File>, encoding: Option<&'static str>) {
     tasks::spawn(async move {
         let decoder = Decoder::new(encoding);
-        let Err((file, why)) = open_files(&context, &all, &decoder).await else {
+        let Err((file, why)) = open_files(&context, &chosen_files, &decoder).await else {
             return;
         };
         let page = context.clone();
-        let retry = move |chosen| files_as(page.clone(), all.clone(), Some(chosen));
+        let retry = move |chosen| files_as(page.clone(), chosen_files.clone(), Some(chosen));
         encoding::OF_NOTICE.set(decoder.choice(retry.into()));
         reject(&context, &clipped(&file), &why, |notice| {
             notice.offers_encodings = decoder.has_refused();
@@ -73,22 +73,23 @@ fn files_as(context: PageContext, all: Vec<File>, encoding: Option<&'static str>
 /// Opens the files. An error holds the name of a file, and the reason why it cannot be read.
 async fn open_files(
     context: &PageContext,
-    all: &[File],
+    chosen_files: &[File],
     decoder: &Decoder,
 ) -> Result<(), (String, String)> {
-    let is_opened =
-        !context.view.ui.mode.locked && lesson_import::open_files(context, all, decoder).await?;
-    let Some(first) = all.first().filter(|_| !is_opened) else {
+    let is_opened = !context.view.ui.mode.locked
+        && lesson_import::open_files(context, chosen_files, decoder).await?;
+    // If no lesson was opened, the first file is read as a scenario, a recording or a link.
+    let Some(first_file) = chosen_files.first().filter(|_| !is_opened) else {
         return Ok(());
     };
-    let bytes = gzip::bytes_of(first.clone().into()).await;
-    let bytes = bytes.map_err(|error| (first.name(), js::message(error)))?;
+    let bytes = gzip::bytes_of(first_file.clone().into()).await;
+    let bytes = bytes.map_err(|error| (first_file.name(), js::message(error)))?;
     match decoder.apply(|| decode(&bytes)) {
-        Ok(read) if read.trim().is_empty() => {
-            return Err((first.name(), text!("it is empty").into()));
+        Ok(decoded) if decoded.trim().is_empty() => {
+            return Err((first_file.name(), text!("it is empty").into()));
         }
-        Ok(read) => text(context.clone(), clipped(&first.name()), read),
-        Err(problem) => return Err((first.name(), problem.to_string())),
+        Ok(decoded) => text(context.clone(), clipped(&first_file.name()), decoded),
+        Err(problem) => return Err((first_file.name(), problem.to_string())),
     }
     Ok(())
 }
@@ -117,6 +118,8 @@ pub(super) fn text(context: PageContext, name: String, text: String) {
             let reason = window::missing_part();
             return report_error(&context, &name, reason);
         }
+        // The worker module parses the text. An error with a position can be corrected in the
+        // editor.
         let opened = match worker::import(&text, &context.view.scenario).await {
             Ok(imported) => open(&context, &name, imported).await,
             Err(ImportError {
@@ -149,6 +152,8 @@ fn open_link(context: PageContext, name: String, link: String) {
 
 /// Returns whether a text is a report or trace whose replay needs the JavaScript engine.
 fn is_recording_of_code(text: &str) -> bool {
+    // The JSON is searched instead of parsed: a field's value is the first quoted text after its
+    // key.
     let mut values = text.split("\"protocol\":").skip(1);
     values.any(|value| value.split('"').nth(1) == Some(sandbox::SYSTEM))
         && text.contains("trace_hash")
@@ -211,6 +216,7 @@ async fn open(context: &PageContext, name: &str, imported: Imported) -> Result<(
     context
         .act
         .emit(Action::Change(Change::Propose(scenario.into())));
+    // If the replay differs from the recording, show the first event that differs.
     if let Some(event) = replay.as_ref().and_then(|replay| replay.first_difference) {
         context
             .act
@@ -254,9 +260,9 @@ fn reject(context: &PageContext, name: &str, why: &str, offer: impl FnOnce(&mut 
     context.act.emit(UiAction::Notify(Some(notice)).into());
 }
 
-fn notify(context: &PageContext, bad: bool, text: String) {
+fn notify(context: &PageContext, is_error: bool, text: String) {
     context.act.emit(Action::Ui(UiAction::Notify(Some(Notice {
-        is_error: bad,
+        is_error,
         ..Notice::info(text)
     }))));
 }

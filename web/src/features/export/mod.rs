@@ -62,7 +62,10 @@ impl Feature for Entry {
                 let mut scenario = context.view.whole_scenario();
                 // The author's commentary is true only of the author's run, so drop it once the
                 // figure has been changed.
-                if figure.as_ref().is_some_and(|own| own.original.is_some()) {
+                if figure
+                    .as_ref()
+                    .is_some_and(|figure_view| figure_view.original.is_some())
+                {
                     scenario = Rc::new(scenario.without_commentary());
                 }
                 let shown = matches!(inset, Inset::Printout(..)).then(|| Rc::clone(&context.view));
@@ -96,16 +99,17 @@ enum ExportJob {
 #[component]
 fn Files(context: &PageContext) -> Html {
     let job = use_state_eq(|| ExportJob::Idle);
-    let stop: CancelToken = use_mut_ref(Rc::default);
-    let chosen = use_state(|| None::<(f64, f64)>);
+    let cancel_token: CancelToken = use_mut_ref(Rc::default);
+    let chosen_range = use_state(|| None::<(f64, f64)>);
     let open = context.view.ui.place.dialog == Some(Dialog::Files);
     let dialog = use_dialog(open);
     {
+        // Closing the dialog cancels the export and removes the printed figure.
         let job = job.clone();
-        let stop = Rc::clone(&stop);
+        let cancel_token = Rc::clone(&cancel_token);
         use_effect_with(open, move |open| {
             if !open {
-                stop.borrow().set(true);
+                cancel_token.borrow().set(true);
                 print::remove_figure();
                 job.set(ExportJob::Idle);
             }
@@ -113,28 +117,32 @@ fn Files(context: &PageContext) -> Html {
     }
 
     let compress = use_state(|| false);
-    let tick = {
+    let toggle_compress = {
         let compress = compress.clone();
         Callback::from(move |_: Event| compress.set(!*compress))
     };
-    let other = use_state(|| None);
+    let other_run = use_state(|| None);
     let size = use_state(|| None);
-    let saved = &saved(context, *other);
-    let whole = full_range(saved);
+    let saved = &saved(context, *other_run);
+    let whole_range = full_range(saved);
     // Playback may have continued into the part of the run that only repeats. By default the range
     // ends before that part, which would fill most of a diagram.
-    let repeats = saved.view.clock.repeats_from.filter(|_| other.is_none());
-    let (from, to) = chosen.unwrap_or((0.0, repeats.map_or(whole.1, Time::ms)));
+    let repeats_from = saved
+        .view
+        .clock
+        .repeats_from
+        .filter(|_| other_run.is_none());
+    let (from, to) = chosen_range.unwrap_or((0.0, repeats_from.map_or(whole_range.1, Time::ms)));
     let options = options(from, to, *size, *compress);
     let busy = matches!(*job, ExportJob::Running(..));
     let card = |format: &'static ExportFormat| {
-        let refused = job.clone();
-        let refuse = Callback::from(move |why| refused.set(ExportJob::Failed(why)));
+        let job_handle = job.clone();
+        let refuse = Callback::from(move |why| job_handle.set(ExportJob::Failed(why)));
         let on_screen = format.is_on_screen();
-        let of = if on_screen { context } else { saved };
-        let make = start_export(of, format, options, &job, &stop);
+        let source_run = if on_screen { context } else { saved };
+        let export = start_export(source_run, format, options, &job, &cancel_token);
         // Use `aria-disabled`, because a button that is really disabled loses the keyboard focus.
-        let onclick = (!busy).then(|| if_valid(&dialog, refuse, make));
+        let onclick = (!busy).then(|| if_valid(&dialog, refuse, export));
         html! {
             <button key={format.name} type="button" class="card" aria-disabled={busy.to_string()} {onclick}><b>{ t(format.title) }</b><span>{ t(format.description) }</span></button>
         }
@@ -146,12 +154,12 @@ fn Files(context: &PageContext) -> Html {
             <write_lesson::WriteLesson ..context.clone() />
             if open { <offline::Offline /> }
             <h3>{ t!("Time range to save") }</h3>
-            { run_selector(context, &other) }
-            { range_fields(saved, from, to, whole, &chosen) }
+            { run_selector(context, &other_run) }
+            { range_fields(saved, from, to, whole_range, &chosen_range) }
             { size_selector(&size) }
-            <label class="box" hidden={!gzip::is_supported()}><input type="checkbox" checked={*compress} onchange={tick} />{ t!("Compress text files with gzip (this page can open them)") }</label>
+            <label class="box" hidden={!gzip::is_supported()}><input type="checkbox" checked={*compress} onchange={toggle_compress} />{ t!("Compress text files with gzip (this page can open them)") }</label>
             if open { { offers(context, saved, &card) } }
-            { outcome(&job, &stop) }
+            { outcome(&job, &cancel_token) }
             <p class="end"><button type="button" class="button" onclick={context.on(UiAction::ShowDialog(None))}>{ t!("Close") }</button></p>
         </dialog>
     }
@@ -173,8 +181,9 @@ fn offers(
         let offered = formats
             .iter()
             .filter(|format| is_offered(format, context, saved));
-        let (first, rest): (Vec<_>, Vec<_>) = offered.partition(|format| format.is_featured());
-        featured.extend(first);
+        let (featured_here, rest): (Vec<_>, Vec<_>) =
+            offered.partition(|format| format.is_featured());
+        featured.extend(featured_here);
         if !rest.is_empty() {
             groups.push(html! {
                 <section key={title}><h3>{ t(title) }</h3><div class="cards">{ for rest.into_iter().map(card) }</div></section>
@@ -253,7 +262,7 @@ fn run_selector(context: &PageContext, other: &UseStateHandle<Option<usize>>) ->
     let value = chosen.unwrap_or(&options[0]).0.clone();
     let other = other.clone();
     let change = Callback::from(move |chosen: String| {
-        other.set(OTHERS.iter().position(|name| *name == chosen))
+        other.set(OTHERS.iter().position(|name| *name == chosen));
     });
     let hint = t!("The stage and its animation show every run; the story shows the first.");
     Some(
@@ -281,8 +290,8 @@ fn instant(ms: f64) -> Time {
 fn this_request(context: &PageContext, end: f64) -> Option<(String, (f64, f64))> {
     let request = context.view.focused_request()?;
     let answered = request.response.map(|(at, _)| at);
-    let done = answered.or(request.failed.map(|(at, _)| at));
-    let to = done.map_or(end, Time::ms);
+    let ended_at = answered.or(request.failed.map(|(at, _)| at));
+    let to = ended_at.map_or(end, Time::ms);
     let name = context.view.with_operations(&request.op.to_string());
     Some((name, (request.at.ms(), to)))
 }
@@ -300,11 +309,12 @@ fn range_fields(
         Callback::from(move |_: MouseEvent| chosen.set(value))
     };
     let [left, right] = context.view.diagram_range();
+    // Convert microseconds to milliseconds with one decimal.
     let tenths = |micros: f64| (micros / 100.0).round() / 10.0;
-    let seen = (tenths(left), tenths(right).min(full_range.1));
+    let visible_range = (tenths(left), tenths(right).min(full_range.1));
     let request = this_request(context, full_range.1);
-    let (name, served) = request.unzip();
-    let this = match name {
+    let (name, request_range) = request.unzip();
+    let request_label = match name {
         Some(name) => t!("Only {name}", name),
         None => t!("Only one request").into(),
     };
@@ -318,8 +328,8 @@ fn range_fields(
             <NumberField id="span-from" label={t!("From")} value={from} min={0.0} max={max} step={0.001} unit="ms" change={change(|(_, to), ms| (ms, to))} />
             <NumberField id="span-to" label={t!("Until")} value={to} min={0.0} max={max} step={0.001} unit="ms" change={change(|(from, _), ms| (from, ms))} />
             <button type="button" class="button" onclick={set(Some(full_range))}>{ t!("Whole run") }</button>
-            <button type="button" class="button" disabled={served.is_none()} onclick={set(served)}>{ this }</button>
-            <button type="button" class="button" disabled={seen.0 >= seen.1} onclick={set(Some(seen))}>{ t!("Visible in the diagram") }</button>
+            <button type="button" class="button" disabled={request_range.is_none()} onclick={set(request_range)}>{ request_label }</button>
+            <button type="button" class="button" disabled={visible_range.0 >= visible_range.1} onclick={set(Some(visible_range))}>{ t!("Visible in the diagram") }</button>
         </div>
     }
 }
@@ -336,27 +346,27 @@ fn start_export(
     let job = job.clone();
     let stop = Rc::clone(stop);
     Callback::from(move |_| {
-        let own = Rc::new(Cell::new(false));
-        stop.replace(Rc::clone(&own));
+        let is_cancelled = Rc::new(Cell::new(false));
+        stop.replace(Rc::clone(&is_cancelled));
         job.set(ExportJob::Running(format.title, 0.0));
         let context = context.clone();
         let job = job.clone();
         spawn_local(async move {
-            let status = job.clone();
-            let stopped = Rc::clone(&own);
-            let progress = Rc::new(move |part: f64| {
-                if !stopped.get() {
-                    status.set(ExportJob::Running(format.title, part));
+            let job_handle = job.clone();
+            let cancel_flag = Rc::clone(&is_cancelled);
+            let progress = Rc::new(move |fraction: f64| {
+                if !cancel_flag.get() {
+                    job_handle.set(ExportJob::Running(format.title, fraction));
                 }
-                !stopped.get()
+                !cancel_flag.get()
             });
-            let made = save::export_file(&context, format, options, progress).await;
-            if own.get() {
+            let result = save::export_file(&context, format, options, progress).await;
+            if is_cancelled.get() {
                 // The export was cancelled, so `job` may already belong to a newer export.
                 return;
             }
-            job.set(match made {
-                Ok(made) => ExportJob::Done(Rc::new(made)),
+            job.set(match result {
+                Ok(result) => ExportJob::Done(Rc::new(result)),
                 Err(why) => ExportJob::Failed(format!("{}: {why}", t(format.title))),
             });
         });
@@ -368,15 +378,15 @@ fn start_export(
 fn outcome(job: &UseStateHandle<ExportJob>, stop: &CancelToken) -> Html {
     let message = match &**job {
         ExportJob::Idle => String::new(),
-        ExportJob::Running(title, part) if *part > 0.0 => {
-            format!("{}: {:.0} %", t(title), part * 100.0)
+        ExportJob::Running(title, fraction) if *fraction > 0.0 => {
+            format!("{}: {:.0} %", t(title), fraction * 100.0)
         }
         ExportJob::Running(title, _) => t!("{title}: working…", title),
         ExportJob::Done(made) => made.description(),
         ExportJob::Failed(why) => why.clone(),
     };
-    let making = matches!(**job, ExportJob::Running(..));
-    let refused = matches!(**job, ExportJob::Failed(_));
+    let is_running = matches!(**job, ExportJob::Running(..));
+    let has_failed = matches!(**job, ExportJob::Failed(_));
     let cancel = {
         let job = job.clone();
         let stop = Rc::clone(stop);
@@ -385,15 +395,15 @@ fn outcome(job: &UseStateHandle<ExportJob>, stop: &CancelToken) -> Html {
             job.set(ExportJob::Idle);
         })
     };
-    let here = match &**job {
+    let inline_file = match &**job {
         ExportJob::Done(made) if !made.downloaded => html! { <Inline {made} /> },
         _ => html! { <div hidden=true></div> },
     };
     html! {
-        <div class={classes!("outcome", refused.then_some("bad"))} hidden={**job == ExportJob::Idle}>
+        <div class={classes!("outcome", has_failed.then_some("bad"))} hidden={**job == ExportJob::Idle}>
             <p role="status">{ message }</p>
-            <button type="button" class="button" hidden={!making} onclick={cancel}>{ t!("Cancel") }</button>
-            { here }
+            <button type="button" class="button" hidden={!is_running} onclick={cancel}>{ t!("Cancel") }</button>
+            { inline_file }
         </div>
     }
 }

@@ -21,10 +21,16 @@ pub(super) fn file_name(view: &View, kind: &str, range: Stretch) -> String {
             membership(&view.scenario)
         )),
     };
-    let name = view.final_hash.map(|end| format!("-run-{:08x}", end >> 32));
-    let what = content_label(kind);
-    let when = when(view, what, range);
-    format!("quorumscope-{run}-{what}{when}{}", name.unwrap_or_default())
+    // The upper half of the final hash identifies the run.
+    let hash_suffix = view
+        .final_hash
+        .map(|hash| format!("-run-{:08x}", hash >> 32));
+    let content = content_label(kind);
+    let when = when(view, content, range);
+    format!(
+        "quorumscope-{run}-{content}{when}{}",
+        hash_suffix.unwrap_or_default()
+    )
 }
 
 /// Describes the number of nodes in each role. The text is always in English, so that file names do
@@ -34,15 +40,17 @@ fn membership(scenario: &Scenario) -> String {
         .membership
         .role_ranges()
         .filter(|(role, _)| role.serves);
-    let mut all: Vec<(usize, &str, &str)> = serving
+    let mut groups: Vec<(usize, &str, &str)> = serving
         .map(|(role, nodes)| (nodes.len(), role.name, role.plural))
         .collect();
-    all.push((byzantine_nodes(scenario).len(), "traitor", "traitors"));
-    all.retain(|(count, ..)| *count > 0);
-    let counted = all.into_iter().map(|(count, one, many)| match count {
-        1 => format!("1 {one}"),
-        _ => format!("{count} {many}"),
-    });
+    groups.push((byzantine_nodes(scenario).len(), "traitor", "traitors"));
+    groups.retain(|(count, ..)| *count > 0);
+    let counted = groups
+        .into_iter()
+        .map(|(count, singular, plural)| match count {
+            1 => format!("1 {singular}"),
+            _ => format!("{count} {plural}"),
+        });
     counted.collect::<Vec<_>>().join(" ")
 }
 
@@ -59,13 +67,13 @@ fn content_label(kind: &str) -> &str {
 
 /// Returns the part of the name that gives the instant or the time range. The part is empty for a
 /// whole run.
-fn when(view: &View, what: &str, range: Stretch) -> String {
+fn when(view: &View, content: &str, range: Stretch) -> String {
     let end = if view.clock.complete {
         view.clock.horizon
     } else {
         view.scenario.until
     };
-    match what {
+    match content {
         "scenario" | "reason" | "steps" => String::new(),
         "stage" | "chart" => format!("-at-{}", ms(view.present.now)),
         _ if range.from == Time::ZERO && range.to >= end => String::new(),

@@ -19,11 +19,12 @@ pub(super) fn Offline() -> Html {
     let Some(status) = status.filter(|status| status.total > 0.0) else {
         return Html::default();
     };
-    let saving = status.activity == Activity::Saving;
-    let done = status.missing == 0.0;
+    let is_saving = status.activity == Activity::Saving;
+    let is_complete = status.missing == 0.0;
+    // The size is in megabytes, and never rounds down to zero.
     let size = decimal((status.missing / 1e6).max(0.1), 1);
     let message = match status.activity {
-        _ if done => t!("The whole site is saved in this browser and opens offline at this address. For frames in slides or on other sites, use the single file, quorumscope.html.").into(),
+        _ if is_complete => t!("The whole site is saved in this browser and opens offline at this address. For frames in slides or on other sites, use the single file, quorumscope.html.").into(),
         Activity::Saving => t!("Saving the site…").into(),
         Activity::Failed => with_cause(t!(
             "The site could not be saved in full. Check the connection and the free storage, and try again."
@@ -33,7 +34,7 @@ pub(super) fn Offline() -> Html {
             size
         ),
     };
-    let disabled = saving || done;
+    let disabled = is_saving || is_complete;
     let onclick = Callback::from(move |_| {
         if !disabled {
             offline::save_all();
@@ -43,7 +44,7 @@ pub(super) fn Offline() -> Html {
         <div class="offline">
             <button type="button" class="button" aria-disabled={disabled.to_string()} {onclick}>{ t!("Save for offline use") }</button>
             <p class="hint" role="status">{ message }</p>
-            if saving {
+            if is_saving {
                 <progress aria-label={t!("Saving the site…")} max={status.total.to_string()} value={(status.total - status.missing).to_string()} />
             }
         </div>

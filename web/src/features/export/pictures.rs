@@ -20,8 +20,8 @@ pub(super) struct Props {
 #[component]
 pub(super) fn Pictures(Props { context, on_image }: &Props) -> Html {
     let job = use_state_eq(|| ExportJob::Idle);
-    let stop: CancelToken = use_mut_ref(Rc::default);
-    let on_removal = Rc::clone(&stop);
+    let cancel_token: CancelToken = use_mut_ref(Rc::default);
+    let on_removal = Rc::clone(&cancel_token);
     use_effect_with((), move |()| move || on_removal.borrow().set(true));
     let image = match &*job {
         ExportJob::Done(made) if made.mime.starts_with("image/") => Some(made.name.clone()),
@@ -38,7 +38,7 @@ pub(super) fn Pictures(Props { context, on_image }: &Props) -> Html {
     };
     let busy = matches!(*job, ExportJob::Running(..));
     let button = |format: &'static ExportFormat| {
-        let onclick = (!busy).then(|| start_export(context, format, options, &job, &stop));
+        let onclick = (!busy).then(|| start_export(context, format, options, &job, &cancel_token));
         html! { <button key={format.name} type="button" class="button strong" aria-disabled={busy.to_string()} {onclick}>{ t(format.title) }</button> }
     };
     let all = || EXPORT_FORMATS.iter().flat_map(|(_, formats)| *formats);
@@ -48,7 +48,7 @@ pub(super) fn Pictures(Props { context, on_image }: &Props) -> Html {
     html! {
         <>
             <div class="menu">{ for offered.map(button) }</div>
-            { outcome(&job, &stop) }
+            { outcome(&job, &cancel_token) }
         </>
     }
 }

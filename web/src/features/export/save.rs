@@ -196,6 +196,7 @@ pub(super) async fn export_file(
                 animation::record(context, name == "gif", options, &*progress).await?;
             ExportBlob(blob, extension.into(), true)
         }
+        // The worker module writes all other formats.
         format => {
             let file = export_run(view, format, range, size, &*progress).await?;
             warnings = file.warnings;
@@ -217,8 +218,10 @@ pub(super) async fn export_file(
         names::file_name(view, export_format.name, range)
     );
     let downloaded = download::save(&name, &blob).map_err(js::message)?;
-    let shown = !downloaded && blob.size() < MAX_SHOWN && !extension.ends_with("gz");
-    let text = if shown && !["png", "gif", "webm", "mp4"].contains(&&*extension) {
+    // If the download may have been blocked, a short text file is also kept for display in the
+    // page.
+    let may_show_inline = !downloaded && blob.size() < MAX_SHOWN && !extension.ends_with("gz");
+    let text = if may_show_inline && !["png", "gif", "webm", "mp4"].contains(&&*extension) {
         JsFuture::from(blob.text()).await.ok()
     } else {
         None
@@ -306,19 +309,20 @@ fn picture(view: &View, size: Option<Size>) -> Result<String, String> {
     if let Some(size) = size {
         return Ok(figure::stages_with_bars(&stages, &bars, size));
     }
+    // Without a target size, each stage is drawn at its size on the screen, in the page's theme.
     let theme = Theme::read().ok_or_else(|| t!("the page's theme has not loaded yet"))?;
     let (w, h) = view.ui.viewport.stage;
     let h = h + PhaseBar::height(bars.first(), w);
-    let drawn = runs
+    let rendered = runs
         .iter()
         .zip(&stages)
         .enumerate()
         .map(|(index, ((view, ..), run_stage))| {
             stage(view, run_stage, bars.get(index), (w, h), &theme)
         });
-    Ok(match &Vec::from_iter(drawn)[..] {
+    Ok(match &Vec::from_iter(rendered)[..] {
         [only] => only.clone(),
-        all => svg::side_by_side(all, w, h + svg::CAPTION_HEIGHT),
+        pictures => svg::side_by_side(pictures, w, h + svg::CAPTION_HEIGHT),
     })
 }
 
@@ -347,9 +351,9 @@ fn stage(
     if let Some(bar) = bar {
         bar.draw(&mut scene, at(0.0, view.ui.viewport.stage.1), size.0);
     }
-    let name = view.run_id().map(|name| format!(" · {name}"));
+    let run_id_suffix = view.run_id().map(|run_id| format!(" · {run_id}"));
     let caption = figure::caption(title, present.now);
-    let caption = caption + &name.unwrap_or_default();
+    let caption = caption + &run_id_suffix.unwrap_or_default();
     let colour = |ink| theme.colour(ink).to_owned();
     let style = svg::Style {
         colour: &colour,
@@ -420,21 +424,21 @@ async fn diagram(
 async fn rows(view: &View, range: Stretch, progress: &ProgressFn) -> Result<String, String> {
     let full = diagram(view, range, None, progress).await?;
     let (width, _) = size_of(&full);
-    let count = (width / MAX_ROW_WIDTH).ceil().clamp(1.0, MAX_ROWS) as u64;
-    if count == 1 {
+    let row_count = (width / MAX_ROW_WIDTH).ceil().clamp(1.0, MAX_ROWS) as u64;
+    if row_count == 1 {
         return Ok(full);
     }
-    let first = range.from.0;
-    let span = range.to.0.saturating_sub(range.from.0);
-    let mut all = String::new();
-    for row in 0..count {
+    let start_us = range.from.0;
+    let length_us = range.to.0.saturating_sub(range.from.0);
+    let mut joined = String::new();
+    for row in 0..row_count {
         let part = Stretch {
-            from: Time(first + span / count * row),
-            to: Time(first + span / count * (row + 1)),
+            from: Time(start_us + length_us / row_count * row),
+            to: Time(start_us + length_us / row_count * (row + 1)),
         };
-        all.push_str(&diagram(view, part, None, progress).await?);
+        joined.push_str(&diagram(view, part, None, progress).await?);
     }
-    Ok(all)
+    Ok(joined)
 }
 
 #[cfg(test)]

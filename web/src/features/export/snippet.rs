@@ -43,7 +43,7 @@ async fn prepared(scenario: &Scenario, link: &str) -> Result<Snippet, String> {
 
 /// Loads the code that draws a kind of table. Returns whether that succeeded.
 async fn load_table(kind: TableKind) -> bool {
-    let (feature, absent) = match kind {
+    let (feature, missing_part) = match kind {
         TableKind::Failures => (Id::FailureTable, None),
         TableKind::Bound => (Id::BoundMap, None),
         TableKind::Audit => (Id::Audit, quorumscope_systems::absent_auditor()),
@@ -54,7 +54,7 @@ async fn load_table(kind: TableKind) -> bool {
         }
         app::send(External::FeaturesChanged);
     }
-    parts::fetch_all(Vec::from_iter(absent)).await
+    parts::fetch_all(Vec::from_iter(missing_part)).await
 }
 
 /// A component that renders nothing, and draws the figure in the background. The work is cancelled

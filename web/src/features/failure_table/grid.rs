@@ -39,6 +39,7 @@ pub(super) fn Grid(props: &GridProps) -> Html {
     let table = &props.table;
     let [from, to] = table.axis();
     let lines = table.lines();
+    // Each heading begins a new group.
     let groups = lines.chunk_by(|_, next| matches!(next, TableLine::Row(_)));
     let line = |line: &TableLine<'_>| match line {
         TableLine::Row(shown) => row(props, shown),
@@ -107,6 +108,7 @@ fn result(cell: &Cell) -> Html {
 /// band marks the stretch in which the failure looks like a crash.
 fn picture(table: &FailureTable, row: &Row) -> Html {
     let x = |at| (table.place(at) * WIDTH) as u32;
+    // The picture is 24 units high. `stroke` gives a tick's top and its length, as SVG path data.
     let ticks = |is_from_traitor: bool, stroke: &str| {
         let mut path = String::new();
         for heard in row
@@ -118,8 +120,8 @@ fn picture(table: &FailureTable, row: &Row) -> Html {
         }
         path
     };
-    let same = table.same.as_ref().filter(|_| row.is_like_crash);
-    let band = same.map(|stretch| {
+    let crash_like_stretch = table.same.as_ref().filter(|_| row.is_like_crash);
+    let band = crash_like_stretch.map(|stretch| {
         format!(
             "M{} 0H{}V24H{}z",
             x(stretch.start),

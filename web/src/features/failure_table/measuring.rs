@@ -43,7 +43,7 @@ pub(super) fn use_table(view: &View) -> (Option<TableResult>, bool) {
     let is_current = latest
         .as_ref()
         .is_some_and(|answered| answered.0 == question);
-    let fits = |result: &TableResult| {
+    let is_showable = |result: &TableResult| {
         is_current
             || result
                 .as_ref()
@@ -53,7 +53,7 @@ pub(super) fn use_table(view: &View) -> (Option<TableResult>, bool) {
         latest
             .as_ref()
             .map(|answered| answered.1.clone())
-            .filter(fits),
+            .filter(is_showable),
         is_current,
     )
 }

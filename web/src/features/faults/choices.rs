@@ -40,32 +40,46 @@ pub(super) fn options_for(
     draft: &FormDraft,
 ) -> Option<DropdownOptions> {
     let spec = view.scenario.spec;
-    let nothing = SelectOption {
+    let empty_option = SelectOption {
         key: String::new(),
         title: labels::placeholder(parameter, spec),
         writes: vec![(parameter.name, String::new())],
     };
+    // Choosing a message sets both its number and its recipient, so these options are built apart.
     if parameter.name == "message" {
-        let mut all = vec![nothing];
-        all.extend(messages(view, fault));
-        let wanted = message_key(draft);
-        let selected = all.iter().position(|one| one.key == wanted).unwrap_or(0);
-        return Some(DropdownOptions { all, selected });
+        let mut entries = vec![empty_option];
+        entries.extend(messages(view, fault));
+        let selected_key = message_key(draft);
+        let selected = entries
+            .iter()
+            .position(|one| one.key == selected_key)
+            .unwrap_or(0);
+        return Some(DropdownOptions {
+            all: entries,
+            selected,
+        });
     }
-    let mut all: Vec<(String, String)> = Vec::new();
+    let mut entries: Vec<(String, String)> = Vec::new();
+    // Every list but that of a flag begins with an empty option.
     if parameter.value_type != ParameterType::Flag {
-        all.push((String::new(), labels::placeholder(parameter, spec)));
+        entries.push((String::new(), labels::placeholder(parameter, spec)));
     }
-    all.extend(names(view, fault, parameter, draft)?);
+    entries.extend(names(view, fault, parameter, draft)?);
     let value = draft.get(parameter.name);
-    let selected = all.iter().position(|(key, _)| key == value).unwrap_or(0);
+    let selected = entries
+        .iter()
+        .position(|(key, _)| key == value)
+        .unwrap_or(0);
     let one = |(key, title): (String, String)| SelectOption {
         writes: vec![(parameter.name, key.clone())],
         key,
         title,
     };
-    let all = all.into_iter().map(one).collect();
-    Some(DropdownOptions { all, selected })
+    let entries = entries.into_iter().map(one).collect();
+    Some(DropdownOptions {
+        all: entries,
+        selected,
+    })
 }
 
 /// Returns the value and title of each option, without the default option. Returns `None` if the
@@ -104,17 +118,25 @@ fn names(
         ParameterType::Behaviour => {
             let membership = &view.scenario.membership;
             let node = draft.get("node").parse().map(NodeId);
+            // Until a node is chosen, every behaviour is offered except those of requesting nodes.
             let able = |by: NodeFilter| {
                 node.as_ref().map_or(by != NodeFilter::Requesting, |node| {
                     membership.allows(*node, by)
                 })
             };
-            let all = spec.behaviours.iter().filter(|known| able(known.by));
-            all.map(|known| own((known.name, t(known.title)))).collect()
+            let candidates = spec
+                .behaviours
+                .iter()
+                .filter(|behaviour| able(behaviour.by));
+            candidates
+                .map(|behaviour| own((behaviour.name, t(behaviour.title))))
+                .collect()
         }
         ParameterType::Kinds => {
-            let all = view.present.kinds.iter();
-            all.map(|kind| own((kind.name, t(kind.title)))).collect()
+            let candidates = view.present.kinds.iter();
+            candidates
+                .map(|kind| own((kind.name, t(kind.title))))
+                .collect()
         }
         ParameterType::Flag => labels::flag_options(parameter).map(own).into(),
         _ => return None,
@@ -172,15 +194,15 @@ fn message_key(draft: &FormDraft) -> String {
 
 /// Returns the selected message, if it is still in flight or held back.
 pub(super) fn selected_message(view: &View, fault: &Fault, draft: &FormDraft) -> Option<Transit> {
-    let wanted = message_key(draft);
+    let selected_key = message_key(draft);
     let flights = view.present.flights.iter().map(|flight| flight.transit);
     let held = view.present.awaited.iter().map(|held| held.transit);
-    let mut all: Box<dyn Iterator<Item = Transit>> = if sets_held_message(fault) {
+    let mut candidates: Box<dyn Iterator<Item = Transit>> = if sets_held_message(fault) {
         Box::new(held)
     } else {
         Box::new(flights)
     };
-    all.find(|transit| key(transit.message.0, transit.to.0) == wanted)
+    candidates.find(|transit| key(transit.message.0, transit.to.0) == selected_key)
 }
 
 /// Returns the held message that the form targets, if any.

@@ -73,25 +73,28 @@ pub(super) fn FaultForm(props: &FormProps) -> Html {
         })
     };
     // An error applies only to the values that caused it.
-    let found = parse_error.as_ref().filter(|(about, _)| *about == draft);
-    let field_error = found
+    let current_error = parse_error
+        .as_ref()
+        .filter(|(failed_draft, _)| *failed_draft == draft);
+    // The form's own parse error takes precedence over the model's refusal of the action.
+    let field_error = current_error
         .map(|(_, field_error)| field_error.clone())
         .or_else(|| {
-            let refused = view.action_error.as_ref()?;
-            let says = labels::error_message(&refused.message);
+            let refusal = view.action_error.as_ref()?;
+            let explanation = labels::error_message(&refusal.message);
             Some((
-                field_of_path(fault, &draft, view.scenario.spec, &refused.path),
-                says,
+                field_of_path(fault, &draft, view.scenario.spec, &refusal.path),
+                explanation,
             ))
         });
     let error = |name: &str| match &field_error {
-        Some((at, message)) if *at == name => message.clone(),
+        Some((field_name, message)) if *field_name == name => message.clone(),
         _ => String::new(),
     };
-    let lasts: &'static [Parameter] = if fault.has_duration { &DURATION } else { &[] };
+    let duration_parameter: &'static [Parameter] = if fault.has_duration { &DURATION } else { &[] };
     let fields = parameters(fault, &draft, view.scenario.spec)
         .into_iter()
-        .chain(lasts);
+        .chain(duration_parameter);
     let picking = node_lists::active(fault, view.ui.tools.picking, &view.scenario);
     let how = instruction(picking.is_some(), view.ui.tools.partitioning);
     let field = |parameter: &'static Parameter| {
@@ -105,7 +108,7 @@ pub(super) fn FaultForm(props: &FormProps) -> Html {
             <h2>{ t(fault.title) }</h2>
             <p class="lead">{ t(fault.description) }{ " " }{ how }</p>
             { for fields.map(field) }
-            <p key="whole" class="error" role="alert" hidden={!field_error.as_ref().is_some_and(|(at, _)| at.is_empty())}>{ error("") }</p>
+            <p key="whole" class="error" role="alert" hidden={!field_error.as_ref().is_some_and(|(field_name, _)| field_name.is_empty())}>{ error("") }</p>
             <button key="do" type="submit" class="button strong">{ t!("Apply now, at {at} ms", at = decimal(view.present.now.ms(), 1)) }</button>
         </form>
     }
@@ -118,11 +121,11 @@ fn scroll_into_panel(form: &NodeRef) -> Option<()> {
     const MARGIN: f64 = 8.0;
     let form = form.cast::<Element>()?;
     let panel = form.closest(".pane").ok()??;
-    let inner = form.get_bounding_client_rect();
-    let outer = panel.get_bounding_client_rect();
+    let form_bounds = form.get_bounding_client_rect();
+    let panel_bounds = panel.get_bounding_client_rect();
     // If the form is taller than the panel, show its top.
-    let distance =
-        (inner.bottom() + MARGIN - outer.bottom()).min(inner.top() - MARGIN - outer.top());
+    let distance = (form_bounds.bottom() + MARGIN - panel_bounds.bottom())
+        .min(form_bounds.top() - MARGIN - panel_bounds.top());
     panel.set_scroll_top(panel.scroll_top() + distance.max(0.0) as i32);
     Some(())
 }
@@ -182,7 +185,7 @@ fn node_list(
 /// Returns the focus from a closing form to the button that opened it.
 fn restore_focus(fault: &str) {
     let document = web_sys::window().and_then(|window| window.document());
-    let inside = |document: &web_sys::Document| {
+    let is_focus_in_form = |document: &web_sys::Document| {
         let focused = document.active_element();
         focused.is_some_and(|focused| {
             focused
@@ -190,7 +193,7 @@ fn restore_focus(fault: &str) {
                 .is_ok_and(|form| form.is_some())
         })
     };
-    let button = document.filter(inside).and_then(|document| {
+    let button = document.filter(is_focus_in_form).and_then(|document| {
         let button = document.query_selector(&format!("[data-fault={fault}]"));
         button.ok()?
     });
@@ -247,22 +250,22 @@ fn field(
     let id = format!("knob-{}", parameter.name);
     let hint_id = format!("{id}-hint");
     let error_id = format!("{id}-error");
-    let describes = if error.is_empty() {
+    let described_by = if error.is_empty() {
         hint_id.clone()
     } else {
         format!("{error_id} {hint_id}")
     };
     let name = parameter.name;
     let invalid = (!error.is_empty()).to_string();
-    let typed = set.reform(move |event: InputEvent| {
+    let on_typed = set.reform(move |event: InputEvent| {
         let input = event.target_unchecked_into::<HtmlInputElement>();
         vec![(name, input.value())]
     });
     let input = match options_for(view, fault, parameter, draft) {
-        Some(options) => list(&id, &options, describes, invalid, set),
+        Some(options) => list(&id, &options, described_by, invalid, set),
         None => html! {
             <input id={id.clone()} type="text" autocomplete="off" value={draft.get(name).to_string()} placeholder={example(parameter, view.scenario.spec)}
-                aria-describedby={describes} aria-invalid={invalid} oninput={typed} />
+                aria-describedby={described_by} aria-invalid={invalid} oninput={on_typed} />
         },
     };
     html! {
@@ -283,14 +286,18 @@ fn list(
     invalid: String,
     set: &Callback<Vec<(&'static str, String)>>,
 ) -> Html {
-    let writes: Vec<_> = options.all.iter().map(|one| one.writes.clone()).collect();
+    let writes: Vec<_> = options
+        .all
+        .iter()
+        .map(|entry| entry.writes.clone())
+        .collect();
     let onchange = set.reform(move |event: Event| {
         let list = event.target_unchecked_into::<HtmlSelectElement>();
-        let at = list.selected_index().max(0) as usize;
-        writes.get(at).cloned().unwrap_or_default()
+        let index = list.selected_index().max(0) as usize;
+        writes.get(index).cloned().unwrap_or_default()
     });
-    let option = |(at, one): (usize, &super::choices::SelectOption)| {
-        html! { <option key={one.key.clone()} value={one.key.clone()} selected={at == options.selected}>{ &one.title }</option> }
+    let option = |(index, entry): (usize, &super::choices::SelectOption)| {
+        html! { <option key={entry.key.clone()} value={entry.key.clone()} selected={index == options.selected}>{ &entry.title }</option> }
     };
     let select = html! {
         <select id={id.to_string()} aria-describedby={describes} aria-invalid={invalid} {onchange}>
@@ -298,7 +305,7 @@ fn list(
         </select>
     };
     let chosen = options.all.get(options.selected);
-    wrapping(chosen.map_or("", |one| &one.title), select)
+    wrapping(chosen.map_or("", |entry| &entry.title), select)
 }
 
 /// Returns the placeholder of a text field, which gives an example of a list of nodes.

@@ -43,28 +43,30 @@ fn faults(context: &PageContext) -> Html {
     let selected = view.ui.tools.fault.and_then(actions::find);
     // The action that sets a Byzantine node's message is offered only while such a message awaits
     // the user's choice.
-    let awaiting = !view.present.awaited.is_empty();
-    let fitting =
+    let has_held_message = !view.present.awaited.is_empty();
+    let accepted =
         actions::accepted_by(view.scenario.spec).filter(|fault| is_offered(fault, &view.scenario));
-    let offered = fitting.filter(|fault| {
-        awaiting || !choices::sets_held_message(fault) || view.ui.tools.fault == Some(fault.name)
+    let offered = accepted.filter(|fault| {
+        has_held_message
+            || !choices::sets_held_message(fault)
+            || view.ui.tools.fault == Some(fault.name)
     });
     // In a lesson or on a phone, the other buttons are hidden to save space.
-    let alone = selected.filter(|_| view.ui.place.study.is_some() || view.ui.viewport.narrow);
+    let sole_fault = selected.filter(|_| view.ui.place.study.is_some() || view.ui.viewport.narrow);
     let offered = Vec::from_iter(
-        offered.filter(|fault| alone.is_none_or(|chosen| chosen.name == fault.name)),
+        offered.filter(|fault| sole_fault.is_none_or(|chosen| chosen.name == fault.name)),
     );
     let button = |fault: &'static Fault| {
-        let open = view.ui.tools.fault == Some(fault.name);
-        let action = Action::Ui(UiAction::ChooseFault((!open).then_some(fault.name)));
+        let is_open = view.ui.tools.fault == Some(fault.name);
+        let action = Action::Ui(UiAction::ChooseFault((!is_open).then_some(fault.name)));
         html! {
-            <button key={fault.name} type="button" class="button" data-fault={fault.name} aria-pressed={open.to_string()} title={t(fault.description)} onclick={context.on(action)}>{ t(fault.title) }</button>
+            <button key={fault.name} type="button" class="button" data-fault={fault.name} aria-pressed={is_open.to_string()} title={t(fault.description)} onclick={context.on(action)}>{ t(fault.title) }</button>
         }
     };
     let group = |(title, faults): (&'static str, Vec<&'static Fault>)| {
         html! {
             <div key={title} class="fault-group" role="group" aria-label={t(title)}>
-                <p aria-hidden="true" hidden={alone.is_some()}>{ t(title) }</p>{ for faults.into_iter().map(button) }
+                <p aria-hidden="true" hidden={sole_fault.is_some()}>{ t(title) }</p>{ for faults.into_iter().map(button) }
             </div>
         }
     };
@@ -81,7 +83,7 @@ fn faults(context: &PageContext) -> Html {
     html! {
         <>
             <div key="menu" class="menu" role="group" aria-label={t!("Faults and actions")}><>{ for grouped(&offered).into_iter().map(group) }</>
-                if alone.is_some() { <button type="button" class="button bare" onclick={context.on(UiAction::ChooseFault(None))}>{ t!("Other actions") }</button> }
+                if sole_fault.is_some() { <button type="button" class="button bare" onclick={context.on(UiAction::ChooseFault(None))}>{ t!("Other actions") }</button> }
             </div>
             <div key="form">{ form }</div>
             { drag_preview(dragged) }

@@ -55,15 +55,16 @@ pub(super) fn Script(context: &PageContext) -> Html {
 fn rows(view: &View) -> Vec<(usize, String)> {
     let script = &view.scenario.script;
     let mut indices: Vec<usize> = (0..script.len()).collect();
-    insertion_sort_by_key(&mut indices, |position| script[*position].at);
+    insertion_sort_by_key(&mut indices, |script_index| script[*script_index].at);
     let mut rows: Vec<(usize, String)> = Vec::new();
-    for position in indices {
-        let description = action_to_value(&script[position]).to_string();
+    for script_index in indices {
+        let description = action_to_value(&script[script_index]).to_string();
+        // Equal actions are numbered, so that their keys differ.
         let duplicates = rows
             .iter()
-            .filter(|(other, _)| script[*other] == script[position])
+            .filter(|(other, _)| script[*other] == script[script_index])
             .count();
-        rows.push((position, format!("{description} {duplicates}")));
+        rows.push((script_index, format!("{description} {duplicates}")));
     }
     rows
 }
@@ -84,17 +85,17 @@ fn is_future(view: &View, index: usize) -> bool {
 fn entry(context: &PageContext, index: usize, remove: Callback<MouseEvent>) -> Html {
     let view = &context.view;
     let action = &view.scenario.script[index];
-    let later = is_future(view, index);
+    let is_ahead = is_future(view, index);
     // Until the action has begun, show a reference such as "leader" instead of the node that it
     // resolves to.
-    let action = &if later {
+    let action = &if is_ahead {
         action.unbound()
     } else {
         action.clone()
     };
     let description = view.describe_action(action);
     let until = action.until.map(|until| t!("Until {at}.", at = ms(until)));
-    let note = if later && action.at <= view.scenario.until {
+    let note = if is_ahead && action.at <= view.scenario.until {
         Some(t!("Not yet.").into())
     } else {
         view.world(|run| warning(run, index as u32)).flatten()

@@ -78,8 +78,8 @@ fn sentence(view: &View, figure: &FigureView) -> Html {
     );
     // Announce changes only after the reader has used the figure. A page of twenty figures must not
     // read out twenty sentences as it loads.
-    let is_used = view.can_undo || figure.was_stepped;
-    let live = if is_used { "polite" } else { "off" };
+    let was_used = view.can_undo || figure.was_stepped;
+    let live = if was_used { "polite" } else { "off" };
     html! {
         <div {class}>
             <p aria-live={live} aria-atomic="true">{ annotated(view, text) }{ " " }<b class="was">{ unbroken_percent(change) }</b></p>
@@ -91,7 +91,7 @@ fn sentence(view: &View, figure: &FigureView) -> Html {
 fn setting(context: &PageContext, figure: &FigureView, field: Field) -> Option<Html> {
     let spec = context.view.scenario.spec;
     let bound = context.view.bound();
-    let bound = bound.filter(|own| own.setting == field.name(spec));
+    let bound = bound.filter(|candidate| candidate.setting == field.name(spec));
     let control = main_setting::fitted(context, field, bound.as_ref())?;
     // A number's limits may depend on another control. Such a number is never a switch, so that it
     // does not change its appearance when the limits move.
@@ -99,8 +99,7 @@ fn setting(context: &PageContext, figure: &FigureView, field: Field) -> Option<H
     let is_number = matches!(control, Control::Number(_));
     let switch = switch::two_way_switch(&control).filter(|_| is_fixed || !is_number);
     let input = switch.unwrap_or_else(|| main_setting::widget(control));
-    let is_moved =
-        matches!(figure.further.shown(), Some(Position::Setting(own, _)) if *own == field);
+    let is_moved = matches!(figure.further.shown(), Some(Position::Setting(candidate, _)) if *candidate == field);
     Some(
         html! { <div key={field.name(spec)} class={classes!(is_moved.then_some("moved"))}>{ input }</div> },
     )
@@ -117,12 +116,12 @@ fn button(
     button: &Button,
     reset: Option<Callback<MouseEvent>>,
 ) -> Html {
-    let own = button.experiment.title;
-    let is_moved = figure.further.shown() == Some(&Position::Button(own));
+    let experiment_title = button.experiment.title;
+    let is_moved = figure.further.shown() == Some(&Position::Button(experiment_title));
     let title = if button.is_spent && !is_moved {
         t!("Reset")
     } else {
-        t(own)
+        t(experiment_title)
     };
     let onclick = if button.is_spent {
         reset
@@ -131,7 +130,7 @@ fn button(
     };
     let pressed = (button.is_spent && is_moved).then_some("true");
     html! {
-        <div key={own} class={classes!(is_moved.then_some("moved"))}>
+        <div key={experiment_title} class={classes!(is_moved.then_some("moved"))}>
             <button type="button" class="button act" aria-pressed={pressed} {onclick}>{ title }</button>
         </div>
     }
@@ -159,12 +158,15 @@ fn full_page(view: &View, figure: &FigureView) -> String {
     // The further positions (`then`) start from the author's run, so drop them if the run has been
     // changed.
     parameters.retain(|(name, _)| figure.original.is_none() || !name.eq_ignore_ascii_case("then"));
-    let handed = handover(view.scenario.spec.name, &parameters);
+    let handover_parameter = handover(view.scenario.spec.name, &parameters);
     let moment = figure
         .chosen_moment()
         .map(|at| format!("t={}", seconds(at)));
     let projector = figure.is_presented.then(|| "projector=1".into());
-    for parameter in [handed, moment, projector].into_iter().flatten() {
+    for parameter in [handover_parameter, moment, projector]
+        .into_iter()
+        .flatten()
+    {
         address.push(if address.contains('?') { '&' } else { '?' });
         address += &parameter;
     }
@@ -186,7 +188,7 @@ fn leave_for_play(click: MouseEvent) -> MouseEvent {
 /// the full page.
 fn controls(context: &PageContext, figure: &FigureView) -> Html {
     let view = &context.view;
-    let (sign, label) = if view.clock.playing {
+    let (icon_name, label) = if view.clock.playing {
         ("pause", t!("Pause"))
     } else {
         ("play", t!("Play"))
@@ -194,16 +196,24 @@ fn controls(context: &PageContext, figure: &FigureView) -> Html {
     let reset = (figure.original.clone()).map(|run| context.on(Change::Watch(run)));
     let fields = figure.fields.iter();
     let settings = fields.filter_map(|field| setting(context, figure, *field));
-    let mut all = Vec::from_iter(settings);
-    all.extend((figure.buttons.iter()).map(|own| button(context, figure, own, reset.clone())));
-    let reset = reset.filter(|_| figure.buttons.iter().all(|own| !own.is_spent));
-    let class = classes!("figure-controls", (all.len() > 1).then_some("several"));
+    let mut inputs = Vec::from_iter(settings);
+    inputs.extend(
+        (figure.buttons.iter())
+            .map(|figure_button| button(context, figure, figure_button, reset.clone())),
+    );
+    let reset = reset.filter(|_| {
+        figure
+            .buttons
+            .iter()
+            .all(|figure_button| !figure_button.is_spent)
+    });
+    let class = classes!("figure-controls", (inputs.len() > 1).then_some("several"));
     let has_buttons = !figure.buttons.is_empty();
     html! {
         <section {class} aria-label={t!("Main settings")}>
-            <button type="button" class="button strong icon play" data-steady="play" aria-label={label} title={label} onclick={context.on(Navigation::Toggle)}>{ icon(sign) }</button>
+            <button type="button" class="button strong icon play" data-steady="play" aria-label={label} title={label} onclick={context.on(Navigation::Toggle)}>{ icon(icon_name) }</button>
             { dots::dots(context, figure) }
-            <div class="settings" onpointerover={move |_| prepare(has_buttons)} onfocusin={move |_| prepare(has_buttons)}>{ for all }</div>
+            <div class="settings" onpointerover={move |_| prepare(has_buttons)} onfocusin={move |_| prepare(has_buttons)}>{ for inputs }</div>
             <button type="button" class={classes!("button", "bare", "icon", reset.is_none().then_some("unused"))} aria-label={t!("Reset")} title={t!("Reset")} onclick={reset.map(|reset| reset.reform(leave_for_play))}>{ icon("undo") }</button>
             <a class="open" href={full_page(view, figure)} target="_blank" rel="noopener" title={t!("Open in Quorumscope")}>{ t!("Open") }{ "\u{a0}↗\u{fe0e}" }</a>
         </section>

@@ -23,6 +23,7 @@ const REST_MS: u32 = 1000;
 /// Returns an invisible component that draws and posts the still. Returns `None` while the still in
 /// the host page is correct, or if the host page has none.
 pub(super) fn still(context: &PageContext, figure: &FigureView) -> Option<Html> {
+    // A figure has an original only after its run has been changed.
     figure.original.as_ref()?;
     window::document()?.query_selector(".in-element").ok()??;
     let sentence = figure
@@ -31,6 +32,8 @@ pub(super) fn still(context: &PageContext, figure: &FigureView) -> Option<Html> 
         .filter(|_| figure.is_current)?
         .sentence
         .to_string();
+    // The key changes with the scenario, so each change remounts the component and restarts its
+    // timer.
     let key = format!("{:p}", Rc::as_ptr(&context.view.scenario));
     Some(html! { <AfterRest {key} context={context.clone()} {sentence} /> })
 }

@@ -41,9 +41,11 @@ fn read(control: &Control) -> Option<Switch> {
     match control {
         Control::Number(props) => {
             let ends = [props.min, props.reach];
+            // The two ends must differ by one, which is tested with a tolerance because they are
+            // floats.
             let is_pair = props.step >= 1.0 && (props.reach - props.min - 1.0).abs() < 0.5;
             let is_second = props.value > props.min;
-            let other = ends[usize::from(!is_second)];
+            let other_value = ends[usize::from(!is_second)];
             let change = props.change.clone();
             let leave = props.leave.clone();
             let text = |end: f64| format!("{end} {}", props.unit).trim().to_owned().into();
@@ -53,7 +55,7 @@ fn read(control: &Control) -> Option<Switch> {
                 values: ends.map(text),
                 is_second,
                 toggle: Callback::from(move |_| {
-                    change.emit(other);
+                    change.emit(other_value);
                     leave.emit(());
                 }),
             })
@@ -63,13 +65,13 @@ fn read(control: &Control) -> Option<Switch> {
                 return None;
             };
             let is_second = props.value == second.0;
-            let other = if is_second { first } else { second }.0.to_string();
+            let other_value = if is_second { first } else { second }.0.to_string();
             Some(Switch {
                 id: props.id.clone(),
                 label: props.label.clone(),
                 values: [first.1.clone(), second.1.clone()],
                 is_second,
-                toggle: props.change.reform(move |_| other.clone()),
+                toggle: props.change.reform(move |_| other_value.clone()),
             })
         }
     }

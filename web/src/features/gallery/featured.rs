@@ -20,15 +20,17 @@ pub(super) fn split(presets: &[&'static Preset]) -> (Vec<&'static Preset>, Vec<&
     if presets.len() <= MAX_FEATURED {
         return (presets.to_vec(), Vec::new());
     }
-    let mut first = presets.to_vec();
-    first.sort_by_cached_key(|preset| !chosen().any(|name| name == preset.name));
-    let rest = first.split_off(MAX_FEATURED);
+    let mut featured = presets.to_vec();
+    // The sort is stable, so it moves the chosen presets to the front and otherwise keeps the
+    // order.
+    featured.sort_by_cached_key(|preset| !chosen().any(|name| name == preset.name));
+    let rest = featured.split_off(MAX_FEATURED);
     // The presets of one chapter are brought together, so that its heading appears only once.
-    first.sort_by_key(|preset| {
-        let mut all = presets.iter();
-        all.position(|other| other.chapter == preset.chapter)
+    featured.sort_by_key(|preset| {
+        let mut in_order = presets.iter();
+        in_order.position(|other| other.chapter == preset.chapter)
     });
-    (first, rest)
+    (featured, rest)
 }
 
 #[cfg(test)]

@@ -51,10 +51,16 @@ fn Gallery(context: &PageContext) -> Html {
     let rerender = use_force_update();
     use_effect_with(
         (filter.query.trim().is_empty(), filter.system),
-        move |(idle, system)| fetch(if *idle { *system } else { None }, !idle, rerender),
+        move |(has_no_query, system)| {
+            fetch(
+                if *has_no_query { *system } else { None },
+                !has_no_query,
+                rerender,
+            );
+        },
     );
-    let now = context.view.scenario.spec.name;
-    let system = filter.system.unwrap_or(now);
+    let current_system = context.view.scenario.spec.name;
+    let system = filter.system.unwrap_or(current_system);
     // Playback rerenders the panel, so the search is memoized.
     let inputs = (filter.query.clone(), system, presets::known().len());
     let lists = use_memo(inputs, |(query, system, _)| listed_presets(query, system));
@@ -138,8 +144,8 @@ fn listed_presets(query: &str, system: &str) -> (Vec<ListedPreset>, Vec<ListedPr
 fn matching_presets(query: &str) -> Vec<ListedPreset> {
     let hits = search::find(query);
     let fits = |preset: &Preset| {
-        let is = |hit: &(SearchEntry, _)| matches!(hit.0, SearchEntry::Preset(_, one) if one.name == preset.name);
-        hits.iter().any(is)
+        let is_this_preset = |hit: &(SearchEntry, _)| matches!(hit.0, SearchEntry::Preset(_, found) if found.name == preset.name);
+        hits.iter().any(is_this_preset)
     };
     let runs = systems::titles().into_iter().flat_map(|(name, title)| {
         let runs = registry::system(name).presets().iter().copied();
@@ -160,8 +166,8 @@ fn fetch(chosen: Option<&'static str>, all: bool, rerender: UseForceUpdateHandle
         return;
     }
     tasks::spawn(async move {
-        for one in absent {
-            parts::fetch(one).await;
+        for part in absent {
+            parts::fetch(part).await;
         }
         rerender.force_update();
     });
@@ -190,10 +196,10 @@ fn system_choice(filter: &UseStateHandle<PresetFilter>, system: &'static str) ->
 /// Renders a chapter's heading and cards. `position` is the number of cards before it, which
 /// staggers the drawing of thumbnails.
 fn chapter(context: &PageContext, index: usize, runs: &[ListedPreset], position: usize) -> Html {
-    let (system, first) = runs[0];
-    let own = context.view.scenario.spec.title == system;
-    let chapter = t(first.chapter.title());
-    let title = if own {
+    let (system, first_preset) = runs[0];
+    let is_current_system = context.view.scenario.spec.title == system;
+    let chapter = t(first_preset.chapter.title());
+    let title = if is_current_system {
         chapter.to_owned()
     } else {
         format!("{}: {chapter}", t(system))
@@ -208,16 +214,16 @@ fn chapter(context: &PageContext, index: usize, runs: &[ListedPreset], position:
 }
 
 fn card(context: &PageContext, preset: &'static Preset, position: usize) -> Html {
-    let current = context
+    let is_current = context
         .view
         .preset
-        .is_some_and(|now| now.name == preset.name);
+        .is_some_and(|open_preset| open_preset.name == preset.name);
     let act = context.act.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         act.emit(Action::Change(Change::Watch(Rc::new(preset.scenario()))));
     });
     html! {
-        <button key={preset.name} type="button" class={classes!("card", "run", current.then_some("current"))} aria-pressed={current.to_string()} {onclick}>
+        <button key={preset.name} type="button" class={classes!("card", "run", is_current.then_some("current"))} aria-pressed={is_current.to_string()} {onclick}>
             <Picture {preset} theme={context.view.ui.preferences.theme} {position} />
             <b>{ t(preset.title) }</b>
             <span>{ t(preset.story) }</span>

@@ -56,8 +56,8 @@ pub(super) fn Picture(props: &PictureProps) -> Html {
             let key = *key;
             drawn.set(cached(key));
             let draw = move || drawn.set(Some(cached(key).unwrap_or_else(|| draw(preset, key))));
-            let wait = Timeout::new(STAGGER_MS * (position as u32 + 1), draw);
-            move || drop(wait)
+            let timer = Timeout::new(STAGGER_MS * (position as u32 + 1), draw);
+            move || drop(timer)
         });
     }
     let src = drawn.as_deref().map(str::to_owned);
@@ -65,8 +65,8 @@ pub(super) fn Picture(props: &PictureProps) -> Html {
 }
 
 fn cached(key: Key) -> Option<Rc<str>> {
-    CACHE.with_borrow(|all| {
-        let found = all.iter().find(|(cached, _)| *cached == key);
+    CACHE.with_borrow(|cache| {
+        let found = cache.iter().find(|(cached, _)| *cached == key);
         found.map(|(_, picture)| Rc::clone(picture))
     })
 }
@@ -78,6 +78,6 @@ fn draw(preset: &Preset, key: Key) -> Rc<str> {
     let scene =
         draw_stage(&present, &Layout::without_headline(SIZE, &present), &view).without_text();
     let address: Rc<str> = image::data_url(&scene, SIZE).unwrap_or_default().into();
-    CACHE.with_borrow_mut(|all| all.push((key, Rc::clone(&address))));
+    CACHE.with_borrow_mut(|cache| cache.push((key, Rc::clone(&address))));
     address
 }

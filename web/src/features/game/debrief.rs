@@ -58,6 +58,7 @@ fn ruling(file: &File, answer: Answer) -> Html {
 /// `differing` holds the witnesses whose logs differ between the two.
 fn two_runs(context: &PageContext, file: &File, other: &CaseRun, differing: Servers) -> Html {
     let mut runs = [&file.run, other];
+    // The runs are ordered by their traitors, whichever is the real one.
     if runs[0].traitors.iter().gt(runs[1].traitors.iter()) {
         runs.reverse();
     }

@@ -64,21 +64,22 @@ fn Game(context: &PageContext) -> Html {
     let is_open = view.ui.place.dialog == Some(Dialog::Game);
     let dialog = use_dialog(is_open);
     let key: CaseId = (cases::host(view.scenario.spec.name), view.ui.place.case);
-    let waiting = use_auditor(key.0, is_open);
-    let file = use_memo((is_open && waiting.is_none()).then_some(key), |key| {
+    let placeholder = use_auditor(key.0, is_open);
+    let file = use_memo((is_open && placeholder.is_none()).then_some(key), |key| {
         File::open((*key)?)
     });
     let answers = use_state(Vec::<Answer>::new);
     let answer = answers.iter().find(|answer| answer.case == key).copied();
     let record = {
         let answers = answers.clone();
-        Callback::from(move |new: Answer| {
+        Callback::from(move |new_answer: Answer| {
+            // A new answer replaces the earlier answer to the same case.
             let others = answers
                 .iter()
-                .filter(|answer| answer.case != new.case)
+                .filter(|answer| answer.case != new_answer.case)
                 .copied();
-            answers.set(others.chain([new]).collect());
-            focus_when_ready(if new.shows_truth {
+            answers.set(others.chain([new_answer]).collect());
+            focus_when_ready(if new_answer.shows_truth {
                 "case-truth"
             } else {
                 "case-ruling"
@@ -104,7 +105,7 @@ fn Game(context: &PageContext) -> Html {
                 if !answers.is_empty() { <span class="score">{ t!("{solved} of {count} solved", solved, count = answers.len()) }</span> }
                 { icon_button("cross", t!("Close"), false, context.on(UiAction::ShowDialog(None))) }
             </div>
-            { waiting.unwrap_or_default() }
+            { placeholder.unwrap_or_default() }
             if let Some(file) = file.as_ref() {
                 <div class="case" key={key.1} data-case={key.1.to_string()} role="group" aria-labelledby="case-title" tabindex="0">
                     <div class="brief">
@@ -133,8 +134,9 @@ fn go_to(context: &PageContext, number: u32) -> Callback<MouseEvent> {
 fn heading(context: &PageContext, case: CaseId) -> Html {
     let (system, number) = case;
     let button = |(level, name): (usize, &'static str)| {
-        let mut later = (number + 1..=MAX_CASE).chain(1..=number);
-        let next = later.find(|candidate| cases::level(system, *candidate) == level)?;
+        // Search the later cases first, and then wrap around to the first case.
+        let mut candidates = (number + 1..=MAX_CASE).chain(1..=number);
+        let next = candidates.find(|candidate| cases::level(system, *candidate) == level)?;
         let is_current = cases::level(system, number) == level;
         Some(
             html! { <button type="button" class="button" aria-pressed={is_current.to_string()} onclick={go_to(context, next)}>{ t(name) }</button> },

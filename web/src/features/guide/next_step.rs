@@ -34,13 +34,13 @@ pub(crate) fn next(context: &PageContext) -> Html {
     if let Some(preset) = view.preset.filter(|_| is_read_only(context)) {
         return html! { <p><b>{ t!("Watch for:") }{ " " }</b>{ glossed(t(preset.watch)) }</p> };
     }
-    let other = view
+    let counterpart = view
         .preset
         .and_then(|preset| presets::find(preset.counterpart?));
-    let step = match other {
-        Some(other) => Some((
-            t!("Compare: {run}", run = t(other.title)),
-            Change::Watch(Rc::new(other.scenario())),
+    let step = match counterpart {
+        Some(counterpart) => Some((
+            t!("Compare: {run}", run = t(counterpart.title)),
+            Change::Watch(Rc::new(counterpart.scenario())),
         )),
         None => (offered(&view.scenario).next())
             .map(|experiment| (t(experiment.title).into(), Change::Experiment(experiment))),

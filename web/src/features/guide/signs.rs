@@ -16,18 +16,20 @@ use yew::prelude::*;
 /// that are too common to be linked in prose.
 fn terms(text: &str, spec: &Spec) -> Vec<&'static Term> {
     let has_primary = spec.words.leads == Some("primary");
-    let short = [
+    // Each entry has a word, the glossary term that the word stands for, and whether it does so in
+    // this system.
+    let common_words = [
         (t!("Byzantine"), "byzantine-failure", true),
         (t!("traitor"), "byzantine-failure", true),
         (t!("primary"), "primary", has_primary),
         (t!("backup"), "primary", has_primary),
         (t!("view"), "view", spec.words.round == Some("view")),
     ];
-    let named = short
+    let mentioned = common_words
         .into_iter()
         .filter(|(word, _, applies)| *applies && text.split([' ', ',']).any(|part| part == *word));
     let linked = terms_in(text).into_iter().map(|mention| mention.1);
-    Vec::from_iter(linked.chain(named.filter_map(|entry| glossary::find(entry.1))))
+    Vec::from_iter(linked.chain(mentioned.filter_map(|entry| glossary::find(entry.1))))
 }
 
 /// Returns the name and meaning of a symbol, or of each term in a text.
@@ -75,12 +77,13 @@ pub(super) fn list(view: &View) -> Html {
             .zip(view.last_received.as_deref()),
         ..StageView::still(view.present.now)
     };
-    let mut all = Vec::new();
+    let mut unique_meanings = Vec::new();
     for (_, sign) in draw_stage(&view.present, &view.layout(), &stage).signs() {
         for meaning in meanings(&sign, view) {
-            all.extend(Some(meaning).filter(|meaning| !all.contains(meaning)));
+            unique_meanings
+                .extend(Some(meaning).filter(|meaning| !unique_meanings.contains(meaning)));
         }
     }
     let item = |[name, meaning]: [&str; 2]| html! { <li><span><b>{ name }{ ": " }</b>{ meaning }</span></li> };
-    all.into_iter().map(item).collect()
+    unique_meanings.into_iter().map(item).collect()
 }

@@ -40,7 +40,7 @@ const STANDINGS: [(Standing, &str); 3] = [
 /// Renders the legend, grouped by the view in which each symbol appears.
 pub(super) fn marks(context: &PageContext) -> Html {
     let present = &context.view.present;
-    let votes = present.spec.quorums.is_some();
+    let has_votes = present.spec.quorums.is_some();
     let shapes = legend::illustration(present);
     html! {
         <>
@@ -74,7 +74,7 @@ pub(super) fn marks(context: &PageContext) -> Html {
             { legend_list(&legend::markers(present.spec)) }
             <h3>{ t!("On the timeline") }</h3>
             <dl class="marks">{ for TICKS.iter().map(|(kind, text)| html! { <div><dt>{ tick(*kind) }</dt><dd>{ t(text) }</dd></div> }) }</dl>
-            <div hidden={!votes}>
+            <div hidden={!has_votes}>
                 <h3>{ t!("In the replica logs") }</h3>
                 <dl class="marks">{ for VOTES.iter().map(|(class, text)| html! { <div><dt><i class={classes!("mark", *class)}>{ "2" }</i></dt><dd>{ t(text) }</dd></div> }) }</dl>
             </div>
@@ -84,11 +84,11 @@ pub(super) fn marks(context: &PageContext) -> Html {
 
 fn legend_list(entries: &[Entry]) -> Html {
     let (width, height) = (SIZE.0.to_string(), SIZE.1.to_string());
-    let one = |entry: &Entry| {
+    let item = |entry: &Entry| {
         let src = image::data_url(&entry.picture, SIZE);
         html! { <div><dt><img {src} alt="" width={width.clone()} height={height.clone()} /></dt><dd>{ &entry.description }</dd></div> }
     };
-    html! { <dl class="marks">{ for entries.iter().map(one) }</dl> }
+    html! { <dl class="marks">{ for entries.iter().map(item) }</dl> }
 }
 
 fn tick(kind: TickKind) -> Html {

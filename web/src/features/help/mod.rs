@@ -160,8 +160,8 @@ fn ManualLinks(props: &ManualProps) -> Html {
 }
 
 fn kinds(spec: &Spec, kinds: &[(u8, &Kind)]) -> Html {
-    let one = |(index, kind): &(u8, &Kind)| {
+    let item = |(index, kind): &(u8, &Kind)| {
         html! { <><dt>{ message_icon(spec, *index, kind.letter) }{ t(kind.title) }</dt><dd>{ t(kind.description) }</dd></> }
     };
-    html! { <dl class="kinds">{ for kinds.iter().map(one) }</dl> }
+    html! { <dl class="kinds">{ for kinds.iter().map(item) }</dl> }
 }

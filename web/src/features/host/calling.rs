@@ -73,6 +73,7 @@ impl Calling<'_> {
     /// page's state afterwards.
     fn handle_call(&mut self, call: Call) -> Result<Value, CallError> {
         let stays_paused = matches!(call, Call::Load(_)) && !self.page.playback.is_playing();
+        // A call either becomes an action, which is dispatched below, or is answered at once.
         let action = match call {
             Call::Load(scenario) => {
                 quorumscope_model::edit::setup::check(&scenario).map_err(refused)?;
@@ -101,11 +102,14 @@ impl Calling<'_> {
                 return Ok(state);
             }
             Call::Reset => Action::Navigation(Navigation::Restart),
-            Call::Play(on) if on == self.page.playback.is_playing() => return Ok(self.state()),
+            Call::Play(should_play) if should_play == self.page.playback.is_playing() => {
+                return Ok(self.state());
+            }
             Call::Play(_) => Action::Navigation(Navigation::Toggle),
             Call::Seek(at) => Action::Navigation(Navigation::Seek(at)),
             Call::GetState => return Ok(self.state()),
             Call::GetScenario => return Ok(host::scenario_for_host(self.page)),
+            // `handle_host_message` answers these calls itself, so they do not arrive here.
             Call::GetMetrics(_) | Call::Export(..) => return Ok(Value::Null),
             Call::Screenshot => return Self::screenshot().map_err(refused),
             Call::Subscribe(topics) => {
@@ -113,6 +117,7 @@ impl Calling<'_> {
                 return Ok(self.state());
             }
         };
+        // Clear any earlier error, so that an error found below belongs to this action.
         self.page.edits.action_error = None;
         self.page.dispatch(action);
         // The page plays a preset as soon as it is opened, but a host page starts playback itself,
@@ -150,6 +155,7 @@ impl Calling<'_> {
             let Some(response) = to_js(&calls::response(&id, result)) else {
                 return;
             };
+            // The text is added to the finished reply, so that it is never copied into Rust.
             if let (Some(text), Ok(result)) = (text, Reflect::get(&response, &"result".into())) {
                 let _: Result<bool, JsValue> = Reflect::set(&result, &"text".into(), &text);
             }
@@ -180,7 +186,7 @@ impl Calling<'_> {
                 self.page.dispatch(Action::Navigation(Navigation::Seek(at)));
             }
             player::PlayerJsCall::SetLoop(on) => {
-                self.page.playback.apply(PlaybackCommand::Loop(on))
+                self.page.playback.apply(PlaybackCommand::Loop(on));
             }
             player::PlayerJsCall::Listen(event) => {
                 self.host

@@ -55,9 +55,9 @@ impl Channel {
     /// Returns an event's message and its origin, if the host page sent the message and addressed
     /// it to this page.
     pub(crate) fn receive(&self, event: &MessageEvent) -> Option<(PostedMessage, String)> {
-        let from_parent = JsValue::from(event.source()) == JsValue::from(&self.parent);
+        let is_from_parent = JsValue::from(event.source()) == JsValue::from(&self.parent);
         let origin = event.origin();
-        if !from_parent || !matches!(&*self.origin, "*") && *self.origin != *origin {
+        if !is_from_parent || !matches!(&*self.origin, "*") && *self.origin != *origin {
             return None;
         }
         Some((from_js(&event.data())?, origin))
@@ -107,6 +107,7 @@ fn from_js(data: &JsValue) -> Option<PostedMessage> {
     if let Ok(text) = js_sys::JSON::stringify(data) {
         return text.as_string().map(PostedMessage::Text);
     }
+    // The object has no JSON form. Only a call in the native protocol gets an error response.
     let id = match id.as_f64() {
         Some(number) => Value::from(number),
         None => id.as_string().into(),
@@ -130,15 +131,15 @@ pub(crate) fn to_js(value: &Value) -> Option<JsValue> {
 struct Doubles<'a>(&'a Value);
 
 impl Serialize for Doubles<'_> {
-    fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         match self.0 {
-            Value::Null => to.serialize_unit(),
-            Value::Bool(flag) => to.serialize_bool(*flag),
-            Value::Number(number) => number.as_f64().serialize(to),
-            Value::String(text) => to.serialize_str(text),
-            Value::Array(items) => to.collect_seq(items.iter().map(Doubles)),
+            Value::Null => serializer.serialize_unit(),
+            Value::Bool(flag) => serializer.serialize_bool(*flag),
+            Value::Number(number) => number.as_f64().serialize(serializer),
+            Value::String(text) => serializer.serialize_str(text),
+            Value::Array(items) => serializer.collect_seq(items.iter().map(Doubles)),
             Value::Object(fields) => {
-                to.collect_map(fields.iter().map(|(name, value)| (name, Doubles(value))))
+                serializer.collect_map(fields.iter().map(|(name, value)| (name, Doubles(value))))
             }
         }
     }

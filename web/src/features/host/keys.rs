@@ -38,7 +38,8 @@ pub(crate) fn listen(channel: Channel, is_presented: bool) -> Option<EventListen
 /// Passes Page Up, Page Down or Escape to the host page, unless the focused element needs the key.
 fn forward_key(channel: &Channel, event: &KeyboardEvent) {
     let key = event.key();
-    let code = match &*key {
+    // The numbers are the legacy `keyCode` values, which reveal.js expects.
+    let key_code = match &*key {
         "PageUp" => Some(33),
         "PageDown" => Some(34),
         "Escape" => None,
@@ -54,14 +55,14 @@ fn forward_key(channel: &Channel, event: &KeyboardEvent) {
     if within(&consumers) || event.ctrl_key() || event.meta_key() || event.alt_key() {
         return;
     }
-    if let Some(code) = code {
+    if let Some(key_code) = key_code {
         event.stop_propagation();
         // Keep a slider or select from changing; elsewhere the browser may scroll the host page.
         if within("input, select") {
             event.prevent_default();
         }
         // reveal.js handles this message natively.
-        let reveal = json!({ "method": "triggerKey", "args": [code] });
+        let reveal = json!({ "method": "triggerKey", "args": [key_code] });
         channel.post(&reveal.to_string().into(), &channel.origin);
     }
     channel.post(

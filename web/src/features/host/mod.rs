@@ -71,6 +71,7 @@ impl Controller for Connection {
         let mut host = HOST.take();
         match (signal, &mut host) {
             (Signal::ViewChanged, Some(host)) => host.post_changes(page),
+            // Try to connect after each change, until the page is ready.
             (Signal::ViewChanged, None) => host = connect(page),
             (Signal::Answered(answer), Some(host)) => host.post_answer(answer),
             _ => {}
@@ -152,7 +153,7 @@ impl HostPage {
                 match event.and_then(|event| channel.receive(event)) {
                     Some((PostedMessage::Text(text), origin)) => receive(text, origin),
                     Some((PostedMessage::Refused(response), origin)) => {
-                        channel.post(&response, &origin)
+                        channel.post(&response, &origin);
                     }
                     None => {}
                 }
@@ -176,6 +177,7 @@ impl HostPage {
     /// Posts `ready` and any error in the address, and starts reporting the page's height.
     pub(crate) fn announce_ready(&mut self, notice: Option<&Notice>) {
         let channel = &self.channel;
+        // Unless the loader has done so, announce readiness in both protocols.
         if !loader::hand_over_host() {
             let ready = json!({ "engine": quorumscope_export::link::ENGINE });
             channel.post(&calls::event("ready", &ready), &channel.origin);

@@ -64,24 +64,24 @@ async fn open_link(address: Rc<str>) {
     };
     // The result code is restored on the list of lessons or on a lesson's last page, because those
     // open without waiting for a system. The page that the URL names is opened afterwards.
-    let is_named = !lesson.is_empty() || step > 0;
-    let named = if link.contains(MARK) || address::lesson_path(link).is_some() {
+    let names_page = !lesson.is_empty() || step > 0;
+    let open_named_page = if link.contains(MARK) || address::lesson_path(link).is_some() {
         let Some(course) = open_own(link, String::new(), usize::MAX).await else {
             return;
         };
         let index = course.find(&lesson).unwrap_or_default();
         CourseAction::Open(CoursePage::numbered(&course, index, step))
     } else {
-        let list = prebuilt::outline_for(&lesson);
-        if !chapters::fetch_outline(list).await {
+        let outline_id = prebuilt::outline_for(&lesson);
+        if !chapters::fetch_outline(outline_id).await {
             return chapters::report_failure();
         }
-        send(CourseAction::Find(list.into(), usize::MAX));
+        send(CourseAction::Find(outline_id.into(), usize::MAX));
         CourseAction::Find(lesson.into(), step)
     };
-    send(CourseAction::Restore(address, is_named));
-    if is_named {
-        send(named);
+    send(CourseAction::Restore(address, names_page));
+    if names_page {
+        send(open_named_page);
     }
 }
 
@@ -239,6 +239,7 @@ async fn download_text(path: &str, decoder: &Decoder) -> Result<String, String> 
         .apply(|| Bundle::decode_file(&bytes))
         .map_err(|problem| open_error(path, &problem))?;
     let start = text.trim_start_matches('\u{feff}').trim_start().chars();
+    // The longer of the two prefixes below has 14 characters.
     let start = start.take(14).collect::<String>().to_ascii_lowercase();
     if start.starts_with("<!doctype html") || start.starts_with("<html") {
         let why = t!("the site sent a web page instead, so the file is missing or needs a login");
@@ -287,6 +288,7 @@ fn assemble(files: &[DroppedFile]) -> Result<(Bundle, Curriculum), String> {
         }
     }
     let courses: Vec<&Bundle> = texts.iter().filter(|text| text.is_course()).collect();
+    // The main file is the only course file, or else the only text file.
     let mut bundle = match (courses.as_slice(), texts.as_slice()) {
         (&[main], _) | ([], [main]) => main.clone(),
         _ => {
@@ -300,6 +302,7 @@ fn assemble(files: &[DroppedFile]) -> Result<(Bundle, Curriculum), String> {
             .into());
         }
     };
+    // Add the lessons and images that the main file refers to.
     for path in bundle.missing_lessons() {
         if let Some(found) = texts.iter().find(|text| text.main == base_name(&path)) {
             bundle.files.insert(path, found.text().into());

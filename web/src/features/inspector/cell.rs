@@ -12,17 +12,17 @@ use yew::prelude::*;
 pub(super) fn cell(context: &PageContext, node: NodeId, slot: u64) -> Html {
     let view = &context.view;
     let details = view.node_details(node).unwrap_or_default();
-    let found = details.log.iter().find(|cell| cell.slot == slot);
-    let log = CellTerms::of(view.present.spec).has_log();
-    let gone = t!("This node does not hold this entry at the current time.");
-    let gone = if log {
-        gone
+    let log_slot = details.log.iter().find(|cell| cell.slot == slot);
+    let has_log = CellTerms::of(view.present.spec).has_log();
+    let absence_note = t!("This node does not hold this entry at the current time.");
+    let absence_note = if has_log {
+        absence_note
     } else {
         t!("The node holds nothing here at present.")
     };
-    let name = found.and_then(|cell| cells::name(view.present.spec, cell));
-    let rows = found.map_or_else(
-        || html! { <p class="lead">{ gone }</p> },
+    let name = log_slot.and_then(|cell| cells::name(view.present.spec, cell));
+    let rows = log_slot.map_or_else(
+        || html! { <p class="lead">{ absence_note }</p> },
         |cell| rows(context, cell),
     );
     let title = t!(
@@ -44,29 +44,31 @@ pub(super) fn cell(context: &PageContext, node: NodeId, slot: u64) -> Html {
 fn rows(context: &PageContext, cell: &LogSlot) -> Html {
     let terms = CellTerms::of(context.view.present.spec);
     let row = |(name, votes): &(&'static str, Vec<(NodeId, u64)>)| {
-        let each = votes.iter().map(|(voter, voted)| {
-            let against = cell.digest.is_some_and(|accepted| accepted != *voted);
+        let vote_items = votes.iter().map(|(voter, voted_digest)| {
+            let is_for_other_value = cell
+                .digest
+                .is_some_and(|accepted| accepted != *voted_digest);
             // Not a system: a CSS class.
-            let class = classes!("vote", against.then_some("against"));
+            let class = classes!("vote", is_for_other_value.then_some("against"));
             let label = t!(
                 "{node} for {value}",
                 node = context.view.short_name(*voter),
-                value = digest(*voted)
+                value = digest(*voted_digest)
             );
-            html! { <li key={format!("{voter} {voted}")} {class}>{ label }</li> }
+            html! { <li key={format!("{voter} {voted_digest}")} {class}>{ label }</li> }
         });
-        html! { <><dt>{ format!("{}, {}", t(terms.kind(name)), votes.len()) }</dt><dd><ul class="votes">{ for each }</ul></dd></> }
+        html! { <><dt>{ format!("{}, {}", t(terms.kind(name)), votes.len()) }</dt><dd><ul class="votes">{ for vote_items }</ul></dd></> }
     };
     let spec = context.view.present.spec;
     let stage = terms.stage(spec.stage(cell), "");
     let stage = stage.map(|stage| html! { <><dt>{ t!("stage") }</dt><dd>{ stage }</dd></> });
     let value = cell.value.as_deref();
-    let none = if terms.has_votes() {
+    let empty_label = if terms.has_votes() {
         t!("nothing accepted yet")
     } else {
         t!("nothing")
     };
-    let value = context.view.with_operations(value.map_or(none, t));
+    let value = context.view.with_operations(value.map_or(empty_label, t));
     let hash = cell.digest.map_or_else(|| t!("nothing").into(), digest);
     let hash = terms
         .has_log()

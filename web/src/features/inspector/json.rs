@@ -24,11 +24,11 @@ pub(super) fn readable(view: &View, value: &Value) -> Html {
         }
         Value::Array(parts) if parts.iter().any(Value::is_object) => {
             let part = |part: &Value| html! { <li>{ inner(view, part) }</li> };
-            let more = parts.len().saturating_sub(MAX_PARTS);
+            let omitted = parts.len().saturating_sub(MAX_PARTS);
             html! {
                 <ol class="parts">
                     { for parts.iter().take(MAX_PARTS).map(part) }
-                    <li hidden={more == 0}>{ t!("and {more} more", more) }</li>
+                    <li hidden={omitted == 0}>{ t!("and {more} more", more = omitted) }</li>
                 </ol>
             }
         }

@@ -56,6 +56,7 @@ fn state(view: &View, from: NodeId, to: NodeId) -> Option<String> {
         });
         (world.is_link_down(from, to), count)
     })?;
+    // A cut is left out of the rules below, as it is reported as "link down".
     let mut faults: Vec<&str> = Vec::new();
     if is_down {
         faults.push(t!("link down"));

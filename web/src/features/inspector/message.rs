@@ -99,19 +99,19 @@ fn view_change(context: &PageContext, kind: u8) -> Option<Html> {
 /// Renders the header of a message that never left its sender.
 fn unsent(context: &PageContext, label: Label) -> Html {
     let words = context.view.present.spec.words;
-    let log = CellTerms::of(context.view.present.spec).has_log();
-    let about = [
+    let has_log = CellTerms::of(context.view.present.spec).has_log();
+    let header_fields = [
         (
             words.slot.filter(|_| label.sequence > 0),
             label.sequence.to_string(),
         ),
         (words.round, label.view.to_string()),
         (
-            log.then_some(text!("digest")),
+            has_log.then_some(text!("digest")),
             format!("{:016x}", label.digest),
         ),
     ];
-    let facts = about
+    let facts = header_fields
         .into_iter()
         .filter_map(|(name, value)| Some((name?, value)));
     html! {
@@ -136,8 +136,8 @@ fn delivery_status(context: &PageContext, details: &MessageDetails) -> String {
     let sent = ms(transit.sent);
     let to = view.present.membership.name(transit.to);
     // The sender does not know whether its message was delivered.
-    let hidden = !view.ui.allows(Fact::Faults) && details.lost.is_some();
-    if hidden || view.ui.visibility().viewpoint() == Some(transit.from) {
+    let hides_loss = !view.ui.allows(Fact::Faults) && details.lost.is_some();
+    if hides_loss || view.ui.visibility().viewpoint() == Some(transit.from) {
         return t!("Sent at {sent} to {to}.", sent, to);
     }
     if let Some(reason) = details.lost {
@@ -158,6 +158,8 @@ fn delivery_status(context: &PageContext, details: &MessageDetails) -> String {
             later = ms(Time(at.since(transit.sent).0))
         );
     }
+    // The message is neither lost nor delivered, so it may be in flight or waiting at its
+    // recipient.
     let mut flights = view.present.flights.iter();
     let flight = flights.find(|flight| {
         (flight.transit.message, flight.transit.to) == (transit.message, transit.to)
@@ -169,17 +171,17 @@ fn delivery_status(context: &PageContext, details: &MessageDetails) -> String {
             to
         ),
         Some((Time::NEVER, false)) => t!("Sent at {sent}; it is being held back.", sent),
-        Some((taken, true)) => t!(
+        Some((delivery, true)) => t!(
             "Sent at {sent}; it has arrived, and waits in the receive buffer of {to} until {taken} ms.",
             sent,
             to,
-            taken = decimal(taken.ms(), 1)
+            taken = decimal(delivery.ms(), 1)
         ),
-        Some((lands, false)) => t!(
+        Some((arrival, false)) => t!(
             "Sent at {sent}; it will reach {to} at {lands} ms.",
             sent,
             to,
-            lands = decimal(lands.ms(), 1)
+            lands = decimal(arrival.ms(), 1)
         ),
         None => t!("Sent at {sent}.", sent),
     }

@@ -69,12 +69,12 @@ fn selected(context: &PageContext) -> Html {
     let view = &context.view;
     let exists = |node: NodeId| node.index() < view.present.actors.len();
     match view.ui.selection.current {
-        Some(Target::Node(which)) if exists(which) => node::node(context, which),
-        Some(Target::Cell(which, sequence)) if exists(which) => {
-            if view.ui.visibility().shows_node(which) {
-                cell::cell(context, which, sequence)
+        Some(Target::Node(node_id)) if exists(node_id) => node::node(context, node_id),
+        Some(Target::Cell(node_id, sequence)) if exists(node_id) => {
+            if view.ui.visibility().shows_node(node_id) {
+                cell::cell(context, node_id, sequence)
             } else {
-                node::node(context, which)
+                node::node(context, node_id)
             }
         }
         Some(Target::Link(from, to)) if exists(from) && exists(to) => link::link(context, from, to),

@@ -89,10 +89,10 @@ fn full_state(context: &PageContext, node: NodeId) -> Html {
     let view = &context.view;
     let details = view.node_details(node).unwrap_or_default();
     let raw = serde_json::to_string_pretty(&details).unwrap_or_default();
-    let viewpoint = view.ui.visibility().viewpoint() == Some(node);
-    let seen = Action::Ui(UiAction::Viewpoint((!viewpoint).then_some(node)));
+    let is_viewpoint = view.ui.visibility().viewpoint() == Some(node);
+    let toggle_viewpoint = Action::Ui(UiAction::Viewpoint((!is_viewpoint).then_some(node)));
     let read_only = !view.ui.mode.offers_editors();
-    let slots = view.present.spec.words.slot.is_some();
+    let has_slots = view.present.spec.words.slot.is_some();
     let heading = if CellTerms::of(view.present.spec).has_log() {
         t!("Its entries")
     } else {
@@ -103,14 +103,14 @@ fn full_state(context: &PageContext, node: NodeId) -> Html {
             <h2 key="title">{ full_name(context, node) }</h2>
             <div key="menu" class="menu">
                 <button type="button" class="button strong" hidden={read_only} onclick={context.on(UiAction::MenuHere(None))}>{ t!("Actions") }</button>
-                <button type="button" class="button" aria-pressed={viewpoint.to_string()} onclick={context.on(seen)}>{ t!("Show only what it knows") }</button>
+                <button type="button" class="button" aria-pressed={is_viewpoint.to_string()} onclick={context.on(toggle_viewpoint)}>{ t!("Show only what it knows") }</button>
             </div>
             <ul key="card" class="card-rows">{ for card_rows(context, node).into_iter().map(|row| html! { <li>{ row }</li> }) }</ul>
             <dl key="facts" class="facts">{ for facts(context, node, &details).into_iter().map(|(name, value)| html! { <><dt>{ t(name) }</dt><dd>{ value }</dd></> }) }</dl>
             <p key="means" class="hint">{ vote_hint(context, &details) }</p>
-            <h2 key="log" hidden={!slots}>{ heading }</h2>
+            <h2 key="log" hidden={!has_slots}>{ heading }</h2>
             <div key="cells">{ for details.log.iter().rev().map(|cell| cell_line(context, node, cell)) }</div>
-            <p key="none" class="lead" hidden={!slots || !details.log.is_empty()}>{ t!("Empty.") }</p>
+            <p key="none" class="lead" hidden={!has_slots || !details.log.is_empty()}>{ t!("Empty.") }</p>
             <div key="raw">{ json::raw(raw) }</div>
         </>
     }
@@ -122,8 +122,8 @@ fn card_rows(context: &PageContext, node: NodeId) -> Vec<String> {
         return Vec::new();
     };
     let rows = card.rows.iter().map(Row::spoken);
-    let all = [card.tag.full.clone()].into_iter().chain(rows);
-    all.filter(|row| !row.is_empty()).collect()
+    let lines = [card.tag.full.clone()].into_iter().chain(rows);
+    lines.filter(|row| !row.is_empty()).collect()
 }
 
 /// Returns the label and value of each fact about a node: first the facts that all systems share,
@@ -136,7 +136,7 @@ fn facts(
     let view = &context.view;
     let summary = details.summary;
     let words = view.present.spec.words;
-    let log = CellTerms::of(view.present.spec).has_log();
+    let has_log = CellTerms::of(view.present.spec).has_log();
     let votes =
         view.present
             .votes_text(&summary)
@@ -144,7 +144,7 @@ fn facts(
                 "" => text,
                 voters => t!("{votes}, from {voters}", votes = text, voters),
             });
-    let all = [
+    let common = [
         (text!("role"), Some(role_name(context, node, summary.leads))),
         (
             text!("state"),
@@ -158,7 +158,7 @@ fn facts(
         ),
         (text!("phase"), Some(t(summary.phase).into())),
         (
-            if log {
+            if has_log {
                 text!("votes")
             } else {
                 text!("collected")
@@ -170,29 +170,30 @@ fn facts(
             Some(summary.done.to_string()),
         ),
     ];
-    let rows = all
+    let rows = common
         .into_iter()
         .filter_map(|(name, value)| Some((name, value?)));
     let mut facts: Vec<(&str, String)> = rows.collect();
     if let Some(suspect) = summary.suspects {
         facts.push((text!("suspects"), view.name(suspect)));
     }
-    let own = details.facts.iter();
-    let fresh: Vec<_> = own
-        .filter(|(name, _)| !facts.iter().any(|(known, _)| known == name))
+    // A fact of the system is skipped if a common fact has the same name.
+    let system_facts = details.facts.iter();
+    let extra_facts: Vec<_> = system_facts
+        .filter(|(name, _)| !facts.iter().any(|(listed_name, _)| listed_name == name))
         .map(|(name, value)| (view.present.spec.word(name), view.with_operations(t(value))))
         .collect();
-    facts.extend(fresh);
-    let waiting = if view.present.membership.role(node).serves && log {
+    facts.extend(extra_facts);
+    let waiting = if view.present.membership.role(node).serves && has_log {
         text!("waiting to execute")
     } else {
         text!("waiting for")
     };
-    let waits = match details.waiting.as_slice() {
+    let awaited = match details.waiting.as_slice() {
         [] => t!("nothing").into(),
         waiting => view.with_operations(&waiting.join(", ")),
     };
-    facts.push((waiting, waits));
+    facts.push((waiting, awaited));
     facts
 }
 
@@ -212,16 +213,16 @@ fn vote_hint(context: &PageContext, details: &NodeDetails) -> Option<String> {
 fn voters(context: &PageContext, details: &NodeDetails) -> String {
     let summary = details.summary;
     let cell = details.log.iter().find(|cell| cell.slot == summary.slot);
-    let Some((cell, counted)) = cell.zip(summary.votes) else {
+    let Some((cell, tally)) = cell.zip(summary.votes) else {
         return String::new();
     };
     let mut rows = cell.votes.iter();
-    let row = rows.find(|(kind, _)| *kind == counted.kind);
+    let row = rows.find(|(kind, _)| *kind == tally.kind);
     let votes = row.map_or(&[][..], |(_, votes)| votes);
-    let same = votes
+    let matching = votes
         .iter()
         .filter(|(_, digest)| Some(*digest) == cell.digest);
-    let names: Vec<String> = same
+    let names: Vec<String> = matching
         .map(|(node, _)| context.view.short_name(*node))
         .collect();
     names.join(", ")
@@ -256,11 +257,11 @@ fn node_status(context: &PageContext, node: NodeId) -> String {
         _ => return t!("up").into(),
     };
     let condition = actor.status;
-    let slow = t!(
+    let slowdown_label = t!(
         "slowed by {time} ms",
         time = numeral(&(condition.slow as f64 / 1000.0).to_string())
     );
-    let all = [
+    let conditions = [
         (!condition.up, t!("crashed")),
         (condition.up, t!("up")),
         (!condition.honest, t!("Byzantine")),
@@ -269,9 +270,12 @@ fn node_status(context: &PageContext, node: NodeId) -> String {
         (condition.silent, t!("silenced: cannot send")),
         (condition.stale, t!("restarted with stale state")),
         (actor.summary.behind, t!("lagging behind")),
-        (condition.slow > 0, slow.as_str()),
+        (condition.slow > 0, slowdown_label.as_str()),
     ];
-    let labels = all.iter().filter(|(on, _)| *on).map(|(_, text)| *text);
+    let labels = conditions
+        .iter()
+        .filter(|(applies, _)| *applies)
+        .map(|(_, text)| *text);
     labels.collect::<Vec<_>>().join(", ")
 }
 
