@@ -78,7 +78,7 @@ thread_local! {
 
 /// Returns a feature, if it has loaded.
 pub(crate) fn get(id: Id) -> Option<&'static dyn Feature> {
-    LOADED.with(|all| all[id as usize].get())
+    LOADED.with(|features| features[id as usize].get())
 }
 
 /// Returns the features that have loaded, in the table's order.
@@ -101,7 +101,7 @@ pub(crate) async fn load(id: Id) -> bool {
     };
     if get(id).is_none() {
         add_style(id, &style.as_string().unwrap_or_default());
-        LOADED.with(|all| all[id as usize].set(Some(feature)));
+        LOADED.with(|features| features[id as usize].set(Some(feature)));
     }
     true
 }
@@ -114,6 +114,7 @@ fn add_style(id: Id, css: &str) -> Option<()> {
     let style = document.create_element("style").ok()?;
     style.set_id(&name(id));
     style.set_text_content(Some(css));
+    // Insert before the style sheet of the next loaded feature, or else at the end.
     let next = TABLE[id as usize..]
         .iter()
         .find_map(|row| document.get_element_by_id(&name(row.id)));

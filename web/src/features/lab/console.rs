@@ -20,15 +20,15 @@ pub(super) fn Console(context: &PageContext) -> Html {
     let chosen = use_state(|| None::<NodeId>);
     let servers = view.scenario.membership.servers();
     let viewpoint = view.ui.visibility().viewpoint();
-    let only = viewpoint.or(chosen.filter(|node| node.0 < servers));
+    let shown_node = viewpoint.or(chosen.filter(|node| node.0 < servers));
     let mut lines = view.of_shown_nodes(own::console, |line| line.node);
-    lines.retain(|line| only.is_none_or(|node| node == line.node));
+    lines.retain(|line| shown_node.is_none_or(|node| node == line.node));
     let lines = &lines[lines.len().saturating_sub(MAX_LINES)..];
     let onchange = Callback::from(move |event: Event| {
         let value = event.target_unchecked_into::<HtmlSelectElement>().value();
         chosen.set(value.parse().ok().map(NodeId));
     });
-    let option = |node: u16| html! { <option value={node.to_string()} selected={only == Some(NodeId(node))}>{ view.short_name(NodeId(node)) }</option> };
+    let option = |node: u16| html! { <option value={node.to_string()} selected={shown_node == Some(NodeId(node))}>{ view.short_name(NodeId(node)) }</option> };
     let line = |(index, line): (usize, &LogLine)| {
         html! {
             <button type="button" class="lab-line" tabindex={if index + 1 == lines.len() { "0" } else { "-1" }} onclick={pause_at(context, line.at)}>
@@ -40,8 +40,8 @@ pub(super) fn Console(context: &PageContext) -> Html {
         <div class="lab-console">
             <div class="lab-bar">
                 <h2>{ t!("Console") }</h2>
-                <select aria-label={t!("Show the output of")} hidden={lines.is_empty() && only.is_none()} disabled={viewpoint.is_some()} {onchange}>
-                    <option value="" selected={only.is_none()}>{ t!("All servers") }</option>
+                <select aria-label={t!("Show the output of")} hidden={lines.is_empty() && shown_node.is_none()} disabled={viewpoint.is_some()} {onchange}>
+                    <option value="" selected={shown_node.is_none()}>{ t!("All servers") }</option>
                     { for (0..servers).map(option) }
                 </select>
             </div>

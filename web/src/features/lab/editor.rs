@@ -17,9 +17,9 @@ pub(super) struct Editor {
 impl Editor {
     /// Creates an editor inside `parent`, from the loaded JavaScript `module`.
     pub(super) fn mount(module: &JsValue, parent: &NodeRef, link: &Scope<Lab>) -> Option<Self> {
-        let edit = link.callback(Message::Edit);
+        let send_edit = link.callback(Message::Edit);
         let link = link.clone();
-        let on_edit = Closure::<dyn Fn(String)>::new(move |text| edit.emit(text));
+        let on_edit = Closure::<dyn Fn(String)>::new(move |text| send_edit.emit(text));
         let on_failure = Closure::<dyn Fn()>::new(move || link.send_message(Message::GoToError));
         let arguments = [
             parent.get()?.into(),

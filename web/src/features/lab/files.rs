@@ -48,8 +48,8 @@ pub(super) fn list(lab: &Lab, drafts: &Drafts, link: &Scope<Lab>) -> Html {
     }
 }
 
-fn button(title: &str, of: &str, onclick: Callback<MouseEvent>) -> Html {
-    html! { <button type="button" class="button bare" aria-label={format!("{title}: {of}")} {onclick}>{ title }</button> }
+fn button(title: &str, subject: &str, onclick: Callback<MouseEvent>) -> Html {
+    html! { <button type="button" class="button bare" aria-label={format!("{title}: {subject}")} {onclick}>{ title }</button> }
 }
 
 /// Renders a file with the commands that apply to it. The file at index 0 is the program's main

@@ -103,8 +103,8 @@ impl Violation {
 /// would have needed in order to attack.
 pub(super) fn idle_traitors(context: &PageContext) -> Html {
     let view = &context.view;
-    let script = (0..).zip(&view.scenario.script).filter(|_| view.is_over());
-    let attacks = script.filter(|(_, action)| action.fault.name == names::CORRUPT);
+    let actions = (0..).zip(&view.scenario.script).filter(|_| view.is_over());
+    let attacks = actions.filter(|(_, action)| action.fault.name == names::CORRUPT);
     let notes = attacks.filter_map(|(index, action)| {
         let why = view.world_for(Fact::GlobalState, |world| warning(world, index))??;
         let node = view.short_name(action.args.fixed_node("node")?);

@@ -33,11 +33,11 @@ impl Lab {
     /// Forgets the draft if the student has changed, and returns whether that happened.
     pub(super) fn follow_owner(&mut self) -> bool {
         let owner = owner(&self.context.view);
-        let is_other = owner != self.owner;
-        if is_other {
+        let has_changed = owner != self.owner;
+        if has_changed {
             (self.owner, self.draft, self.running) = (owner, ProgramDraft::default(), Vec::new());
         }
-        is_other
+        has_changed
     }
 
     /// Opens the program on stage, or its draft, if another program has come on stage.
@@ -51,6 +51,7 @@ impl Lab {
             return;
         };
         self.running = code.files().to_vec();
+        // The draft is kept if it is the program that has just come on stage.
         if self.is_edited() {
             self.draft = if view.ui.mode.locked {
                 ProgramDraft::of(&self.running)
@@ -66,6 +67,7 @@ impl Lab {
     /// Adopts the edits that another tab has made to the same program, so that the next edit here
     /// continues from them.
     pub(super) fn follow_other_tab(&mut self) {
+        // Refresh the list of drafts, if it is open.
         self.listed = self.listed.is_some().then(|| self.drafts());
         let latest = self
             .drafts()
@@ -89,6 +91,7 @@ impl Lab {
             .get(&study.step()?.name)?
             .run
             .as_ref()?;
+        // The saved run is a link, whose scenario holds the program.
         self.replace(link::decode(run).ok()?.0.code()?.files().to_vec());
         Some(())
     }

@@ -37,8 +37,8 @@ fn is_within(event: &Event, selector: &str) -> bool {
 
 fn on_key(event: &Event, link: &Scope<Lab>) -> Option<()> {
     let key = event.dyn_ref::<KeyboardEvent>()?;
-    let runs = (key.ctrl_key() || key.meta_key()) && key.key() == "Enter";
-    (runs && !is_within(event, "dialog, a")).then(|| {
+    let is_run_shortcut = (key.ctrl_key() || key.meta_key()) && key.key() == "Enter";
+    (is_run_shortcut && !is_within(event, "dialog, a")).then(|| {
         event.prevent_default();
         event.stop_propagation();
         link.send_message(Message::Run);
@@ -66,6 +66,7 @@ fn on_drop(event: &Event, link: &Scope<Lab>) -> Option<()> {
     event.prevent_default();
     event.stop_propagation();
     reading::read(sources, None, link.clone());
+    // The page's own handler does not see this drop, so its highlight is removed here.
     let root = window::document()?.document_element()?;
     root.class_list().remove_1("dropping").ok()
 }

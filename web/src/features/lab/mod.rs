@@ -187,6 +187,7 @@ impl Component for Lab {
             self.prefetch_polyfills();
         }
         let context = ctx.props();
+        // Tell the lesson whether the editor holds a program that has not been run.
         let is_edited = self.is_edited();
         if let Some(study) = &context.view.ui.place.study
             && study.runs.is_edited != is_edited
@@ -371,8 +372,9 @@ impl Lab {
                 return;
             }
         }
-        let replaces = files.iter().any(|file| self.position(&file.0).is_some());
-        let continues = (!replaces).then(|| self.draft.clone());
+        // If a file is overwritten, the earlier version of the draft is kept as well.
+        let overwrites = files.iter().any(|file| self.position(&file.0).is_some());
+        let continues = (!overwrites).then(|| self.draft.clone());
         for file in files {
             self.open = self.position(&file.0).unwrap_or(self.draft.files.len());
             match self.draft.files.get_mut(self.open) {

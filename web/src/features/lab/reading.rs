@@ -50,10 +50,12 @@ async fn change(
     draft: &Files,
     decoder: &Decoder,
 ) -> Result<Message, String> {
+    // Read the source files. All paths are collected too, to recognise a project in another
+    // language.
     let mut paths = Vec::new();
     let mut files = Files::new();
     for source in sources {
-        let is_chosen = matches!(source, FileSource::File(_));
+        let is_single_file = matches!(source, FileSource::File(_));
         for (path, file) in source.files().await? {
             if files.len() > Code::MAX_FILES {
                 return Err(t!(
@@ -61,12 +63,13 @@ async fn change(
                     most = Code::MAX_FILES
                 ));
             }
-            if is_chosen || folder::is_source(&path) {
+            if is_single_file || folder::is_source(&path) {
                 files.push((path.clone(), text(&path, file, decoder).await?));
             }
             paths.push(path);
         }
     }
+    // Only a single folder can replace the program.
     let name = match sources {
         [FileSource::File(_)] => None,
         [only] => Some(only.name()),
@@ -90,11 +93,12 @@ async fn change(
     {
         return Err(refusal);
     }
-    let script = files
+    // If no main file is recognised, the first script takes its place.
+    let main_index = files
         .iter()
         .position(|file| main.map_or(folder::is_script(&file.0), |main| main == file.0));
     files.swap(
-        script.ok_or_else(|| t!("{name} has no JavaScript file.", name))?,
+        main_index.ok_or_else(|| t!("{name} has no JavaScript file.", name))?,
         0,
     );
     Ok(Message::Replace(files))
@@ -131,8 +135,9 @@ async fn text(name: &str, file: Option<File>, decoder: &Decoder) -> Result<Strin
     }
     let unreadable = || t!("{name} could not be read as text.", name);
     let file = file.ok_or_else(unreadable)?;
-    let start = file.slice_with_i32_and_i32(0, Code::MAX_BYTES as i32);
-    let buffer = JsFuture::from(start.map_err(|_| unreadable())?.array_buffer()).await;
+    // Only as many bytes as a program may have are read, which suffices to recognise a binary.
+    let head = file.slice_with_i32_and_i32(0, Code::MAX_BYTES as i32);
+    let buffer = JsFuture::from(head.map_err(|_| unreadable())?.array_buffer()).await;
     let bytes = Uint8Array::new(&buffer.map_err(|_| unreadable())?).to_vec();
     if source::is_binary(&bytes) && source::decode(&bytes).is_err() {
         return Err(t!(

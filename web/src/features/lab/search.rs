@@ -38,6 +38,7 @@ pub(super) fn SearchButton(props: &Props) -> Html {
     let report = use_state(|| None::<SearchReport>);
     let found = use_mut_ref(|| None);
     let searcher = use_memo((), |()| Searcher::new(report.setter()));
+    // An edit of the program, or the removal of the button, clears the search.
     use_effect_with(props.revision, {
         let searcher = Rc::clone(&searcher);
         |_| move || searcher.clear()
@@ -45,6 +46,7 @@ pub(super) fn SearchButton(props: &Props) -> Html {
     let result = report
         .as_ref()
         .and_then(|report| Some((Rc::clone(report.example()?), Rc::clone(&report.search))));
+    // Put each new counterexample on the stage, paused at its violation.
     use_effect_with(result.as_ref().map(|result| Rc::as_ptr(&result.0)), {
         let context = props.context.clone();
         let found = Rc::clone(&found);

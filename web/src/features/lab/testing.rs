@@ -19,10 +19,10 @@ impl Controller for Testing {
             && let Some(order) = lab::advance_lab_tests(state)
         {
             spawn_local(async move {
-                let last = test(&order)
+                let final_report = test(&order)
                     .await
                     .unwrap_or_else(|problem| Some(Report::of_error(problem)));
-                order.deliver(|inbox| inbox.reports.extend(last));
+                order.deliver(|inbox| inbox.reports.extend(final_report));
             });
         }
     }
@@ -30,14 +30,14 @@ impl Controller for Testing {
 
 /// Runs the tests, and returns their final report, or `None` if they are stopped first.
 async fn test(order: &TestOrder) -> Result<Option<Report>, Problem> {
-    let last = follow(LabTests::with_feedback(order.program.clone())?, order).await;
+    let final_report = follow(LabTests::with_feedback(order.program.clone())?, order).await;
     // If the program passed with fewer than three stars, rate the previously recorded program too.
-    if let (Some(..3), Some(recorded)) = (last.as_ref().and_then(stars), &order.recorded) {
+    if let (Some(..3), Some(recorded)) = (final_report.as_ref().and_then(stars), &order.recorded) {
         let tests = LabTests::with_verdicts(std::slice::from_ref(recorded))?;
         let report = follow(tests, order).await;
         order.deliver(|inbox| inbox.recorded_stars = report.as_ref().and_then(stars));
     }
-    Ok(last)
+    Ok(final_report)
 }
 
 /// Delivers every report but the final one, which is returned. Returns `None` once nobody waits for
@@ -46,6 +46,7 @@ async fn follow(mut tests: LabTests, order: &TestOrder) -> Option<Report> {
     loop {
         let mut reports = tests.reports().await?;
         if let Some(last) = reports.iter().position(|report| report.is_final) {
+            // Split off the final report, and discard any that follow it.
             let last = reports.drain(last..).next();
             return order
                 .deliver(|inbox| inbox.reports.extend(reports))

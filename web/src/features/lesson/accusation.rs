@@ -50,7 +50,7 @@ pub(super) fn hearing(context: &PageContext, place: Place) -> Option<Html> {
     let witnesses = ruling.witnesses.clone();
     let on_pick = context.act.reform(|picked: Vec<Statement>| {
         let signers = picked.iter().map(|statement| 1 << statement.signer.0);
-        UiAction::Accuse(signers.reduce(|all, bit| all | bit)).into()
+        UiAction::Accuse(signers.reduce(|mask, bit| mask | bit)).into()
     });
     (place == Place::of(ui) && ui.shown_panel() == Some(Panel::Lesson))
         .then(|| html! { <Logs key={study.link.to_string()} {scenario} {witnesses} is_revealed=false {on_pick} /> })
@@ -77,7 +77,7 @@ pub(super) fn proofs(context: &PageContext, place: Place) -> Option<Html> {
 /// The form in which the learner selects the accused nodes.
 #[component]
 pub(super) fn AccusationForm(context: &PageContext) -> Html {
-    let draft = context.view.ui.selection.accused;
+    let selected_bits = context.view.ui.selection.accused;
     let Some(page) = LessonPage::of(context) else {
         return Html::default();
     };
@@ -90,8 +90,10 @@ pub(super) fn AccusationForm(context: &PageContext) -> Html {
     let (Some(step), Some(given), Some(ruling)) = (study.step(), &runs.given, ruling) else {
         return html! { <p class="hint" hidden={runs.problem.is_some()}>{ t!("Simulating…") }</p> };
     };
+    // While the question is open, the form shows the selection. Afterwards it shows the submitted
+    // answer.
     let accused = match study.phase {
-        Phase::Open => draft.map(|bits| {
+        Phase::Open => selected_bits.map(|bits| {
             Vec::from_iter(
                 (0..MAX_SERVERS)
                     .filter(|node| bits >> node & 1 == 1)
@@ -101,16 +103,17 @@ pub(super) fn AccusationForm(context: &PageContext) -> Html {
         _ => Accusation::read(&runs.typed),
     };
     let is_revealed = is_revealed(study);
+    // A `node` of `None` is the option "cannot tell", which stands for the empty list.
     let option = |node: Option<NodeId>| {
         let has = |all: &[NodeId]| node.map_or(all.is_empty(), |node| all.contains(&node));
         let checked = accused.as_deref().is_some_and(has);
-        let right = is_revealed && has(&ruling.culprits);
-        let onchange = context.on::<Event>(UiAction::Accuse(toggled(draft, node)));
+        let is_correct = is_revealed && has(&ruling.culprits);
+        let onchange = context.on::<Event>(UiAction::Accuse(toggled(selected_bits, node)));
         html! {
-            <label class={classes!("answer", checked.then_some("chosen"), right.then_some("right"))}>
+            <label class={classes!("answer", checked.then_some("chosen"), is_correct.then_some("right"))}>
                 <input type="checkbox" {checked} disabled={study.phase != Phase::Open} {onchange} />
                 <span>{ node.map_or_else(|| accused_text(&[], &given.membership), |node| given.membership.short(node)) }</span>
-                if right {
+                if is_correct {
                     { icon("check") }<i class="visually-hidden">{ t!("This is the correct answer.") }</i>
                 } else if is_revealed && checked {
                     { icon("cross") }
@@ -119,8 +122,8 @@ pub(super) fn AccusationForm(context: &PageContext) -> Html {
         }
     };
     let servers = (0..given.servers()).map(|node| Some(NodeId(node)));
-    let first = study.progress.typed(&step.name).and_then(Accusation::read);
-    let first = first.map(|nodes| accused_text(&nodes, &given.membership).into());
+    let first_given = study.progress.typed(&step.name).and_then(Accusation::read);
+    let first_given = first_given.map(|nodes| accused_text(&nodes, &given.membership).into());
     let action = accused.as_ref().map_or(CourseAction::Reveal, |nodes| {
         CourseAction::Accuse(Accusation::written(nodes).into())
     });
@@ -131,7 +134,7 @@ pub(super) fn AccusationForm(context: &PageContext) -> Html {
                 <div class="suspects">{ for servers.map(option) }</div>
                 { option(None) }
             </fieldset>
-            { first_answer(&page, first) }
+            { first_answer(&page, first_given) }
             { submit_button(&page, accused.is_some()) }
         </form>
     }
@@ -146,9 +149,9 @@ pub(super) fn judgement(page: &LessonPage<'_>, answer: Answer) -> Option<(Option
     let accused = Accusation::read(&runs.typed).unwrap_or_default();
     let finding = match ruling.culprits.as_slice() {
         [] => t!("These logs prove nobody faulty.").into(),
-        all => t!(
+        culprits => t!(
             "These logs hold a proof against {node}.",
-            node = accused_text(all, membership)
+            node = accused_text(culprits, membership)
         ),
     };
     let unproved = accused
@@ -156,8 +159,8 @@ pub(super) fn judgement(page: &LessonPage<'_>, answer: Answer) -> Option<(Option
         .filter(|node| !ruling.culprits.contains(node));
     let unproved =
         unproved.map(|node| html! { <>{ " " }{ why_unproved(*node, ruling, membership) }</> });
-    let right = (answer == Answer::Accusation).then(|| ruling.accepts(&runs.typed));
-    Some((right, html! { <p>{ finding }{ for unproved }</p> }))
+    let is_correct = (answer == Answer::Accusation).then(|| ruling.accepts(&runs.typed));
+    Some((is_correct, html! { <p>{ finding }{ for unproved }</p> }))
 }
 
 fn why_unproved(accused: NodeId, ruling: &Ruling, membership: &Membership) -> String {

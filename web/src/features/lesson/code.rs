@@ -58,14 +58,14 @@ impl ResultExport {
 pub(super) fn summary(progress: &Progress) -> String {
     let by = &progress.who;
     let steps = progress.steps.len();
-    let whose = if by.is_empty() {
+    let description = if by.is_empty() {
         t!("Work without a name: {steps:one step|# steps}.", steps)
     } else {
         t!("Work of {by}: {steps:one step|# steps}.", by, steps)
     };
     match progress.course.as_str() {
-        "" => whose,
-        some => format!("{whose} {}", t!("Keyword: {some}.", some)),
+        "" => description,
+        keyword => format!("{description} {}", t!("Keyword: {some}.", some = keyword)),
     }
 }
 
@@ -87,14 +87,14 @@ pub(super) fn Code(props: &CodeProps) -> Html {
     let status = use_state(String::new);
     let context = &props.context;
     let study = context.view.ui.place.study.as_ref();
-    let saved = study.map(|study| {
+    let memo_key = study.map(|study| {
         (
             Rc::clone(&study.progress),
             study.curriculum.clone(),
             study.ownership.clone(),
         )
     });
-    let export = use_memo(saved, |_| study.map(ResultExport::of));
+    let export = use_memo(memo_key, |_| study.map(ResultExport::of));
     let code = (*export).as_ref().map(|export| export.code.clone());
     use_cleared_by(code.unwrap_or_default(), &status);
     // Show nothing while the name form is open. The warnings about storage also appear above that
@@ -103,8 +103,8 @@ pub(super) fn Code(props: &CodeProps) -> Html {
     else {
         return Html::default();
     };
-    let nothing = study.progress.steps.is_empty();
-    let again = export.outdated.len();
+    let has_no_answers = study.progress.steps.is_empty();
+    let outdated_count = export.outdated.len();
     let code_file = format!(
         "data:text/plain,{}%0A",
         js_sys::encode_uri_component(&export.code)
@@ -117,12 +117,12 @@ pub(super) fn Code(props: &CodeProps) -> Html {
                 } else {
                     { t!("Hand in, or continue on another device") }
                 }
-                if again > 0 { { " " }<span class="again">{ t!("{again:One goal|# goals} to reach again", again) }</span> }
+                if outdated_count > 0 { { " " }<span class="again">{ t!("{again:One goal|# goals} to reach again", again = outdated_count) }</span> }
             </summary>
             if !study.is_assigned() && study.ownership.suspended.is_none() { { name_fields(context, &study.progress) } }
             { outdated(context, study, &export.outdated) }
-            <p class="hint" hidden={!nothing}>{ t!("Your result code appears here after your first answer.") }</p>
-            <div hidden={nothing}>
+            <p class="hint" hidden={!has_no_answers}>{ t!("Your result code appears here after your first answer.") }</p>
+            <div hidden={has_no_answers}>
                 if study.is_assigned() && Package::launched().is_none() {
                     <p>{ t!("Nothing is sent from here: submit the code or its file where your instructor collects work.") }</p>
                 }
@@ -229,13 +229,13 @@ fn Transfer(context: &PageContext) -> Html {
         Callback::from(move |_: MouseEvent| confirming.set(true))
     };
     let study = context.view.ui.place.study.as_ref();
-    let nothing = study.is_none_or(|study| study.progress.steps.is_empty());
+    let has_no_answers = study.is_none_or(|study| study.progress.steps.is_empty());
     html! {
         <>
             <label>{ t!("Your result code from another device") }<textarea ref={field} rows="2" /></label>
             <button type="button" class="button" onclick={restore}>{ t!("Restore progress") }</button>
-            <button type="button" class="button" hidden={nothing || *confirming} onclick={ask}>{ t!("Delete my progress…") }</button>
-            <button type="button" class="button" hidden={nothing || !*confirming} onclick={learn(context, CourseAction::DeleteProgress)}>{ t!("Yes, delete it permanently") }</button>
+            <button type="button" class="button" hidden={has_no_answers || *confirming} onclick={ask}>{ t!("Delete my progress…") }</button>
+            <button type="button" class="button" hidden={has_no_answers || !*confirming} onclick={learn(context, CourseAction::DeleteProgress)}>{ t!("Yes, delete it permanently") }</button>
         </>
     }
 }

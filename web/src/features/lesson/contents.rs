@@ -21,7 +21,7 @@ pub(super) fn top(
 ) -> Html {
     let steps = study.listed_steps();
     let done = steps.len() - study.open_steps(&steps).len();
-    let all = steps.len();
+    let total = steps.len();
     html! {
         <header class="front-top">
             <Heading level="h2" text={title.to_owned()} takes_focus=true />
@@ -30,8 +30,8 @@ pub(super) fn top(
                 { start(context, study, done > 0) }
                 { alternative }
                 <p class="overall" hidden={done == 0}>
-                    <progress value={done.to_string()} max={all.to_string()} aria-label={t!("Progress")}></progress>
-                    { t!("Steps done: {done}/{all}", done, all) }
+                    <progress value={done.to_string()} max={total.to_string()} aria-label={t!("Progress")}></progress>
+                    { t!("Steps done: {done}/{all}", done, all = total) }
                 </p>
             </div>
             <Covers />
@@ -96,11 +96,11 @@ pub(super) fn part(
 fn card(context: &PageContext, study: &Study, card: Card) -> Html {
     let entry = &study.curriculum.lessons[card.lesson];
     let language = &entry.lesson.language;
-    let (done, all) = card.steps;
+    let (done, total) = card.steps;
     let state = match done {
         0 => String::new(),
-        done if done == all => t!("done").into(),
-        done => t!("{done} of {all}", done, all),
+        done if done == total => t!("done").into(),
+        done => t!("{done} of {all}", done, all = total),
     };
     let minutes = card.minutes.map(|minutes| t!("{minutes} min.", minutes));
     let retired = card.retired;
@@ -115,7 +115,7 @@ fn card(context: &PageContext, study: &Study, card: Card) -> Html {
                 }
                 <span class="effort">
                     <span>{ minutes }</span>
-                    <i style={format!("--share: {}%", 100 * done / all.max(1))}></i>
+                    <i style={format!("--share: {}%", 100 * done / total.max(1))}></i>
                     <span class="state">{ state }</span>
                 </span>
             </button>

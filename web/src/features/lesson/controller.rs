@@ -50,15 +50,15 @@ impl Library for Lessons {
         let id = curriculum.lessons[lesson].lesson.id.clone();
         let curriculum = curriculum.clone();
         let is_open = move |lesson: &Lesson| lesson.id == id;
-        let whole = chapters::complete(&curriculum, &is_open);
-        if whole.is_none() {
+        let completed = chapters::complete(&curriculum, &is_open);
+        if completed.is_none() {
             retry_after(async move {
                 chapters::fetch_lessons(&curriculum, &is_open)
                     .await
                     .is_some()
             });
         }
-        whole
+        completed
     }
 
     fn progress(&self, curriculum: &Curriculum) -> (Progress, Ownership) {
@@ -98,13 +98,15 @@ impl Course<'_> {
     fn apply(&mut self, action: &CourseAction) -> bool {
         self.watch_other_tabs();
         signing::watch_returns();
-        let shown = self.own_words();
+        // Read the written answer before the merge, which may replace it with another tab's.
+        let shown_words = self.own_words();
         if self.merge_other_tabs() {
             self.ask_name_if_needed();
         }
         self.follow_present_student();
         self.reload_locked_work();
-        let is_closed = (self.ui.place.study.as_ref()).is_some_and(|study| study.shows_name_form);
+        let is_signed_out =
+            (self.ui.place.study.as_ref()).is_some_and(|study| study.shows_name_form);
         match action {
             // Ignore these actions if another tab has signed the student out since their controls
             // were drawn.
@@ -114,8 +116,8 @@ impl Course<'_> {
             | CourseAction::Identify
             | CourseAction::Resume(_)
             | CourseAction::DeleteProgress
-                if is_closed => {}
-            CourseAction::Write(words) => self.write(shown.as_deref(), words),
+                if is_signed_out => {}
+            CourseAction::Write(words) => self.write(shown_words.as_deref(), words),
             CourseAction::FinishWriting => _ = self.finish_writing(),
             CourseAction::SetName(name) => self.rename_work(Some(name), None),
             CourseAction::SetKeyword(keyword) => self.rename_work(None, Some(keyword)),

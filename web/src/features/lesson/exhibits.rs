@@ -10,8 +10,8 @@ use yew::prelude::*;
 /// Renders the exhibits. Two compared runs get a column each, followed by the exhibits of neither
 /// run.
 pub(crate) fn exhibits(view: &View, study: &Study) -> Html {
-    let all = study.exhibits();
-    let Some(step) = study.step().filter(|_| !all.is_empty()) else {
+    let step_exhibits = study.exhibits();
+    let Some(step) = study.step().filter(|_| !step_exhibits.is_empty()) else {
         return Html::default();
     };
     let mut columns = match step.beside() {
@@ -27,13 +27,15 @@ pub(crate) fn exhibits(view: &View, study: &Study) -> Html {
             .position(|(run, _)| exhibit.run == Some(*run))
     };
     let list = |column| {
-        let own = all.iter().filter(|exhibit| column_of(exhibit) == column);
-        html! { <dl>{ for own.map(|exhibit| tile(view, exhibit, all)) }</dl> }
+        let in_column = step_exhibits
+            .iter()
+            .filter(|exhibit| column_of(exhibit) == column);
+        html! { <dl>{ for in_column.map(|exhibit| tile(view, exhibit, step_exhibits)) }</dl> }
     };
     let run = |index: usize| html! { <div class="of-run"><p>{ columns[index].1.to_string() }</p>{ list(Some(index)) }</div> };
     html! {
         <div class="exhibits" role="group" aria-label={t!("Evidence from the run")}>
-            if all.iter().any(|exhibit| column_of(exhibit).is_some()) { { for (0..columns.len()).map(run) } }
+            if step_exhibits.iter().any(|exhibit| column_of(exhibit).is_some()) { { for (0..columns.len()).map(run) } }
             { list(None) }
         </div>
     }
@@ -64,16 +66,17 @@ fn tile(view: &View, exhibit: &Exhibit, all: &[Exhibit]) -> Html {
 
 /// Returns the exhibit's value as a fraction of the largest value in the same unit. Returns `None`
 /// unless another exhibit has the same label.
-fn share(exhibit: &Exhibit, all: &[Exhibit]) -> Option<f64> {
-    let is_compared = all
+fn share(exhibit: &Exhibit, exhibits: &[Exhibit]) -> Option<f64> {
+    let is_compared = exhibits
         .iter()
         .filter(|other| other.label == exhibit.label)
         .count()
         > 1;
-    let alike = all.iter().filter(|other| {
+    let comparable = exhibits.iter().filter(|other| {
         other.unit == exhibit.unit && (other.label == exhibit.label || !other.unit.is_empty())
     });
-    let largest = alike
+    // The fold starts just above zero, which prevents a division by zero.
+    let largest = comparable
         .filter_map(|other| other.number)
         .fold(f64::MIN_POSITIVE, f64::max);
     exhibit

@@ -40,6 +40,7 @@ pub(super) fn link(place: &str, study: &Study) -> Html {
     let mut address = place.to_owned();
     if is_at_risk() && !study.progress.steps.is_empty() && !study.shows_name_form {
         ENCODED.with_borrow_mut(|cached| {
+            // Encode the progress again only if it has changed.
             cached.take_if(|(known, _)| !Rc::ptr_eq(known, &study.progress));
             let encode = || {
                 (

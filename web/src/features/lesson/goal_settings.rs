@@ -24,7 +24,7 @@ pub(super) fn GoalSettings(context: &PageContext) -> Html {
         return Html::default();
     }
     let allowed = step.and_then(|step| step.goal()?.allowed_fields());
-    let has_more = allowed.is_none_or(|all| all.len() > fields.len());
+    let has_more = allowed.is_none_or(|allowed_fields| allowed_fields.len() > fields.len());
     html! {
         <div class="goal-settings" role="group" aria-label={t!("Parameters of this goal")}>
             if fields.is_empty() || has_failed {

@@ -46,12 +46,12 @@ fn scroll_to_top(heading: &HtmlElement) {
 /// Focuses `element`, unless the focus is outside this document or on a tab, where it is needed for
 /// arrow-key navigation.
 pub(super) fn focus(element: &HtmlElement) {
-    let may = window::document().is_some_and(|document| {
+    let may_focus = window::document().is_some_and(|document| {
         let focused = document.active_element();
         let role = focused.and_then(|active| active.get_attribute("role"));
         document.has_focus().unwrap_or(false) && role.as_deref() != Some("tab")
     });
-    if may {
+    if may_focus {
         let options = FocusOptions::new();
         options.set_prevent_scroll(true);
         drop(element.focus_with_options(&options));

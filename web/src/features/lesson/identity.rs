@@ -48,14 +48,17 @@ impl Entry {
             Some(_) => IdentityStage::Addressed,
             None => IdentityStage::Typing,
         };
-        let hosted = Package::launched().filter(|_| study.progress.who.is_empty());
-        let known = hosted.map(|package| package.learner);
+        let lms_package = Package::launched().filter(|_| study.progress.who.is_empty());
+        let lms_learner = lms_package.map(|package| package.learner);
         // The last student's name is not shown to the next.
         let is_present = study.ownership.may_correct_id || study.ownership.is_from_lms;
         let visitor = study.ownership.visitor.as_ref().map(|visitor| &visitor.who);
-        let own = is_present.then_some(&study.progress.who).or(visitor);
-        let own = own.map(|who| Learner::of(who));
-        let Learner { name, id, .. } = addressed.or(known).or(own).unwrap_or_default();
+        let present_learner = is_present.then_some(&study.progress.who).or(visitor);
+        let present_learner = present_learner.map(|who| Learner::of(who));
+        let Learner { name, id, .. } = addressed
+            .or(lms_learner)
+            .or(present_learner)
+            .unwrap_or_default();
         Self { name, id, stage }
     }
 
@@ -83,14 +86,14 @@ impl Entry {
 /// Returns whether the student `who` must say if the work in this browser is theirs.
 fn needs_claim(study: &Study, who: &str) -> bool {
     let keyword = study.assigned_keyword();
-    let here = &study.progress;
+    let open_work = &study.progress;
     let mut others = study.ownership.others.iter();
-    let is_back = others.any(|other| {
+    let has_own_work = others.any(|other| {
         !other.progress.steps.is_empty() && work::belongs_to(&other.progress, who, keyword)
     });
-    let could_be_theirs = work::keywords_agree(&here.course, keyword) && !is_back;
-    let has_work = !here.steps.is_empty() || drafts::has_any(here);
-    has_work && here.who != who && could_be_theirs && ownership::may_claim(study, who)
+    let could_be_theirs = work::keywords_agree(&open_work.course, keyword) && !has_own_work;
+    let has_work = !open_work.steps.is_empty() || drafts::has_any(open_work);
+    has_work && open_work.who != who && could_be_theirs && ownership::may_claim(study, who)
 }
 
 /// The form, which shows either the name fields or the question whether the stored work is the
@@ -99,23 +102,23 @@ fn needs_claim(study: &Study, who: &str) -> bool {
 pub(super) fn Identity(context: &PageContext) -> Html {
     let study = context.view.ui.place.study.as_ref();
     let entry = use_state(|| study.map(Entry::first));
-    let (Some(study), Some(now)) = (study, &*entry) else {
+    let (Some(study), Some(current)) = (study, &*entry) else {
         return Html::default();
     };
     let set = Callback::from({
         let entry = entry.setter();
         move |next| entry.set(Some(next))
     });
-    let body = match now.stage {
-        IdentityStage::Claiming => claim(context, study, now, &set),
-        _ => fields(context, study, now, &set),
+    let body = match current.stage {
+        IdentityStage::Claiming => claim(context, study, current, &set),
+        _ => fields(context, study, current, &set),
     };
     html! {
         <div class="identity">
             if study.has_keyword() {
                 <p class="story">{ t!("Assignment with the keyword {some}", some = study.assigned_keyword()) }</p>
             }
-            <Heading level="h2" text={study.title.to_string()} takes_focus={now.stage != IdentityStage::Claiming} />
+            <Heading level="h2" text={study.title.to_string()} takes_focus={current.stage != IdentityStage::Claiming} />
             { body }
         </div>
     }
@@ -136,14 +139,14 @@ fn instruction(study: &Study, stage: IdentityStage) -> &'static str {
     }
 }
 
-fn fields(context: &PageContext, study: &Study, now: &Entry, set: &Callback<Entry>) -> Html {
-    let addressed = now.stage == IdentityStage::Addressed;
-    let is_complete = addressed || now.stored_name(study).is_some();
-    let missing = [&now.name, &now.id].map(|text| !is_complete && text.trim().is_empty());
-    let who = now.who(study);
+fn fields(context: &PageContext, study: &Study, current: &Entry, set: &Callback<Entry>) -> Html {
+    let is_addressed = current.stage == IdentityStage::Addressed;
+    let is_complete = is_addressed || current.stored_name(study).is_some();
+    let missing = [&current.name, &current.id].map(|text| !is_complete && text.trim().is_empty());
+    let who = current.who(study);
     let submit = match (missing.contains(&true), needs_claim(study, &who)) {
-        (true, _) => go(set, now.at(IdentityStage::Incomplete)),
-        (false, true) => go(set, now.at(IdentityStage::Claiming)),
+        (true, _) => go(set, current.at(IdentityStage::Incomplete)),
+        (false, true) => go(set, current.at(IdentityStage::Claiming)),
         (false, false) => learn(context, CourseAction::Start(who.into(), false)),
     };
     // Handle Enter directly, because a sandboxed frame may not submit forms.
@@ -154,14 +157,15 @@ fn fields(context: &PageContext, study: &Study, now: &Entry, set: &Callback<Entr
         }
     });
     let typed = |field: fn(&mut Entry) -> &mut String| {
-        let now = now.clone();
+        let current = current.clone();
         set.reform(move |event: InputEvent| {
-            let mut next = now.clone();
+            let mut next = current.clone();
             *field(&mut next) = event.target_unchecked_into::<HtmlInputElement>().value();
             next
         })
     };
-    let invalid = missing.map(|is_missing| is_missing && now.stage == IdentityStage::Incomplete);
+    let invalid =
+        missing.map(|is_missing| is_missing && current.stage == IdentityStage::Incomplete);
     let blank = Entry {
         name: String::new(),
         id: String::new(),
@@ -169,16 +173,16 @@ fn fields(context: &PageContext, study: &Study, now: &Entry, set: &Callback<Entr
     };
     html! {
         <>
-            <p>{ instruction(study, now.stage) }</p>
-            <label hidden={addressed && now.name.is_empty()}>{ t!("Your name") }
-                <input type="text" maxlength="80" autocomplete="name" readonly={addressed} aria-required="true" aria-invalid={invalid[0].to_string()}
-                    value={now.name.clone()} oninput={typed(|entry| &mut entry.name)} onkeydown={onkeydown.clone()} />
+            <p>{ instruction(study, current.stage) }</p>
+            <label hidden={is_addressed && current.name.is_empty()}>{ t!("Your name") }
+                <input type="text" maxlength="80" autocomplete="name" readonly={is_addressed} aria-required="true" aria-invalid={invalid[0].to_string()}
+                    value={current.name.clone()} oninput={typed(|entry| &mut entry.name)} onkeydown={onkeydown.clone()} />
             </label>
-            <label hidden={addressed && now.id.is_empty()}>{ t!("Your student ID") }
-                <input type="text" maxlength={MAX_ID.to_string()} autocomplete="off" autocapitalize="none" spellcheck="false" readonly={addressed}
-                    aria-required="true" aria-invalid={invalid[1].to_string()} value={now.id.clone()} oninput={typed(|entry| &mut entry.id)} {onkeydown} />
+            <label hidden={is_addressed && current.id.is_empty()}>{ t!("Your student ID") }
+                <input type="text" maxlength={MAX_ID.to_string()} autocomplete="off" autocapitalize="none" spellcheck="false" readonly={is_addressed}
+                    aria-required="true" aria-invalid={invalid[1].to_string()} value={current.id.clone()} oninput={typed(|entry| &mut entry.id)} {onkeydown} />
             </label>
-            if !addressed && study.names_without_id().next().is_some() {
+            if !is_addressed && study.names_without_id().next().is_some() {
                 <p class="hint">{ t!("If you worked here under your name alone, leave the ID empty.") }</p>
             }
             if invalid.contains(&true) {
@@ -189,7 +193,7 @@ fn fields(context: &PageContext, study: &Study, now: &Entry, set: &Callback<Entr
                 if !study.has_keyword() {
                     <button type="button" class="button" onclick={learn(context, CourseAction::Practise)}>{ t!("Practise without signing in") }</button>
                 }
-                if addressed { <button type="button" class="button" onclick={go(set, blank)}>{ t!("Use another name") }</button> }
+                if is_addressed { <button type="button" class="button" onclick={go(set, blank)}>{ t!("Use another name") }</button> }
             </p>
             <p class="hint">{ t!("Your name and ID become part of the result code that you hand in.") }</p>
         </>
@@ -201,11 +205,11 @@ fn go<E: 'static>(set: &Callback<Entry>, next: Entry) -> Callback<E> {
 }
 
 /// Asks whether the stored work is this student's, and lists the goals that a new name invalidates.
-fn claim(context: &PageContext, study: &Study, now: &Entry, set: &Callback<Entry>) -> Html {
+fn claim(context: &PageContext, study: &Study, current: &Entry, set: &Callback<Entry>) -> Html {
     let assignment = study.ownership.assignment.as_ref();
     let keyword = assignment.map_or(&study.progress.course, |assignment| &assignment.keyword);
     let renamed = Progress {
-        who: now.who(study),
+        who: current.who(study),
         course: keyword.clone(),
         ..(*study.progress).clone()
     };

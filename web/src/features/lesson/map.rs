@@ -20,6 +20,7 @@ pub(super) fn map(context: &PageContext, study: &Study) -> Html {
     let figures = Figures::default();
     let images = Images::of(study.own.as_ref(), None);
     let indices = course.reading_order();
+    // A lesson that names a part begins a new group.
     let parts = indices.chunk_by(|_, next| course.lessons[*next].part.is_none());
     let part = |lessons: &[usize]| {
         let title = course.lessons[lessons[0]].part.clone();
@@ -74,6 +75,7 @@ fn card(study: &Study, index: usize) -> Card {
         .steps
         .iter()
         .position(|step| !progress.is_done(&step.name));
+    // Page 0 is the lesson's beginning, and its steps are numbered from 1.
     let number = next.filter(|_| done > 0).map_or(0, |next| next + 1);
     Card {
         lesson: index,

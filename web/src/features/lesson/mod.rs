@@ -104,7 +104,7 @@ fn lesson(context: &PageContext) -> Html {
         },
     };
     // A page without a run also fills the stage's area.
-    let reading = study.shows_name_form || study.runs.given.is_none();
+    let is_text_only = study.shows_name_form || study.runs.given.is_none();
     let is_front = study.page == CoursePage::Contents && !study.shows_name_form;
     let label = if study.is_single() {
         t!("Lesson")
@@ -112,7 +112,7 @@ fn lesson(context: &PageContext) -> Html {
         t!("The course")
     };
     html! {
-        <section class={classes!("lesson", reading.then_some("reading"), is_front.then_some("front"))} aria-label={label} onclick={follow_link(context)}>
+        <section class={classes!("lesson", is_text_only.then_some("reading"), is_front.then_some("front"))} aria-label={label} onclick={follow_link(context)}>
             { unsaved::warning(study) }
             { unsaved::storage_warning(context, study) }
             { account::line(context, study) }
@@ -198,12 +198,12 @@ impl<'a> LessonPage<'a> {
     /// hand-in section.
     fn head(&self) -> Html {
         let page = self.study.page;
-        let single = self.study.is_single();
+        let is_single = self.study.is_single();
         let number = self.study.curriculum.reading_number(self.index);
         // The short route numbers its steps itself, so the lesson's number and dots are hidden
         // there.
         let is_on_route = route::number(self.study).is_some();
-        let title = if single || is_on_route {
+        let title = if is_single || is_on_route {
             self.lesson.title.clone()
         } else {
             format!("{number} · {}", self.lesson.title)
@@ -212,7 +212,7 @@ impl<'a> LessonPage<'a> {
         html! {
             <>
             <header class="chapter">
-                if !single { { icon_button("left", self.list_label(), false, open(self.context, CoursePage::Contents)) } }
+                if !is_single { { icon_button("left", self.list_label(), false, open(self.context, CoursePage::Contents)) } }
                 <Heading level="h2" text={title} lang={self.lang()} takes_focus={!matches!(page, CoursePage::Step(..))} />
                 <ol class="dots" hidden={is_on_route} aria-label={t!("Steps")}>
                     { self.button(CoursePage::Introduction(self.index), "i".into(), t!("Introduction").into(), "") }
@@ -230,28 +230,38 @@ impl<'a> LessonPage<'a> {
         let step = &self.lesson.steps[index];
         let page = CoursePage::Step(self.index, index);
         // Do not reveal whether the answer is correct before the run does.
-        let pending = matches!(self.study.phase, Phase::Evaluating(_) | Phase::Running(_));
+        let is_pending = matches!(self.study.phase, Phase::Evaluating(_) | Phase::Running(_));
         let progress = &self.study.progress;
-        let done = progress.is_done(&step.name) && !(pending && page == self.study.page);
-        let right = progress
+        let is_done = progress.is_done(&step.name) && !(is_pending && page == self.study.page);
+        let is_correct = progress
             .steps
             .get(&step.name)
             .is_some_and(|step| step.right);
         let number = index + 1;
-        let all = self.lesson.steps.len();
-        let (class, label) = match (done, right || matches!(step.task, Task::OwnWords)) {
+        let total = self.lesson.steps.len();
+        let (class, label) = match (is_done, is_correct || matches!(step.task, Task::OwnWords)) {
             _ if work::is_outdated(progress, step) => (
                 "",
-                t!("Step {number} of {all}, to be reached again", number, all),
+                t!(
+                    "Step {number} of {all}, to be reached again",
+                    number,
+                    all = total
+                ),
             ),
-            (true, true) => ("done", t!("Step {number} of {all}, done", number, all)),
-            (true, false) => ("seen", t!("Step {number} of {all}, answered", number, all)),
-            (false, _) => ("", t!("Step {number} of {all}, open", number, all)),
+            (true, true) => (
+                "done",
+                t!("Step {number} of {all}, done", number, all = total),
+            ),
+            (true, false) => (
+                "seen",
+                t!("Step {number} of {all}, answered", number, all = total),
+            ),
+            (false, _) => ("", t!("Step {number} of {all}, open", number, all = total)),
         };
         self.button(page, number.to_string(), label, class)
     }
 
-    fn button(&self, page: CoursePage, sign: String, label: String, class: &'static str) -> Html {
+    fn button(&self, page: CoursePage, symbol: String, label: String, class: &'static str) -> Html {
         let title = match page {
             CoursePage::Step(_, step) => self.lesson.steps[step].title.clone(),
             _ => label.clone(),
@@ -260,7 +270,7 @@ impl<'a> LessonPage<'a> {
         html! {
             <li>
                 <button type="button" class={classes!("dot", class)} aria-current={current} aria-label={label} {title}
-                    onclick={open(self.context, page)}>{ sign }</button>
+                    onclick={open(self.context, page)}>{ symbol }</button>
             </li>
         }
     }
@@ -292,8 +302,8 @@ fn follow_link(context: &PageContext) -> Callback<MouseEvent> {
     };
     let act = context.act.clone();
     Callback::from(move |event: MouseEvent| {
-        let new_tab = event.ctrl_key() || event.meta_key() || event.shift_key();
-        if let Some(page) = target(&event).filter(|_| !new_tab) {
+        let opens_new_tab = event.ctrl_key() || event.meta_key() || event.shift_key();
+        if let Some(page) = target(&event).filter(|_| !opens_new_tab) {
             event.prevent_default();
             act.emit(Change::Study(CourseAction::Open(page)).into());
         }

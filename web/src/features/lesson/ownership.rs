@@ -72,6 +72,7 @@ impl Course<'_> {
         let Some(study) = self.ui.place.study.clone() else {
             return;
         };
+        // The open work is practice already, so it stays open.
         if work::student(&study.progress).is_empty() {
             self.sign_in_student();
             return self.ask_name_if_needed();
@@ -90,47 +91,55 @@ impl Course<'_> {
     fn change_student(&mut self, study: &Study, who: &str, keyword: &str, is_theirs: bool) -> bool {
         let current = study.work();
         let mut others = self::others(study);
-        let keep = Package::launched().is_some()
+        let keeps_open_work = Package::launched().is_some()
             || work::belongs_to(&current.progress, who, keyword)
             || is_theirs
                 && may_claim(study, who)
                 && work::keywords_agree(&current.progress.course, keyword);
         // Work under two different keywords must not be merged.
-        let keyword = if keep && keyword.is_empty() {
+        let keyword = if keeps_open_work && keyword.is_empty() {
             &study.progress.course
         } else {
             keyword
         };
-        let earlier = take_work_of(&mut others, who, keyword);
-        let (mut next, previous) = if keep {
+        let archived_work = take_work_of(&mut others, who, keyword);
+        let (mut next, previous) = if keeps_open_work {
             (current, None)
         } else {
             (Work::default(), Some(current))
         };
-        let earlier = earlier.unwrap_or_default();
+        let archived_work = archived_work.unwrap_or_default();
         // Seeds depend on the keyword's letter case but grading does not, so existing work keeps
         // its spelling.
-        let own = [&next.progress.course, &earlier.progress.course]
+        let existing_spelling = [&next.progress.course, &archived_work.progress.course]
             .into_iter()
             .find(|spelling| !spelling.is_empty() && work::keywords_agree(spelling, keyword));
-        let mut keyword = own.map_or(keyword, String::as_str).to_owned();
-        if keyword.is_empty() && next.progress.steps.is_empty() && earlier.progress.steps.is_empty()
+        let mut keyword = existing_spelling.map_or(keyword, String::as_str).to_owned();
+        // New work without a keyword takes the student's keyword from the built-in course.
+        if keyword.is_empty()
+            && next.progress.steps.is_empty()
+            && archived_work.progress.steps.is_empty()
         {
             keyword = storage::usual_keyword(who);
         }
+        // Put the work under the student's name, and merge the student's archived work into it.
         let lessons = &study.curriculum;
-        let withdrawn = work::rename(&mut next.progress, who, &keyword, lessons)
-            + next.absorb(earlier, lessons);
+        let withdrawn_answers = work::rename(&mut next.progress, who, &keyword, lessons)
+            + next.absorb(archived_work, lessons);
         let renamed = next.progress.clone();
         if !self.replace_work(next, previous, others) {
             return false;
         }
         drafts::transfer(
             &study.progress,
-            if keep { &renamed } else { &study.progress },
+            if keeps_open_work {
+                &renamed
+            } else {
+                &study.progress
+            },
         );
         self.sign_in();
-        self.report_withdrawn(withdrawn);
+        self.report_withdrawn(withdrawn_answers);
         true
     }
 
@@ -139,10 +148,12 @@ impl Course<'_> {
         let Some(study) = self.ui.place.study.clone() else {
             return;
         };
-        let is_given = who.is_some() || study.is_confirmed();
+        let is_name_given = who.is_some() || study.is_confirmed();
         let who = who.unwrap_or(&study.progress.who);
         let keyword = keyword.unwrap_or(&study.progress.course);
         let has_id = !Learner::of(&study.progress.who).id.is_empty();
+        // Work with a student ID cannot be renamed to another student, so that student's work is
+        // opened instead.
         if has_id && !may_claim(&study, who) {
             self.change_student(&study, who, keyword, false);
             return self.reopen_page();
@@ -150,7 +161,7 @@ impl Course<'_> {
         let mut withdrawn = 0;
         self.record(|progress| withdrawn = work::rename(progress, who, keyword, &study.curriculum));
         self.transfer_drafts(&study.progress);
-        if is_given {
+        if is_name_given {
             self.sign_in();
         } else {
             self.sign_in_student();
@@ -218,6 +229,7 @@ impl Course<'_> {
             !progress.steps.is_empty() || !progress.who.is_empty() && !progress.course.is_empty()
         };
         others.extend((previous.clone()).filter(|previous| is_worth_keeping(&previous.progress)));
+        // A failure to archive matters only if the previous work has answers.
         let previous = previous.filter(|previous| !previous.progress.steps.is_empty());
         let is_saved = Package::launched().is_none()
             && storage::save_archived(&storage::key(&study.curriculum), &others);
@@ -231,7 +243,7 @@ impl Course<'_> {
         self.end_viewing();
         self.update_study(|study| {
             study.change_ownership(|ownership| {
-                (ownership.journal, ownership.others) = (next.journal, others)
+                (ownership.journal, ownership.others) = (next.journal, others);
             });
         });
         self.replace_progress(next.progress);
@@ -241,7 +253,7 @@ impl Course<'_> {
     /// Deletes the current student's progress and journal.
     pub(super) fn delete_work(&mut self) {
         self.update_study(|study| {
-            study.change_ownership(|ownership| ownership.journal = Journal::default())
+            study.change_ownership(|ownership| ownership.journal = Journal::default());
         });
         self.replace_progress(Progress::default());
         self.ask_name_if_needed();
@@ -270,10 +282,10 @@ impl Course<'_> {
             ));
         }
         let current = &*study.progress;
-        let is_same =
+        let is_same_student =
             work::belongs_to(current, &imported.who, &imported.course) || *current == imported;
         let is_blank = current.steps.is_empty() && current.who.is_empty();
-        if !work::may_merge(current, &imported) || is_link && !is_same && !is_blank {
+        if !work::may_merge(current, &imported) || is_link && !is_same_student && !is_blank {
             return self.view_work(imported);
         }
         let by = imported.who.clone();
@@ -314,9 +326,9 @@ impl Course<'_> {
         let mut journal = Journal::default();
         records::ensure_account(&mut journal);
         self.update_study(|study| {
-            let own = study.work();
+            let open_work = study.work();
             study.change_ownership(|ownership| {
-                (ownership.suspended, ownership.journal) = (Some(own), journal)
+                (ownership.suspended, ownership.journal) = (Some(open_work), journal);
             });
             (study.progress, study.shows_name_form) = (Rc::new(imported), false);
         });
@@ -328,11 +340,11 @@ impl Course<'_> {
     /// progress.
     pub(super) fn end_viewing(&mut self) {
         self.update_study(|study| {
-            if let Some(own) = study.ownership.suspended.clone() {
+            if let Some(suspended_work) = study.ownership.suspended.clone() {
                 study.change_ownership(|ownership| {
-                    (ownership.suspended, ownership.journal) = (None, own.journal)
+                    (ownership.suspended, ownership.journal) = (None, suspended_work.journal);
                 });
-                study.progress = Rc::new(own.progress);
+                study.progress = Rc::new(suspended_work.progress);
             }
         });
         self.merge_other_tabs();
@@ -344,7 +356,7 @@ impl Course<'_> {
         let Some(study) = self.ui.place.study.clone() else {
             return;
         };
-        let Some(own) = study.ownership.suspended.clone() else {
+        let Some(suspended_work) = study.ownership.suspended.clone() else {
             return;
         };
         let mut next = study.work();
@@ -356,9 +368,9 @@ impl Course<'_> {
             self.end_viewing();
             return self.add_progress(next.progress);
         }
-        let earlier = take_work_of(&mut others, &next.progress.who, &next.progress.course);
-        let withdrawn = next.absorb(earlier.unwrap_or_default(), &study.curriculum);
-        self.switch_to_work(next, own, others);
+        let archived_work = take_work_of(&mut others, &next.progress.who, &next.progress.course);
+        let withdrawn = next.absorb(archived_work.unwrap_or_default(), &study.curriculum);
+        self.switch_to_work(next, suspended_work, others);
         self.report_withdrawn(withdrawn);
     }
 

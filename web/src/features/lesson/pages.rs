@@ -34,17 +34,17 @@ pub(super) fn recap(page: &LessonPage<'_>) -> Html {
     let study = page.study;
     let lesson = page.lesson;
     let done = study.progress.done_in(lesson);
-    let all = lesson.steps.len();
+    let total = lesson.steps.len();
     let next = study.after_lesson(page.index);
     let topics = lesson.topics.join("; ");
-    let edit = match (&study.own, &study.curriculum.lessons[page.index].file) {
+    let edit_button = match (&study.own, &study.curriculum.lessons[page.index].file) {
         (Some(own), Some(_)) => buttons::edit(context, own),
         _ => buttons::edit_copy(context, &lesson.id),
     };
     html! {
         <>
             { page.head() }
-            <p class="story">{ t!("Steps done: {done}/{all}", done, all) }</p>
+            <p class="story">{ t!("Steps done: {done}/{all}", done, all = total) }</p>
             if !lesson.key_points.is_empty() {
                 <h3>{ translatable(t!("Key points")) }</h3>
                 { page.text(&lesson.key_points) }
@@ -57,7 +57,7 @@ pub(super) fn recap(page: &LessonPage<'_>) -> Html {
                     { page.text(&lesson.instructor_notes) }
                     <p class="hint" hidden={topics.is_empty()}>{ t!("Topics:") }{ " " }{ topics.clone() }</p>
                     { handout(study, Handout::Worksheet) }
-                    <p>{ edit }</p>
+                    <p>{ edit_button }</p>
                     <p class="hint">{ t!("In projector mode, each question takes a show of hands before and after discussion.") }</p>
                     { handout(study, Handout::AssignmentLink) }
                 </details>

@@ -13,10 +13,11 @@ const MAX_VOTES: u32 = 999;
 /// Returns the answer with the most votes in the latest round, or the first of them on a tie.
 /// Returns `None` if there are no votes.
 pub(super) fn winner(votes: &[[u32; 2]]) -> Option<usize> {
-    let round = usize::from(votes.iter().any(|[_, again]| *again > 0));
+    // The second round counts as soon as it has any vote.
+    let round = usize::from(votes.iter().any(|[_, second_round]| *second_round > 0));
     let max = votes.iter().map(|counts| counts[round]).max()?;
-    let found = votes.iter().position(|counts| counts[round] == max);
-    found.filter(|_| max > 0)
+    let leader = votes.iter().position(|counts| counts[round] == max);
+    leader.filter(|_| max > 0)
 }
 
 /// Renders the two vote counts of an answer, with a bar for each.
@@ -32,11 +33,11 @@ pub(super) fn counts(votes: &UseStateHandle<VoteCounts>, answer: usize) -> Html 
             state.set(votes);
         });
         let label = [t!("Show of hands"), t!("Hands after discussion")][round];
-        let share = 100 * value / all(round);
+        let percent = 100 * value / all(round);
         html! {
             <span key={round.to_string()} class="count">
                 <input type="number" min="0" max={MAX_VOTES.to_string()} aria-label={label} value={if value > 0 { value.to_string() } else { String::new() }} {oninput} />
-                <span class="bar" style={format!("width: {share}%")}></span>
+                <span class="bar" style={format!("width: {percent}%")}></span>
             </span>
         }
     };

@@ -76,21 +76,21 @@ pub(super) fn Choices(context: &PageContext) -> Html {
     let text = |option: &Choice| {
         translatable(page.with_figures(|figures| phrase(&option.text, figures, &page.images)))
     };
-    let revealed = matches!(study.phase, Phase::Explained(_)) && !step.withheld;
+    let is_revealed = matches!(study.phase, Phase::Explained(_)) && !step.withheld;
     let correct = step.correct_option(study.runs.outcome.as_deref());
     let option = |(index, option): (usize, &Choice)| {
         let chosen = chosen.setter();
         let onchange = Callback::from(move |_: Event| chosen.set(Some(index)));
         let checked = checked == Some(index);
-        let right = revealed && correct == Some(index);
+        let is_right_option = is_revealed && correct == Some(index);
         html! {
             <>
-                <label class={classes!("answer", checked.then_some("chosen"), right.then_some("right"))}>
+                <label class={classes!("answer", checked.then_some("chosen"), is_right_option.then_some("right"))}>
                     <input type="radio" name="answer" {checked} disabled={study.phase != Phase::Open} {onchange} />
                     <span lang={page.lang()}>{ text(option) }</span>
-                    if right {
+                    if is_right_option {
                         { icon("check") }<i class="visually-hidden">{ t!("This is the correct answer.") }</i>
-                    } else if revealed && checked {
+                    } else if is_revealed && checked {
                         { icon("cross") }
                     }
                 </label>
@@ -98,16 +98,16 @@ pub(super) fn Choices(context: &PageContext) -> Html {
             </>
         }
     };
-    let first = study
+    let first_choice = study
         .progress
         .steps
         .get(&step.name)
         .and_then(|step| step.first);
-    let first = first.and_then(|first| options.get(usize::from(first)));
+    let first_choice = first_choice.and_then(|first_choice| options.get(usize::from(first_choice)));
     html! {
         <form class="question" onsubmit={submit(context, move || checked.map_or(CourseAction::Reveal, CourseAction::Choose))}>
             <fieldset aria-labelledby="question">{ for options.iter().enumerate().map(option) }</fieldset>
-            { first_answer(&page, first.map(text)) }
+            { first_answer(&page, first_choice.map(text)) }
             { submit_button(&page, checked.is_some()) }
         </form>
     }
@@ -134,20 +134,20 @@ pub(super) fn NumberEntry(context: &PageContext) -> Html {
         Phase::Open => (*typed).clone(),
         _ => study.runs.typed.to_string(),
     };
-    let entry = match value.trim() {
+    let action = match value.trim() {
         "" => CourseAction::Reveal,
         typed => CourseAction::EnterNumber(typed.into()),
     };
-    let first = study.progress.typed(&step.name).map(str::to_owned);
+    let first_typed = study.progress.typed(&step.name).map(str::to_owned);
     html! {
-        <form class="question" onsubmit={submit(context, move || entry.clone())}>
+        <form class="question" onsubmit={submit(context, move || action.clone())}>
             <label for="number-answer">{ translatable(t!("Your answer")) }</label>
             <p class="number-entry">
                 <input id="number-answer" type="text" autocomplete="off" maxlength="40" value={value.clone()} {oninput}
                     readonly={study.phase != Phase::Open} aria-describedby="number-unit" aria-invalid={study.runs.rejection.is_some().to_string()} />
                 <span id="number-unit" lang={page.lang()}>{ translatable(number.unit.clone()) }</span>
             </p>
-            { first_answer(&page, first.map(Html::from)) }
+            { first_answer(&page, first_typed.map(Html::from)) }
             { submit_button(&page, !value.trim().is_empty()) }
         </form>
     }

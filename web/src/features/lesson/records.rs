@@ -88,6 +88,7 @@ fn save(study: &mut Study, before: &Progress, cause: Cause<'_>) {
         Some(package) if package.contains(curriculum) => {
             window::report_progress(&lms_message(study, cause).to_string());
         }
+        // Lessons from outside the package are neither stored nor reported.
         Some(_) => {}
     }
 }
@@ -115,21 +116,24 @@ pub(super) fn report_opening(study: &Study) {
 /// lacks typed answers), each lesson's completed and total steps, and the last answer.
 fn lms_message(study: &Study, cause: Cause<'_>) -> Value {
     let progress = &*study.progress;
-    let mut short = progress.clone();
+    let mut without_runs = progress.clone();
+    // Drop the saved runs, but keep the fingerprints that share their field.
     for (name, record) in &progress.steps {
         let run = record.run.clone().filter(|run| fingerprint::is_one(run));
         let record = record.clone();
-        short.steps.insert(name.clone(), Record { run, ..record });
+        without_runs
+            .steps
+            .insert(name.clone(), Record { run, ..record });
     }
     let lessons = study.curriculum.lessons.iter();
     let chapters: Vec<_> = lessons
         .map(|entry| [progress.done_in(&entry.lesson), entry.lesson.steps.len()])
         .collect();
-    let last = match cause {
+    let last_answer = match cause {
         Cause::Answer(step) => Some(step),
         Cause::Typing | Cause::Other => None,
     };
-    let last = last.and_then(|step| {
+    let last_answer = last_answer.and_then(|step| {
         let record = progress.steps.get(&step.name)?;
         let answer = record
             .first
@@ -139,9 +143,12 @@ fn lms_message(study: &Study, cause: Cause<'_>) -> Value {
             "typed": progress.typed(&step.name), "right": (!step.withheld).then_some(record.right) }),
         )
     });
-    let shorter = [code::encode_with_answers(&short), code::encode(&short)];
+    let shorter = [
+        code::encode_with_answers(&without_runs),
+        code::encode(&without_runs),
+    ];
     json!({ "code": code::encode_with_answers(progress), "shorter": shorter,
-        "chapters": chapters, "last": last, "typing": matches!(cause, Cause::Typing) })
+        "chapters": chapters, "last": last_answer, "typing": matches!(cause, Cause::Typing) })
 }
 
 impl Course<'_> {
@@ -179,7 +186,7 @@ impl Course<'_> {
             return;
         };
         let progress = &*study.progress;
-        let changed = study.step().cloned().filter(|step| {
+        let changed_step = study.step().cloned().filter(|step| {
             let name = &step.name;
             progress.steps.get(name) != before.steps.get(name)
                 || progress.typed(name) != before.typed(name)
@@ -191,13 +198,13 @@ impl Course<'_> {
                 && before.is_done(&step.name)
                 && asked(before) == asked(progress)
         };
-        if let Some(step) = changed.as_deref().filter(|step| !is_repeated(step)) {
+        if let Some(step) = changed_step.as_deref().filter(|step| !is_repeated(step)) {
             let now = js_sys::Date::new_0().to_iso_string().into();
             study.change_ownership(|ownership| {
-                drop(ownership.journal.times.insert(step.name.clone(), now))
+                drop(ownership.journal.times.insert(step.name.clone(), now));
             });
         }
-        match changed.as_deref().map(|step| (step, &step.task)) {
+        match changed_step.as_deref().map(|step| (step, &step.task)) {
             // A step that is only read counts as done, but is not reported as an answer.
             None | Some((_, Task::Read)) => save(study, before, Cause::Other),
             Some((_, Task::OwnWords)) => save(study, before, Cause::Typing),
@@ -219,13 +226,13 @@ impl Course<'_> {
         let home = window::home();
         let journal = &study.ownership.journal;
         let statement = |progress| journal.statement(progress, lesson, step, home.as_deref());
-        let unnamed = Progress {
+        let nameless_progress = Progress {
             who: String::new(),
             ..(*study.progress).clone()
         };
         let statements = Statements {
             named: statement(&study.progress)?,
-            anonymous: statement(&unnamed)?,
+            anonymous: statement(&nameless_progress)?,
             is_name_given: study.is_confirmed(),
         };
         self.signal(Signal::Answered(&statements));

@@ -95,32 +95,32 @@ pub(super) fn Reply(context: &PageContext) -> Html {
     let Feedback { good, text, detail } = verdict(&page, step);
     let is_revealed =
         matches!(study.phase, Phase::Explained(_) | Phase::Reached(_)) && !study.is_pass_outdated();
-    let explained = is_revealed && !step.explanation.is_empty();
+    let has_explanation = is_revealed && !step.explanation.is_empty();
     let figures = study
         .shown_outcome()
         .map(|outcome| outcome.figures.clone())
         .unwrap_or_default();
     let evidence = evidence(&page, step).filter(|_| is_revealed);
     let plot = plot::placed(context, Place::Reply).filter(|_| is_revealed);
-    let empty = text.is_empty()
+    let is_empty = text.is_empty()
         && detail.is_none()
-        && !explained
+        && !has_explanation
         && plot.is_none()
         && evidence.is_none()
         && study.exhibits().is_empty();
     let class = good.map(|good| if good { "good" } else { "bad" });
-    let sign = good.map(|good| icon(if good { "check" } else { "cross" }));
+    let verdict_icon = good.map(|good| icon(if good { "check" } else { "cross" }));
     let is_answered = is_revealed || matches!(study.phase, Phase::Running(_));
     html! {
         <>
             <div ref={element} class={classes!("replies", is_answered.then_some("answered"))} role="status" tabindex="-1">
-                if !empty {
+                if !is_empty {
                     <div class={classes!("reply", class)}>
-                        if !text.is_empty() { <p><b>{ sign }{ translatable(text) }</b></p> }
+                        if !text.is_empty() { <p><b>{ verdict_icon }{ translatable(text) }</b></p> }
                         { detail }
                         { exhibits(&context.view, study) }
                         { plot }
-                        if explained { <div lang={page.lang()}>{ prose(&step.explanation, &figures, &page.images) }</div> }
+                        if has_explanation { <div lang={page.lang()}>{ prose(&step.explanation, &figures, &page.images) }</div> }
                         { evidence }
                     </div>
                 }
@@ -172,10 +172,10 @@ fn verdict(page: &LessonPage<'_>, step: &Step) -> Feedback {
             };
             // Show the option's reply only if the run agrees with how the author marked that
             // option.
-            let fits = option.correct == (index == correct);
+            let agrees_with_author = option.correct == (index == correct);
             Feedback::graded(
                 index == correct,
-                html! { if fits { { page.text(&option.reply) } } },
+                html! { if agrees_with_author { { page.text(&option.reply) } } },
             )
         }
         (Phase::Explained(answer), Task::Number(number)) => number_verdict(page, number, answer),
@@ -242,8 +242,12 @@ fn reached(stars: Option<u8>) -> &'static str {
 fn evidence(page: &LessonPage<'_>, step: &Step) -> Option<Html> {
     let view = &page.context.view;
     let runs = &page.study.runs;
-    let is_same = !runs.changed || runs.attempt.is_some() && !step.is_lab();
-    let evidence = page.study.shown_outcome()?.evidence.filter(|_| is_same)?;
+    let is_run_on_stage = !runs.changed || runs.attempt.is_some() && !step.is_lab();
+    let evidence = page
+        .study
+        .shown_outcome()?
+        .evidence
+        .filter(|_| is_run_on_stage)?;
     let event = Target::Event(evidence.event);
     let (mut text, label) = match evidence.run {
         0 => (view.target_label(event), &runs.labels[0]),
@@ -270,11 +274,11 @@ fn evidence(page: &LessonPage<'_>, step: &Step) -> Option<Html> {
 /// reveal the answer, so they appear only once `is_revealed` is set.
 fn errors(page: &LessonPage<'_>, step: &Step, is_revealed: bool) -> Option<Html> {
     let runs = &page.study.runs;
-    let mut all: Vec<String> = runs.problem.iter().map(ToString::to_string).collect();
+    let mut messages: Vec<String> = runs.problem.iter().map(ToString::to_string).collect();
     if let Some(outcome) = runs.outcome.as_ref().filter(|_| is_revealed) {
         // The events that a goal refers to need not exist before the learner has changed the run.
         let missing = outcome.missing.iter().filter(|_| step.goal().is_none());
-        all.extend(
+        messages.extend(
             outcome
                 .refuted
                 .iter()
@@ -282,11 +286,11 @@ fn errors(page: &LessonPage<'_>, step: &Step, is_revealed: bool) -> Option<Html>
                 .map(ToString::to_string),
         );
     }
-    (!all.is_empty()).then(|| {
+    (!messages.is_empty()).then(|| {
         html! {
             <div class="step-error">
                 <p><b>{ t!("This step has an error. Please tell its author.") }</b></p>
-                { for all.into_iter().map(|error| html! { <p>{ error }</p> }) }
+                { for messages.into_iter().map(|error| html! { <p>{ error }</p> }) }
             </div>
         }
     })
@@ -296,17 +300,19 @@ fn errors(page: &LessonPage<'_>, step: &Step, is_revealed: bool) -> Option<Html>
 #[hook]
 fn use_scroll_and_focus(element: &NodeRef, phase: Option<Phase>, is_lab: bool) {
     let element = element.clone();
-    let first = use_mut_ref(|| true);
+    let is_first_render = use_mut_ref(|| true);
     use_effect_with(phase, move |phase| {
-        let is_new = !first.replace(false);
+        // The phase in which the step opens is not a new verdict.
+        let is_new = !is_first_render.replace(false);
         let Some(element) = element.cast::<HtmlElement>().filter(|_| is_new) else {
             return;
         };
         let is_reading = element.closest(".reading").ok().flatten().is_some();
         let focused = window::document().and_then(|document| document.active_element());
-        let gone = "body, [data-parked], .lesson :is([hidden], :disabled, [readonly])";
+        let lost_focus_selector =
+            "body, [data-parked], .lesson :is([hidden], :disabled, [readonly])";
         if *phase != Some(Phase::Open)
-            && focused.is_none_or(|control| control.matches(gone) == Ok(true))
+            && focused.is_none_or(|control| control.matches(lost_focus_selector) == Ok(true))
         {
             focus(&element);
         }
@@ -340,8 +346,9 @@ fn show_with_stages(reply: &HtmlElement) -> Option<()> {
         .query_selector(".stages")
         .ok()??
         .get_bounding_client_rect();
-    let hidden = reply.get_bounding_client_rect().top() + VERDICT - f64::from(root.client_height());
-    root.set_scroll_top(root.scroll_top() + stages.top().max(hidden) as i32);
+    let overflow =
+        reply.get_bounding_client_rect().top() + VERDICT - f64::from(root.client_height());
+    root.set_scroll_top(root.scroll_top() + stages.top().max(overflow) as i32);
     Some(())
 }
 
@@ -356,25 +363,30 @@ fn bring_into_view(element: &HtmlElement) -> Option<()> {
         .closest(".pane")
         .ok()?
         .filter(|pane| pane.scroll_height() > pane.client_height());
-    let (scrolled, top, bottom) = if let Some(pane) = pane {
+    let (container, top, bottom) = if let Some(pane) = pane {
         let rect = pane.get_bounding_client_rect();
         (pane, rect.top(), rect.bottom())
     } else {
         // In one column, the stage and the playback controls stay at the top.
         let height = |selector| Some(root.query_selector(selector).ok()??.client_height());
-        let covered = height(".stages")? + height(".controls")?;
+        let covered_height = height(".stages")? + height(".controls")?;
         let viewport = root.client_height();
         (
             root,
-            f64::from(covered.min(viewport / 2)),
+            f64::from(covered_height.min(viewport / 2)),
             f64::from(viewport),
         )
     };
     let rect = element.get_bounding_client_rect();
-    let by = (rect.bottom() + BELOW - bottom)
+    // Scroll until the reply's bottom is visible, but never so far that its top leaves the view.
+    let distance = (rect.bottom() + BELOW - bottom)
         .max(0.0)
         .min(rect.top() - top);
-    let by = if may_go_back { by } else { by.max(0.0) };
-    scrolled.set_scroll_top(scrolled.scroll_top() + by as i32);
+    let distance = if may_go_back {
+        distance
+    } else {
+        distance.max(0.0)
+    };
+    container.set_scroll_top(container.scroll_top() + distance as i32);
     Some(())
 }

@@ -49,8 +49,8 @@ pub(super) fn list(context: &PageContext, study: &Study, route: &Route) -> Html 
 /// Returns the card for a lesson's steps on the route. The card opens the first step that is not
 /// done.
 fn card(study: &Study, steps: &[(usize, usize)]) -> Card {
-    let left = study.open_steps(steps);
-    let (index, next) = *left.first().unwrap_or(&steps[0]);
+    let remaining = study.open_steps(steps);
+    let (index, next) = *remaining.first().unwrap_or(&steps[0]);
     let lesson = &study.curriculum.lessons[index].lesson;
     let titles = steps.iter().map(|(_, step)| &*lesson.steps[*step].title);
     Card {
@@ -58,7 +58,7 @@ fn card(study: &Study, steps: &[(usize, usize)]) -> Card {
         title: lesson.title.clone(),
         about: Vec::from_iter(titles).join(" · "),
         minutes: None,
-        steps: (steps.len() - left.len(), steps.len()),
+        steps: (steps.len() - remaining.len(), steps.len()),
         retired: 0,
         page: CoursePage::Step(index, next),
     }

@@ -138,9 +138,10 @@ impl Course<'_> {
             return;
         };
         let ownership = self.ui.place.study.as_ref().map(|study| &study.ownership);
+        // A student has signed in elsewhere, although this tab has not known of any student so far.
         let is_first_student = ownership.is_some_and(|ownership| !ownership.has_students);
-        let shown = ownership.and_then(|ownership| ownership.visitor.clone());
-        let must_ask = match shown.or_else(|| visitor(self)) {
+        let tab_visitor = ownership.and_then(|ownership| ownership.visitor.clone());
+        let must_ask = match tab_visitor.or_else(|| visitor(self)) {
             Some(visitor) => visitor.student() != present,
             None => is_first_student,
         };

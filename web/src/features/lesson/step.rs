@@ -34,7 +34,7 @@ pub(super) fn step(page: &LessonPage<'_>, index: usize) -> Html {
             <button type="button" class="button strong" hidden={study.phase != Phase::Open} onclick={learn(context, CourseAction::Reveal)}>{ translatable(t!("Watch the run")) }</button>
         },
     };
-    let done =
+    let is_done =
         matches!(study.phase, Phase::Explained(_) | Phase::Reached(_)) && !study.is_pass_outdated();
     let introduction = &page.lesson.introduction;
     // The logs are wrapped in fragments, which keep their place when empty, so that the form and
@@ -50,8 +50,8 @@ pub(super) fn step(page: &LessonPage<'_>, index: usize) -> Html {
             <>{ proofs(context, Place::Reply) }</>
             <p class="onward">
                 <button type="button" class="button" onclick={open(context, study.page)}>{ translatable(t!("Restart step")) }</button>
-                <button type="button" class={classes!("button", done.then_some("strong"))} onclick={open(context, study.after_step(page.index, index))}>
-                    { translatable(if done { t!("Continue") } else { t!("Skip") }) }
+                <button type="button" class={classes!("button", is_done.then_some("strong"))} onclick={open(context, study.after_step(page.index, index))}>
+                    { translatable(if is_done { t!("Continue") } else { t!("Skip") }) }
                 </button>
             </p>
             if !step.terms.is_empty() {
@@ -94,11 +94,11 @@ fn point_task(page: &LessonPage<'_>) -> Html {
             t!("Play the run, then select the event in the diagram or in \"Event log\".").into()
         }
     };
-    let found = matches!(page.study.phase, Phase::Reached(_) | Phase::Explained(_));
+    let is_solved = matches!(page.study.phase, Phase::Reached(_) | Phase::Explained(_));
     html! {
         <>
-            <p class="hint" hidden={found}>{ translatable(text) }</p>
-            <button type="button" class="button strong" hidden={found} disabled={chosen.is_none() || runs.outcome.is_none()}
+            <p class="hint" hidden={is_solved}>{ translatable(text) }</p>
+            <button type="button" class="button strong" hidden={is_solved} disabled={chosen.is_none() || runs.outcome.is_none()}
                 onclick={learn(page.context, CourseAction::SubmitEvent)}>{ translatable(t!("Check selection")) }</button>
         </>
     }
@@ -110,7 +110,7 @@ fn point_task(page: &LessonPage<'_>) -> Html {
 /// `fixed_runs` is the number of runs that the step declares, which the tests count along with the
 /// search's runs.
 fn goal_task(page: &LessonPage<'_>, goal: &Goal, fixed_runs: usize) -> Html {
-    let how = match (goal.allows_faults(), goal.allows_settings()) {
+    let instruction = match (goal.allows_faults(), goal.allows_settings()) {
         _ if goal.is_lab() => {
             t!("Edit the program, then test it. A run that fails opens on the stage.")
         }
@@ -132,8 +132,8 @@ fn goal_task(page: &LessonPage<'_>, goal: &Goal, fixed_runs: usize) -> Html {
     });
     let phase = page.study.phase;
     let runs = &page.study.runs;
-    let waits = phase == Phase::Testing || runs.outcome.is_none() && runs.problem.is_none();
-    let reached = matches!(phase, Phase::Reached(_)) && !page.study.is_pass_outdated();
+    let is_waiting = phase == Phase::Testing || runs.outcome.is_none() && runs.problem.is_none();
+    let is_reached = matches!(phase, Phase::Reached(_)) && !page.study.is_pass_outdated();
     let can_stop = goal.is_lab() && phase == Phase::Testing;
     let (action, label) = match phase {
         _ if can_stop => (CourseAction::StopTests, t!("Stop the tests")),
@@ -143,7 +143,7 @@ fn goal_task(page: &LessonPage<'_>, goal: &Goal, fixed_runs: usize) -> Html {
     html! {
         <>
             if goal.allows_settings() { <GoalSettings ..page.context.clone() /> }
-            <p class="hint" hidden={reached || how.is_empty()}>{ translatable(how) }{ " " }{ max }</p>
+            <p class="hint" hidden={is_reached || instruction.is_empty()}>{ translatable(instruction) }{ " " }{ max }</p>
             if let Some(score) = &goal.score {
                 <p class="hint">{ t!("Stars depend on the number of {some}: the fewer, the better.", some = score.counts) }</p>
             }
@@ -151,29 +151,29 @@ fn goal_task(page: &LessonPage<'_>, goal: &Goal, fixed_runs: usize) -> Html {
                 <details class="goal-hint"><summary>{ translatable(t!("Show a hint")) }</summary><p lang={page.lang()}>{ translatable(goal.hint.clone()) }</p></details>
             }
             if goal.is_tested() {
-                <button type="button" class={classes!("button", (!can_stop).then_some("strong"))} hidden={reached} disabled={waits && !can_stop}
+                <button type="button" class={classes!("button", (!can_stop).then_some("strong"))} hidden={is_reached} disabled={is_waiting && !can_stop}
                     data-needs-program={(goal.is_lab() && !can_stop).then_some("true")} onclick={learn(page.context, action)}>{ translatable(label) }</button>
             }
             if can_stop { { test_progress(runs, fixed_runs + goal.search_runs() as usize) } }
-            if goal.is_lab() && !reached { { saved_program(page) } }
+            if goal.is_lab() && !is_reached { { saved_program(page) } }
         </>
     }
 }
 
-/// Shows which of a lab's `all` tests is running, or that a failing run is being shrunk.
-fn test_progress(runs: &StepRuns, all: usize) -> Html {
+/// Shows which of a lab's `total` tests is running, or that a failing run is being shrunk.
+fn test_progress(runs: &StepRuns, total: usize) -> Html {
     let text = match runs.attempt {
         Some(_) => t!("Shrinking the failing run…").into(),
         None => t!(
             "Test {number} of {all}",
-            number = all.min(runs.tested + 1),
-            all
+            number = total.min(runs.tested + 1),
+            all = total
         ),
     };
     html! {
         <p class="overall test-progress">
             if runs.attempt.is_none() {
-                <progress value={runs.tested.to_string()} max={all.to_string()} aria-label={t!("Progress")}></progress>
+                <progress value={runs.tested.to_string()} max={total.to_string()} aria-label={t!("Progress")}></progress>
             }
             <span>{ text }</span>
         </p>

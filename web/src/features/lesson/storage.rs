@@ -39,12 +39,12 @@ thread_local! {
 
 fn last_synced(key: &str) -> Work {
     LAST_SYNCED
-        .with_borrow(|all| all.get(key).cloned())
+        .with_borrow(|by_key| by_key.get(key).cloned())
         .unwrap_or_default()
 }
 
 fn set_last_synced(key: &str, work: Work) {
-    LAST_SYNCED.with_borrow_mut(|all| all.insert(key.into(), work));
+    LAST_SYNCED.with_borrow_mut(|by_key| by_key.insert(key.into(), work));
 }
 
 /// Returns the storage key of the progress in a curriculum.
@@ -99,10 +99,10 @@ pub(super) fn set_present_student(student: &str) {
 
 /// Returns the current and the archived progress in the built-in course, the latest first.
 fn built_in_progress() -> impl Iterator<Item = Progress> {
-    let all = stored(KEY)
+    let works = stored(KEY)
         .into_iter()
         .chain(archived(KEY).into_iter().rev());
-    all.map(|work| work.progress)
+    works.map(|work| work.progress)
 }
 
 /// Returns whether a student has signed in to this browser.
@@ -119,14 +119,15 @@ pub(super) fn has_students(others: &[Work]) -> bool {
 /// Returns the keyword of a student's work in the built-in course. The student's new work gets this
 /// keyword if no link gives one.
 pub(super) fn usual_keyword(who: &str) -> String {
-    let own = built_in_progress().find(|progress| work::belongs_to(progress, who, ""));
-    own.map(|progress| progress.course).unwrap_or_default()
+    let latest = built_in_progress().find(|progress| work::belongs_to(progress, who, ""));
+    latest.map(|progress| progress.course).unwrap_or_default()
 }
 
 /// Loads the saved progress. If there is none, starts afresh with the name from the built-in
 /// course, unless that is a student's: somebody else may be at the computer by now.
 pub(super) fn load(key: &str) -> Work {
-    let unsaved = UNSAVED.with_borrow(|all| all.get(key).cloned());
+    // Work that the browser refused to store is newer than the stored work.
+    let unsaved = UNSAVED.with_borrow(|by_key| by_key.get(key).cloned());
     saving::PROGRESS_IS_UNSAVED.set(unsaved.is_some());
     if let Some(work) = unsaved {
         return work;
@@ -152,17 +153,19 @@ pub(super) fn merged(curriculum: &Curriculum, own: &Work) -> Option<Work> {
     let key = key(curriculum);
     let base = last_synced(&key);
     let stored = stored(&key).filter(|work| *work != base)?;
-    let is_text = |name: &str| {
+    let is_free_text = |name: &str| {
         let step = curriculum.step(name);
         step.is_some_and(|step| matches!(step.task, Task::OwnWords))
     };
-    // The other tab may show another lesson with the same names.
-    let [mut base, mut fitted, mut theirs] = [base, own.clone(), stored.clone()];
-    for work in [&mut base, &mut fitted, &mut theirs] {
+    // Fit all three versions to these lessons first, because the other tab may show another lesson
+    // with the same step names.
+    let [mut base, mut ours, mut theirs] = [base, own.clone(), stored.clone()];
+    for work in [&mut base, &mut ours, &mut theirs] {
         let _ = edited::fit(curriculum, &mut work.progress);
     }
-    let merged = tabs::merge(&base.progress, &fitted, theirs, is_text)?;
+    let merged = tabs::merge(&base.progress, &ours, theirs, is_free_text)?;
     set_last_synced(&key, stored);
+    // An earlier save has failed, so try again with the merged work.
     if saving::PROGRESS_IS_UNSAVED.get() {
         save(&key, &own.progress, &merged.progress, &merged.journal);
     }
@@ -181,37 +184,39 @@ pub(super) fn save(key: &str, before: &Progress, progress: &Progress, journal: &
     if is_saved {
         window::store(&journal_key(key), &json!(journal).to_string());
         set_last_synced(key, stored(key).unwrap_or(work));
-        UNSAVED.with_borrow_mut(|all| all.remove(key));
+        UNSAVED.with_borrow_mut(|by_key| by_key.remove(key));
     } else {
-        UNSAVED.with_borrow_mut(|all| all.insert(key.into(), work));
+        UNSAVED.with_borrow_mut(|by_key| by_key.insert(key.into(), work));
     }
 }
 
 /// Archives any stored work that this tab has not merged, such as another student's. Returns
 /// `false` if that fails.
 fn archive_unmerged(key: &str, before: &Progress) -> bool {
-    let is_other =
+    let is_unmerged =
         |work: &Work| !work.progress.steps.is_empty() && work.progress != last_synced(key).progress;
-    stored(key).filter(is_other).is_none_or(|other| {
-        let mut all = archived(key);
-        all.retain(|work| work.progress != *before && *work != other);
-        all.push(other);
-        save_archived(key, &all)
+    stored(key).filter(is_unmerged).is_none_or(|other| {
+        let mut archive = archived(key);
+        // Drop any archived copy of this tab's own work, or of the work that is added.
+        archive.retain(|work| work.progress != *before && *work != other);
+        archive.push(other);
+        save_archived(key, &archive)
     })
 }
 
 /// Loads the archived work.
 pub(super) fn archived(key: &str) -> Vec<Work> {
-    let all = document(&archive_key(key));
-    let all = all.as_array().into_iter().flatten();
-    all.filter_map(|entry| work(&entry["progress"], entry["journal"].clone()))
+    let entries = document(&archive_key(key));
+    let entries = entries.as_array().into_iter().flatten();
+    entries
+        .filter_map(|entry| work(&entry["progress"], entry["journal"].clone()))
         .collect()
 }
 
 /// Saves the archived work. Returns `false` if the storage is full or blocked.
-pub(super) fn save_archived(key: &str, all: &[Work]) -> bool {
+pub(super) fn save_archived(key: &str, works: &[Work]) -> bool {
     let entry =
         |work: &Work| json!({ "progress": work.progress.to_value(), "journal": work.journal });
-    let text = all.iter().map(entry).collect::<Value>().to_string();
+    let text = works.iter().map(entry).collect::<Value>().to_string();
     saving::write(&archive_key(key), &text)
 }

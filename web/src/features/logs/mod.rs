@@ -42,11 +42,11 @@ fn replica_logs(context: &PageContext) -> Html {
     let page = TablePage::of(&context.view);
     let space = |rows: usize| format!("height:{}rem", rows as f32 * ROW_REM);
     let (before, after) = page.omitted_rows;
-    let many = before + after > 0;
+    let is_windowed = before + after > 0;
     html! {
         <>
             { violation_banner(&page) }
-            <table class={classes!("ledger", many.then_some("many"))}>
+            <table class={classes!("ledger", is_windowed.then_some("many"))}>
                 <thead><tr>
                     <th scope="col"><span class="visually-hidden">{ capital(t(context.view.present.membership.serving().0)) }</span></th>
                     { for page.columns.iter().map(|column| column_header(context, column)) }
@@ -82,17 +82,19 @@ fn pager(context: &PageContext) -> Html {
     let last = last_column(view);
     let newest = newest(view);
     let to = |last: u64| Action::Ui(UiAction::Column(Some(last)));
+    // Each press moves by half a window. On reaching the newest slot, the table follows the run
+    // again.
     let earlier = to(last.saturating_sub(COLUMNS / 2));
     let later = match last + COLUMNS / 2 {
         later if later >= newest => Action::Ui(UiAction::Column(None)),
         later => to(later),
     };
-    let follows = view.ui.bottom.last_column.is_none() && last == newest;
+    let follows_newest = view.ui.bottom.last_column.is_none() && last == newest;
     html! {
         <div class="zoom" role="group" aria-label={t!("Table columns, by {slot}", slot)}>
             { icon_button("left", &t!("Earlier columns ({slot})", slot), last <= COLUMNS, context.on(earlier)) }
             { icon_button("right", &t!("Later columns ({slot})", slot), last >= newest, context.on(later)) }
-            <button type="button" class="button bare" aria-pressed={follows.to_string()} onclick={context.on(UiAction::Column(None))}>{ t!("Newest") }</button>
+            <button type="button" class="button bare" aria-pressed={follows_newest.to_string()} onclick={context.on(UiAction::Column(None))}>{ t!("Newest") }</button>
             <button type="button" class="button bare" aria-pressed={view.ui.bottom.sort_by_lag.to_string()} title={t!("Sort by lag, largest first")}
                 onclick={context.on(UiAction::SortByLag(!view.ui.bottom.sort_by_lag))}>{ t!("Slowest first") }</button>
         </div>
@@ -155,20 +157,20 @@ fn cell_button(
         act.emit(Action::Ui(UiAction::Select(Some(target))));
         act.emit(Action::Ui(UiAction::OpenPanel(Panel::Inspect)));
     });
-    let honest = actor.status.honest || !view.ui.allows(Fact::OtherNodes);
-    let honest = honest && view.ui.allows(Fact::Faults);
+    let is_shown_honest = actor.status.honest || !view.ui.allows(Fact::OtherNodes);
+    let is_shown_honest = is_shown_honest && view.ui.allows(Fact::Faults);
     let conflict_class = match column.disagreement {
-        Disagreement::Conflict if honest && cell.is_decided() => Some("clash"),
-        Disagreement::Proposals if honest => Some("differs"),
+        Disagreement::Conflict if is_shown_honest && cell.is_decided() => Some("clash"),
+        Disagreement::Proposals if is_shown_honest => Some("differs"),
         _ => None,
     };
     let terms = CellTerms::of(view.present.spec);
     let stage = terms.stage(cell.stage, &cell.value).unwrap_or_default();
-    let kind = stage_class(cell, view.present.spec.stages);
-    let chosen = view.ui.selection.current == Some(target);
+    let stage_style = stage_class(cell, view.present.spec.stages);
+    let is_selected = view.ui.selection.current == Some(target);
     let highlighted = is_focused(context, actor.id, column.slot).then_some("lit");
     html! {
-        <button type="button" class={classes!("cell", kind, conflict_class, highlighted)} aria-pressed={chosen.to_string()} title={describe_votes(cell, terms)} {onclick}>
+        <button type="button" class={classes!("cell", stage_style, conflict_class, highlighted)} aria-pressed={is_selected.to_string()} title={describe_votes(cell, terms)} {onclick}>
             <span class="value">{ votes::digest_mark(column, cell.digest) }{ &cell.value }<small>{ stage }</small></span>
             { for cell.votes.iter().map(|(name, votes)| votes::row(terms, name, votes, column)) }
             <span class="visually-hidden">{ format!(" {}", describe_votes(cell, terms)) }</span>
@@ -241,14 +243,15 @@ fn scroller(context: &PageContext) -> Html {
 /// Returns a handler that updates the first visible row when the table scrolls.
 fn on_logs_scroll(context: &PageContext) -> Callback<Event> {
     let act = context.act.clone();
-    let shown = context.view.ui.bottom.first_row;
+    let first_row = context.view.ui.bottom.first_row;
+    // A rem is 16 pixels at the default text size.
     let row_height = ROW_REM * 16.0 * context.view.ui.viewport.text_scale;
     Callback::from(move |event: Event| {
         let top = event
             .target_unchecked_into::<web_sys::Element>()
             .scroll_top();
         let row = (top as f32 / row_height) as usize;
-        if row != shown {
+        if row != first_row {
             act.emit(UiAction::Row(row).into());
         }
     })

@@ -96,13 +96,14 @@ impl<'a> TablePage<'a> {
         let servers = &sorted_servers(view);
         let last = last_column(view);
         let first = last.saturating_sub(COLUMNS - 1).max(1);
-        let (top, shown) = visible_rows(servers, view.ui.bottom.first_row);
-        let rows = shown
+        let (top, visible) = visible_rows(servers, view.ui.bottom.first_row);
+        let rows = visible
             .iter()
             .map(|&(lag, actor)| row(view, actor, lag, first, last));
         let rows: Vec<NodeRow<'a>> = rows.collect();
-        let broken = violations(view, first, last);
-        let conflict = |slot| broken.iter().any(|(at, _)| *at == slot);
+        let slot_violations = violations(view, first, last);
+        let conflict = |slot| slot_violations.iter().any(|(at, _)| *at == slot);
+        // A violation marks its column even if the nodes involved are outside the rendered rows.
         let columns = (first..=last).map(|slot| {
             let mut column = column(&rows, slot, CellTerms::of(view.present.spec));
             if conflict(slot) {
@@ -113,7 +114,7 @@ impl<'a> TablePage<'a> {
         Self {
             columns: columns.collect(),
             omitted_rows: (top, servers.len() - top - rows.len()),
-            violations: broken.into_iter().map(|(_, text)| text).collect(),
+            violations: slot_violations.into_iter().map(|(_, text)| text).collect(),
             rows,
         }
     }
@@ -124,11 +125,11 @@ fn sorted_servers(view: &View) -> Vec<(u64, &Actor)> {
     let servers = &view.present.actors[..view.present.servers()];
     let mut lags = view.present.lags();
     lags.resize(servers.len(), 0);
-    let mut all: Vec<(u64, &Actor)> = lags.into_iter().zip(servers).collect();
+    let mut rows: Vec<(u64, &Actor)> = lags.into_iter().zip(servers).collect();
     if view.ui.bottom.sort_by_lag && view.ui.allows(Fact::OtherNodes) {
-        all.sort_by_key(|(lag, _)| std::cmp::Reverse(*lag));
+        rows.sort_by_key(|(lag, _)| std::cmp::Reverse(*lag));
     }
-    all
+    rows
 }
 
 /// Returns the index of the first rendered row, and the rendered rows, when the table is scrolled
@@ -137,6 +138,7 @@ fn visible_rows<T>(servers: &[T], row: usize) -> (usize, &[T]) {
     if servers.len() <= MAX_UNWINDOWED_ROWS {
         return (0, servers);
     }
+    // The window begins two rows above the first visible row.
     let top = row
         .saturating_sub(2)
         .min(servers.len().saturating_sub(WINDOW_ROWS));
@@ -152,8 +154,8 @@ fn violations(view: &View, first: u64, last: u64) -> Vec<(u64, String)> {
     }
     let properties = view.present.properties.iter();
     let witnesses = properties.flat_map(|property| &property.witnesses);
-    let between = witnesses.filter(|witness| witness.nodes.len() > 1);
-    let mut found: Vec<(u64, String)> = between
+    let between_nodes = witnesses.filter(|witness| witness.nodes.len() > 1);
+    let mut found: Vec<(u64, String)> = between_nodes
         .filter(|witness| (first..=last).contains(&witness.sequence))
         .map(|witness| {
             (
@@ -181,6 +183,7 @@ pub(super) fn newest(view: &View) -> u64 {
 pub(super) fn last_column(view: &View) -> u64 {
     let newest = newest(view);
     let first = newest.saturating_sub(COLUMNS - 1);
+    // A selected slot that lies before the newest window is centred.
     let selected = view.focus.sequence.filter(|slot| *slot < first);
     let wanted = view
         .ui
@@ -205,18 +208,18 @@ fn row<'a>(view: &View, actor: &'a Actor, lag: u64, first: u64, last: u64) -> No
     row.state = state(view, actor, lag);
     let spec = view.present.spec;
     view.executed(actor.id, |executed| {
-        let shown = executed.iter().rev();
-        for entry in shown.take_while(|entry| entry.sequence >= first) {
+        let newest_first = executed.iter().rev();
+        for entry in newest_first.take_while(|entry| entry.sequence >= first) {
             // A slot re-executed after state loss appears twice; the newest entry wins.
             if entry.sequence <= last && row.get(entry.sequence).is_none() {
-                let place = TableCell {
+                let executed_cell = TableCell {
                     stage: spec.stages.last(),
                     name: None,
                     value: view.operations(|names| cells::value(names, &value_name(&entry.ops))),
                     digest: Some(entry.digest),
                     votes: Vec::new(),
                 };
-                row.set(entry.sequence, place);
+                row.set(entry.sequence, executed_cell);
             }
         }
     });
@@ -241,13 +244,13 @@ fn state(view: &View, actor: &Actor, lag: u64) -> String {
         () => "",
     };
     let round = CellTerms::of(view.present.spec).round();
-    let at = round.map(|round| format!("{} {}", t(round), actor.summary.round));
-    let at = at.unwrap_or_default();
+    let round_label = round.map(|round| format!("{} {}", t(round), actor.summary.round));
+    let round_label = round_label.unwrap_or_default();
     let lag = match lag {
         0 => String::new(),
         lag => t!("{lag} behind", lag),
     };
-    let parts = [at.as_str(), fault, lag.as_str()];
+    let parts = [round_label.as_str(), fault, lag.as_str()];
     let parts: Vec<&str> = parts.into_iter().filter(|word| !word.is_empty()).collect();
     parts.join(" · ")
 }
@@ -278,6 +281,7 @@ fn column(rows: &[NodeRow<'_>], slot: u64, terms: CellTerms) -> SlotColumn {
             digests.push(digest);
         }
     };
+    // Accepted digests are listed first, since a digest's position decides its mark.
     let mut decided = Vec::new();
     let mut accepted = Vec::new();
     for (row, cell) in rows.iter().filter_map(|row| Some((row, row.get(slot)?))) {
@@ -290,6 +294,7 @@ fn column(rows: &[NodeRow<'_>], slot: u64, terms: CellTerms) -> SlotColumn {
             }
         }
     }
+    // Add the digests that have only votes.
     for cell in rows.iter().filter_map(|row| row.get(slot)) {
         let votes = cell.votes.iter().flat_map(|(_, votes)| votes);
         votes.for_each(|(_, digest)| note(*digest));

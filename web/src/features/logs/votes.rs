@@ -33,7 +33,7 @@ pub(super) fn row(
     votes: &Votes,
     column: &SlotColumn,
 ) -> Html {
-    let each: Html = if votes.len() <= MAX_MARKS {
+    let marks: Html = if votes.len() <= MAX_MARKS {
         let mark = |(voter, digest): &(quorumscope_engine::model::protocol::NodeId, u64)| {
             html! { <i class={classes!("mark", class(column, *digest))}>{ voter.to_string() }</i> }
         };
@@ -50,7 +50,7 @@ pub(super) fn row(
         html! { <>{ for column.digests.iter().map(|digest| of(*digest)) }</> }
     };
     let parts = column.digests.iter().map(|digest| name(*digest));
-    let parts = parts.reduce(|some, last| t!("{some} or {last}", some, last));
+    let parts = parts.reduce(|earlier, last| t!("{some} or {last}", some = earlier, last));
     let kind = terms.kind(kind);
     let title = t!(
         "{kind} votes, for {values}",
@@ -62,7 +62,7 @@ pub(super) fn row(
     } else {
         t(kind).into()
     };
-    html! { <span class="votes" {title} aria-hidden="true"><b>{ kind.get(..1).unwrap_or_default().to_ascii_uppercase() }</b>{ each }</span> }
+    html! { <span class="votes" {title} aria-hidden="true"><b>{ kind.get(..1).unwrap_or_default().to_ascii_uppercase() }</b>{ marks }</span> }
 }
 
 /// Formats sorted numbers as ranges, such as `0-4 7`.
@@ -70,16 +70,17 @@ fn ranges(numbers: &[u16]) -> String {
     let mut parts: Vec<String> = Vec::new();
     let mut rest = numbers;
     while let Some(first) = rest.first() {
-        let run = rest
+        // Count how many numbers follow each other without a gap.
+        let length = rest
             .iter()
             .zip(*first..)
             .take_while(|(number, next)| *number == next)
             .count();
-        parts.push(match run {
+        parts.push(match length {
             1 => first.to_string(),
-            _ => format!("{first}-{}", rest[run - 1]),
+            _ => format!("{first}-{}", rest[length - 1]),
         });
-        rest = &rest[run..];
+        rest = &rest[length..];
     }
     parts.join(" ")
 }

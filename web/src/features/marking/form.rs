@@ -71,13 +71,13 @@ fn sources(checker: &Checker, link: &Scope<Checker>) -> Html {
         .iter()
         .take(MAX_LISTED)
         .map(|source| &**source);
-    let count = checker.sources.len().saturating_sub(MAX_LISTED);
+    let unlisted = checker.sources.len().saturating_sub(MAX_LISTED);
     html! {
         <>
             <ul aria-label={t!("Files")}>
                 { for checker.listed.iter().map(|(title, place)| html! { <li><p>{ title }{ " " }<span class="hint">{ *place }</span></p></li> }) }
                 { for listed.enumerate().map(item) }
-                if count > 0 { <li class="hint">{ t!("and {count:one more file|# more files}", count) }</li> }
+                if unlisted > 0 { <li class="hint">{ t!("and {count:one more file|# more files}", count = unlisted) }</li> }
             </ul>
             if checker.sources.len() > 1 {
                 <button type="button" class="button" onclick={link.callback(|_| Message::RemoveAll)}>{ t!("Remove all files") }</button>

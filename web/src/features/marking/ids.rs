@@ -19,20 +19,22 @@ pub(super) struct Ids {
 impl Ids {
     /// Applies the chosen column to the files in which it is a candidate.
     pub(super) fn apply(submissions: &mut [Submission], chosen: Option<&str>) -> Self {
-        let all = Ambiguity::find(submissions, None);
-        let mut columns: Vec<_> = all
+        let ambiguities = Ambiguity::find(submissions, None);
+        let mut columns: Vec<_> = ambiguities
             .iter()
             .flat_map(|ambiguity| ambiguity.candidates.clone())
             .collect();
+        // Keep only the first column of each name.
         let mut names = BTreeSet::new();
         columns.retain(|column| names.insert(column.name.clone()));
-        let offers = |ambiguity: &Ambiguity| {
+        let has_chosen_column = |ambiguity: &Ambiguity| {
             ambiguity
                 .candidates
                 .iter()
                 .any(|candidate| Some(&*candidate.name) == chosen)
         };
-        let (resolved, unresolved): (Vec<_>, Vec<_>) = all.into_iter().partition(offers);
+        let (resolved, unresolved): (Vec<_>, Vec<_>) =
+            ambiguities.into_iter().partition(has_chosen_column);
         for submission in submissions {
             if resolved
                 .iter()
@@ -53,6 +55,7 @@ impl Ids {
 /// Renders the menu of candidate columns, with a warning for each table that is still ambiguous.
 /// Returns `None` if there is nothing to choose.
 pub(super) fn chooser(checker: &Checker, link: &Scope<Checker>) -> Option<Html> {
+    // Without candidates there is nothing to choose.
     checker.id_columns.first()?;
     let unresolved = match &checker.state {
         MarkingState::Done(report) => report.ids.unresolved.as_slice(),

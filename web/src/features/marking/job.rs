@@ -94,22 +94,23 @@ impl MarkingJob {
     ) -> Option<Result<MarkingReport, Refusal>> {
         let slice = deadline(0.0);
         let mut slicer = TimeSlicer { slice, on_progress };
-        let mut all = Vec::new();
+        // Read the files and the pasted text.
+        let mut inputs = Vec::new();
         for (index, source) in self.sources.iter().enumerate() {
-            all.push(source.read(&mut slicer, index, self.sources.len()).await?);
+            inputs.push(source.read(&mut slicer, index, self.sources.len()).await?);
         }
         let pasted = SourceContents::pasted(&self.pasted);
-        all.push(&pasted);
+        inputs.push(&pasted);
 
-        let files: Vec<_> = all
+        let lesson_files: Vec<_> = inputs
             .iter()
             .filter_map(|contents| contents.lesson.as_ref())
             .collect();
-        let mut submissions: Vec<_> = all
+        let mut submissions: Vec<_> = inputs
             .iter()
             .flat_map(|found| found.submissions.clone())
             .collect();
-        let added = lessons::assemble(&files);
+        let added = lessons::assemble(&lesson_files);
         if let Some(duplicate) = lessons::find_duplicate(&added) {
             return Some(Err(Refusal::Lessons(duplicate.to_string())));
         }
@@ -126,8 +127,14 @@ impl MarkingJob {
             Err(refusal) => return Some(Err(refusal)),
         };
 
+        // Parse the lessons again, this time in the page's language, for display.
         let (courses, mut problems) = lessons::open(&bundles);
-        problems.extend(all.iter().flat_map(|contents| &contents.problems).cloned());
+        problems.extend(
+            inputs
+                .iter()
+                .flat_map(|contents| &contents.problems)
+                .cloned(),
+        );
         Some(Ok(MarkingReport::new(book, &courses, problems, ids)))
     }
 
@@ -145,12 +152,15 @@ impl MarkingJob {
         for course in courses {
             systems.steps.add(course);
         }
-        let all = submissions.len();
+        let total = submissions.len();
         // Report the new stage at once: the first submission may wait for a download.
         slicer.slice = deadline(0.0);
+        // Load each submission's systems, and test all programs in one batch.
         let mut programs = Programs::default();
         for submission in &submissions {
-            slicer.maybe_yield(MarkingProgress::Marking(0, all)).await?;
+            slicer
+                .maybe_yield(MarkingProgress::Marking(0, total))
+                .await?;
             systems.load(submission).await.then_some(())?;
             programs.collect(&mut marking, submission).await;
         }
@@ -158,16 +168,17 @@ impl MarkingJob {
         if programs.lacked_memory() {
             return Some(Err(Refusal::Memory));
         }
+        // Mark each submission with the results of those tests.
         for (done, submission) in submissions.into_iter().enumerate() {
             slicer
-                .maybe_yield(MarkingProgress::Marking(done, all))
+                .maybe_yield(MarkingProgress::Marking(done, total))
                 .await?;
             programs.report(&mut marking, &submission).await;
             in_english(|| marking.add(submission));
         }
         slicer.slice = deadline(0.0);
         slicer
-            .maybe_yield(MarkingProgress::Marking(all, all))
+            .maybe_yield(MarkingProgress::Marking(total, total))
             .await?;
         Some(Ok(in_english(|| marking.finish())))
     }
@@ -205,6 +216,7 @@ impl Systems {
             if self.ready.insert(name.clone()) && !parts::fetch_for(&step).await {
                 return false;
             }
+            // A submitted run may use other systems than its step.
             if let Some(run) = &record.run
                 && !parts::fetch_all(missing_systems(&format!("#s={run}"))).await
             {

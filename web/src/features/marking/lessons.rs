@@ -78,18 +78,18 @@ pub(super) fn assemble(files: &[&Bundle]) -> Vec<Bundle> {
         files.iter().rposition(|file| Some(&*file.main) == name)
     };
     let mut bundles = Vec::new();
-    let mut listed = Vec::new();
+    let mut in_a_course = Vec::new();
     for (index, file) in files.iter().enumerate() {
         let mut bundle = (*file).clone();
         for path in bundle.missing_lessons() {
             if let Some(lesson) = named(&path).filter(|lesson| *lesson != index) {
                 bundle.files.insert(path, files[lesson].text().into());
-                listed.push(lesson);
+                in_a_course.push(lesson);
             }
         }
         bundles.push((index, bundle));
     }
-    bundles.retain(|(index, _)| !listed.contains(index));
+    bundles.retain(|(index, _)| !in_a_course.contains(index));
     bundles.into_iter().map(|(_, bundle)| bundle).collect()
 }
 

@@ -194,8 +194,8 @@ impl Component for Checker {
             Message::Choose(lms) => self.lms = Some(lms),
             Message::ToggleOtherVersions => self.choices.imports_other_versions ^= true,
             Message::ToggleReplaceGrades => self.choices.replaces_grades ^= true,
-            Message::Drag(over) => {
-                return std::mem::replace(&mut self.is_drop_target, over) != over;
+            Message::Drag(is_over) => {
+                return std::mem::replace(&mut self.is_drop_target, is_over) != is_over;
             }
         }
         true
@@ -269,12 +269,12 @@ impl Checker {
             own: self.own.clone(),
         };
         let generation = Rc::clone(&self.generation);
-        let this = self.generation.get();
+        let job_number = self.generation.get();
         let link = ctx.link().clone();
         ctx.link().send_future(async move {
             let on_progress = |stage| {
-                link.send_message(Message::Reached(this, MarkingState::Working(stage)));
-                generation.get() == this
+                link.send_message(Message::Reached(job_number, MarkingState::Working(stage)));
+                generation.get() == job_number
             };
             let state = match job.run(&on_progress).await {
                 Some(Ok(report)) => MarkingState::Done(Shared::new(report)),
@@ -282,7 +282,7 @@ impl Checker {
                 Some(Err(job::Refusal::Memory)) => MarkingState::OutOfMemory,
                 None => MarkingState::Failed,
             };
-            Message::Reached(this, state)
+            Message::Reached(job_number, state)
         });
     }
 }

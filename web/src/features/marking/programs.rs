@@ -38,6 +38,7 @@ impl Programs {
         };
         let mut keys = keys.into_iter();
         while let Some(reports) = tests.reports().await {
+            // The reports arrive in the order of the programs, so each batch takes the next keys.
             self.reports
                 .extend(keys.by_ref().take(reports.len()).zip(reports));
             slicer

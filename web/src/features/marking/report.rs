@@ -64,6 +64,7 @@ impl MarkingReport {
             [book.total(student)].into_iter().chain(chapters).collect()
         };
         let entries = own.iter().rev().flat_map(|course| &course.lessons);
+        // Prepare a gradebook for each combination of choices that can make a difference.
         let mut imports = Vec::new();
         for imports_other_versions in [false, true] {
             for replaces_grades in [false, true] {
@@ -166,6 +167,7 @@ impl Import {
 impl DownloadUrl {
     /// Packs text files into a zip archive. Returns `None` if there are none.
     fn of_files(files: Vec<(String, String)>) -> Option<Self> {
+        // Without files there is no archive.
         files.first()?;
         let files = files.into_iter().map(|(path, text)| (path, text.into()));
         let bytes = archive::zip(&files.collect::<Vec<_>>()).ok()?;

@@ -18,7 +18,7 @@ const MAX_PROBLEMS: usize = 500;
 
 pub(super) fn results(checker: &Checker, link: &Scope<Checker>) -> Html {
     let state = &checker.state;
-    let beside = match state {
+    let bar_controls = match state {
         MarkingState::Working(stage) => progress(*stage, link),
         MarkingState::Done(report) if !report.book.students.is_empty() => {
             downloads(report, report.import(checker.choices), checker.lms, link)
@@ -29,7 +29,7 @@ pub(super) fn results(checker: &Checker, link: &Scope<Checker>) -> Html {
         <section class="checker-results" aria-label={t!("Marks")}>
             <div class="checker-bar">
                 <p role="status" class={classes!(matches!(state, MarkingState::Failed | MarkingState::OutOfMemory | MarkingState::Refused(_)).then_some("warning bad"))}>{ status(state) }</p>
-                { beside }
+                { bar_controls }
             </div>
             { super::ids::chooser(checker, link) }
             if let MarkingState::Done(report) = state {
@@ -68,11 +68,11 @@ fn status(state: &MarkingState) -> String {
         MarkingState::Refused(cause) => cause.clone(),
         MarkingState::Done(report) => {
             let students = &report.book.students;
-            let count = students.iter().filter(|student| student.progress().is_some()).count();
+            let marked = students.iter().filter(|student| student.progress().is_some()).count();
             let flagged = students.iter().filter(|student| !student.flags.is_empty()).count();
-            let mut text = match count {
+            let mut text = match marked {
                 0 => t!("No result code was found.").into(),
-                _ => t!("{count:One student was|# students were} marked.", count),
+                _ => t!("{count:One student was|# students were} marked.", count = marked),
             };
             if flagged > 0 {
                 text += " ";
@@ -84,13 +84,13 @@ fn status(state: &MarkingState) -> String {
 }
 
 fn progress(stage: MarkingProgress, link: &Scope<Checker>) -> Html {
-    let (MarkingProgress::Reading(done, all)
-    | MarkingProgress::Testing(done, all)
-    | MarkingProgress::Marking(done, all)) = stage;
+    let (MarkingProgress::Reading(done, total)
+    | MarkingProgress::Testing(done, total)
+    | MarkingProgress::Marking(done, total)) = stage;
     html! {
         <div class="checker-row checker-progress">
-            <progress max={all.max(1).to_string()} value={done.to_string()} aria-label={t!("Progress")}></progress>
-            <span hidden={matches!(stage, MarkingProgress::Reading(..))}>{ t!("{done} of {all}", done, all) }</span>
+            <progress max={total.max(1).to_string()} value={done.to_string()} aria-label={t!("Progress")}></progress>
+            <span hidden={matches!(stage, MarkingProgress::Reading(..))}>{ t!("{done} of {all}", done, all = total) }</span>
             <button type="button" class="button" onclick={link.callback(|_| Message::Cancel)}>{ t!("Cancel") }</button>
         </div>
     }
@@ -194,11 +194,11 @@ fn unknown_steps(report: &MarkingReport) -> Option<Html> {
         .students
         .iter()
         .flat_map(|student| &student.marks);
-    let some = marks
+    let example_step = marks
         .find(|mark| mark.finding == Finding::Unknown)?
         .step
         .clone();
     Some(html! {
-        <p class="warning">{ t!("Some steps are unknown and earn no points, such as {some}. Add the file of the lesson that they belong to.", some) }</p>
+        <p class="warning">{ t!("Some steps are unknown and earn no points, such as {some}. Add the file of the lesson that they belong to.", some = example_step) }</p>
     })
 }

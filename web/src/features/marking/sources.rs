@@ -80,30 +80,31 @@ impl Source {
         index: usize,
         count: usize,
     ) -> Option<&SourceContents> {
-        if let Some(found) = self.found.get() {
-            return Some(found);
+        if let Some(contents) = self.found.get() {
+            return Some(contents);
         }
-        let mut found = SourceContents::default();
+        let mut contents = SourceContents::default();
         let files = self.chosen.files().await.unwrap_or_else(|cause| {
-            found.add_problem(&self.name, cause);
+            contents.add_problem(&self.name, cause);
             Vec::new()
         });
-        if files.is_empty() && found.problems.is_empty() {
-            found.add_problem(&self.name, t!("no result code was found").into());
+        if files.is_empty() && contents.problems.is_empty() {
+            contents.add_problem(&self.name, t!("no result code was found").into());
         }
         for (done, (path, file)) in files.iter().enumerate() {
+            // Each source gets an equal share of the bar, which is divided among its files.
             let stage = MarkingProgress::Reading(index * files.len() + done, count * files.len());
             slicer.maybe_yield(stage).await?;
             match bytes(file.as_ref()).await {
                 Ok(bytes) => {
                     let is_alone = matches!(self.chosen, FileSource::File(_));
                     self.decoder
-                        .apply(|| found.add_file(path, &bytes, is_alone));
+                        .apply(|| contents.add_file(path, &bytes, is_alone));
                 }
-                Err(cause) => found.add_problem(path, cause),
+                Err(cause) => contents.add_problem(path, cause),
             }
         }
-        Some(self.found.get_or_init(|| found))
+        Some(self.found.get_or_init(|| contents))
     }
 }
 
@@ -122,6 +123,7 @@ impl SourceContents {
     /// A lesson inside a folder may be a student's, so only a lesson that `is_chosen_by_itself` is
     /// used as the answer key.
     fn add_file(&mut self, path: &str, bytes: &[u8], is_chosen_by_itself: bool) {
+        // A file too large to be a lesson is not decoded. UTF-16 may take twice the lesson's limit.
         let text = (bytes.len() <= 2 * MAX_BYTES).then(|| Bundle::decode_file(bytes).ok());
         match text.flatten().filter(|text| is_lesson(text)) {
             Some(text) if is_chosen_by_itself => self.lesson = Some(Bundle::new(path, &text)),
@@ -140,6 +142,7 @@ impl SourceContents {
             self.add_problem(name(), t!("no result code was found").into());
         }
         let mut problems: Vec<Problem> = submissions.iter().filter_map(problem).collect();
+        // Parse the file a second time, only to get its problems in the page's language.
         if !problems.is_empty() && language::current() != "en" {
             let translated = intake::read(name(), bytes);
             problems = translated.iter().filter_map(problem).collect();
@@ -158,10 +161,10 @@ fn problem(submission: &Submission) -> Option<Problem> {
     let Content::Unreadable(cause) = &submission.content else {
         return None;
     };
-    let whose = submission.name.as_ref().or(submission.id.as_ref());
+    let student_label = submission.name.as_ref().or(submission.id.as_ref());
     Some(Problem {
         place: place(submission)
-            + &whose
+            + &student_label
                 .map(|student| format!(" ({student})"))
                 .unwrap_or_default(),
         cause: cause.clone(),

@@ -18,6 +18,7 @@ use yew::prelude::*;
 
 pub(super) fn steps(report: &MarkingReport, student: &Student) -> Html {
     let mut marks: Vec<&Mark> = student.marks.iter().collect();
+    // Sort the steps in the order of the lessons, with unknown steps last.
     marks.sort_by_cached_key(|mark| report.step(&mark.step).map_or(usize::MAX, |(at, _)| at));
     let typed_name = Some(student.who().trim()).filter(|who| *who != student.name());
     html! {
@@ -53,9 +54,9 @@ fn row(report: &MarkingReport, student: &Student, mark: &Mark) -> Html {
     let record = progress.and_then(|progress| progress.steps.get(&mark.step));
     let seed = progress.and_then(|progress| progress.seed(&mark.step));
     // The options of another version are not known.
-    let current = step.filter(|_| mark.finding != Finding::OtherVersion);
-    let chosen = current.and_then(|step| chosen_option(step, record?.first?, seed));
-    let in_words = current.zip(progress).map(|(step, progress)| {
+    let same_version_step = step.filter(|_| mark.finding != Finding::OtherVersion);
+    let option_text = same_version_step.and_then(|step| chosen_option(step, record?.first?, seed));
+    let in_words = same_version_step.zip(progress).map(|(step, progress)| {
         html! { <Answer step={Rc::clone(step)} progress={Rc::new(progress.clone())} /> }
     });
     let run = record.and_then(|record| record.run.as_ref());
@@ -71,7 +72,7 @@ fn row(report: &MarkingReport, student: &Student, mark: &Mark) -> Html {
             <td class={classes!(class)}>{ result(mark, step.map(|step| &step.task)) }{ mark.stars().map(stars) }</td>
             <td>{ mark.tries }</td>
             <td class="typed">
-                { chosen.or(in_words).unwrap_or_else(|| mark.typed.clone().into()) }
+                { option_text.or(in_words).unwrap_or_else(|| mark.typed.clone().into()) }
                 if let Some(run) = run {
                     <a href={format!("{}#s={run}", window::base_url())} target="_blank" rel="noopener">{ t!("Open the run in a new tab") }</a>
                 }

@@ -46,6 +46,7 @@ pub(super) struct Table {
     /// The lowercase search text for names and identifiers.
     query: String,
     page: usize,
+    /// The row of an only student starts unfolded.
     unfolded: BTreeSet<usize>,
 }
 
@@ -93,8 +94,8 @@ impl Component for Table {
                 .iter()
                 .any(|text| text.to_lowercase().contains(&self.query))
         };
-        let found: Vec<usize> = self.order.iter().copied().filter(is_wanted).collect();
-        let rows = found.iter().skip(self.page * PAGE).take(PAGE);
+        let matching: Vec<usize> = self.order.iter().copied().filter(is_wanted).collect();
+        let rows = matching.iter().skip(self.page * PAGE).take(PAGE);
         let oninput = link.callback(|event: InputEvent| {
             Message::Find(event.target_unchecked_into::<HtmlInputElement>().value())
         });
@@ -102,7 +103,7 @@ impl Component for Table {
             <>
                 <div class="checker-bar">
                     <input type="search" aria-label={t!("Find a name or ID")} placeholder={t!("Find a name or ID")} {oninput} />
-                    { self.pages(found.len(), link) }
+                    { self.pages(matching.len(), link) }
                 </div>
                 <div key={self.page} class="checker-table">
                     <table aria-label={t!("Students")}>
@@ -140,23 +141,28 @@ impl Table {
         (self.sorted, self.page) = (Some((column, descends)), 0);
     }
 
-    fn pages(&self, all: usize, link: &Scope<Self>) -> Html {
+    fn pages(&self, row_count: usize, link: &Scope<Self>) -> Html {
         let page = self.page;
-        let last = all.saturating_sub(1) / PAGE;
-        let first = page * PAGE + 1;
-        let end = all.min((page + 1) * PAGE);
+        let last_page = row_count.saturating_sub(1) / PAGE;
+        let first_row = page * PAGE + 1;
+        let last_row = row_count.min((page + 1) * PAGE);
         let page_button = |label: &'static str, to: usize| {
-            html! { <button type="button" class="button" hidden={last == 0} aria-disabled={(to == page).to_string()} onclick={link.callback(move |_| Message::SetPage(to))}>{ label }</button> }
+            html! { <button type="button" class="button" hidden={last_page == 0} aria-disabled={(to == page).to_string()} onclick={link.callback(move |_| Message::SetPage(to))}>{ label }</button> }
         };
-        let shown = match all {
+        let range_label = match row_count {
             0 => t!("No student matches.").into(),
-            _ => t!("Rows {first} to {end} of {all}", first, end, all),
+            _ => t!(
+                "Rows {first} to {end} of {all}",
+                first = first_row,
+                end = last_row,
+                all = row_count
+            ),
         };
         html! {
             <div class="checker-row">
-                <span class="hint" aria-live="polite">{ shown }</span>
+                <span class="hint" aria-live="polite">{ range_label }</span>
                 { page_button(t!("Previous page"), page.saturating_sub(1)) }
-                { page_button(t!("Next page"), last.min(page + 1)) }
+                { page_button(t!("Next page"), last_page.min(page + 1)) }
             </div>
         }
     }
@@ -164,7 +170,8 @@ impl Table {
     fn head(&self, report: &MarkingReport, link: &Scope<Self>) -> Html {
         let cell = |column: GradeColumn, title: &str, max: Option<usize>| {
             let sorted = self.sorted.filter(|(sorted, _)| *sorted == column);
-            let order = sorted.map(|(_, down)| if down { "descending" } else { "ascending" });
+            let order =
+                sorted.map(|(_, descends)| if descends { "descending" } else { "ascending" });
             html! {
                 <th scope="col" class={classes!(max.map(|_| "points"))} aria-sort={order}>
                     <button type="button" onclick={link.callback(move |_| Message::Sort(column))}>
