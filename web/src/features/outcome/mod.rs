@@ -89,13 +89,13 @@ fn panel(context: &PageContext, Explanation { outcome, next }: &Explanation) -> 
 fn without_button(context: &PageContext, outcome: &Outcome) -> Html {
     let causes = outcome.remedy();
     let scenario = &context.view.scenario;
-    let start = causes
+    let first_cause_at = causes
         .iter()
         .map(|cause| cause.action(scenario).map(|action| action.at))
         .min();
     let actions: Vec<Action> = vec![
         UiAction::Compare(Some(Variation::without(causes))).into(),
-        Navigation::PauseAt(start.flatten().unwrap_or_default()).into(),
+        Navigation::PauseAt(first_cause_at.flatten().unwrap_or_default()).into(),
         Change::Watch(Rc::clone(scenario)).into(),
         UiAction::ScrollTo(PageRegion::Playback).into(),
         UiAction::ScrollTo(PageRegion::Stage).into(),

@@ -46,14 +46,14 @@ pub(super) fn roll(view: &View, roll: &VoterRoll, kind: OutcomeKind) -> Html {
             let actor = view.present.actors.get(node.index());
             actor.is_some_and(|actor| actor.status.up == (*presence == Presence::Down))
         });
-    let when = match kind {
+    let caption = match kind {
         OutcomeKind::Recovered => t!("During the outage"),
         _ => t!("At the worst moment"),
     };
     let at = format!("--needed:{};--all:{n}", roll.needed.min(n));
     html! {
         <figure class="roll" style={at}>
-            if is_past { <figcaption>{ when }</figcaption> }
+            if is_past { <figcaption>{ caption }</figcaption> }
             <div class="boxes" aria-hidden="true">{ for present().map(boxes) }</div>
             <p class="line">{ t!("quorum: {needed} of {all}", needed = roll.needed, all = n) }</p>
             <ul>{ for present().map(key) }</ul>

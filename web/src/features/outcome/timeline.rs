@@ -11,6 +11,7 @@ pub(super) fn timeline(timeline: &DeadlineBars) -> Html {
     let deadline = timeline.deadline;
     let start = bars.iter().map(|bar| bar.from).fold(deadline, Time::min);
     let end = bars.iter().map(|bar| bar.to).fold(deadline, Time::max);
+    // The style sheet takes positions in thousandths of the whole span.
     let per_mille = |at: Time| at.since(start).0.saturating_mul(1000) / end.since(start).0.max(1);
     let bar = |bar: &Bar| {
         let style = format!("--from:{};--to:{}", per_mille(bar.from), per_mille(bar.to));

@@ -12,13 +12,15 @@ const MAX_COLUMNS: [usize; 2] = [7, 4];
 pub(super) fn table(view: &View, table: &VoteCounts) -> Html {
     let is_narrow = view.ui.is_tight();
     let columns = columns(table, MAX_COLUMNS[usize::from(is_narrow)]);
-    let marked = columns.iter().filter(|column| column.is_marked).count();
+    let marked_count = columns.iter().filter(|column| column.is_marked).count();
+    // The marked columns come first, and share one frame that opens at the first and closes at the
+    // last.
     let frame = |index: usize| {
-        let sides = [(index == 0, "opens"), (index + 1 == marked, "closes")];
+        let sides = [(index == 0, "opens"), (index + 1 == marked_count, "closes")];
         let sides = sides
             .into_iter()
-            .filter_map(|(is, side)| is.then_some(side));
-        (index < marked).then(|| classes!("marked", Vec::from_iter(sides)))
+            .filter_map(|(applies, side)| applies.then_some(side));
+        (index < marked_count).then(|| classes!("marked", Vec::from_iter(sides)))
     };
     let heading = |(index, column): (usize, &Column)| {
         let note = column.note();
@@ -36,8 +38,8 @@ pub(super) fn table(view: &View, table: &VoteCounts) -> Html {
             <caption>{ &table.heading }</caption>
             <thead><tr><td></td>{ for columns.iter().enumerate().map(heading) }<td></td></tr></thead>
             <tbody>{ for table.rows.iter().enumerate().map(row) }</tbody>
-            if marked > 0 {
-                <tfoot><tr><td></td><td class="marked opens closes" colspan={marked.to_string()}>{ &table.mark }</td></tr></tfoot>
+            if marked_count > 0 {
+                <tfoot><tr><td></td><td class="marked opens closes" colspan={marked_count.to_string()}>{ &table.mark }</td></tr></tfoot>
             }
         </table>
     }

@@ -56,8 +56,9 @@ fn primary_settings(context: &PageContext) -> Html {
             .as_ref()
             .filter(|bound| bound.setting == field.name(spec));
         let input = input(context, field, bound)?;
-        let found = (field == Field::Byzantine && is_overview).then(|| byzantine_nodes(scenario));
-        let behaviour = found
+        let traitors_shown =
+            (field == Field::Byzantine && is_overview).then(|| byzantine_nodes(scenario));
+        let behaviour = traitors_shown
             .filter(|traitors| !traitors.is_empty())
             .map(|traitors| list(&byzantine::behaviour(context, &traitors)));
         let occasion = behaviour

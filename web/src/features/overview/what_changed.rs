@@ -22,18 +22,21 @@ const SLICE_MS: f64 = 8.0;
 
 #[component]
 pub(super) fn WhatChanged(context: &PageContext) -> Html {
-    let kept = use_mut_ref(|| None);
-    let mut baseline = kept.take().unwrap_or_else(|| Baseline::new(&context.view));
+    let baseline_cell = use_mut_ref(|| None);
+    let mut baseline = baseline_cell
+        .take()
+        .unwrap_or_else(|| Baseline::new(&context.view));
     let moved = baseline.follow(&context.view);
     // After a failure, the closing caption of the run's account already states the cost. A second
     // number would compete with it, so show none.
     let explanation = context.view.explanation.as_deref();
     let is_normal = explanation.is_some_and(|found| found.outcome.kind() == OutcomeKind::Normal);
     let moved = moved.filter(|_| is_normal || !context.view.shows_written_point);
-    kept.replace(Some(baseline));
+    baseline_cell.replace(Some(baseline));
     let found = use_state(|| None::<(Moved, String)>);
     let setter = found.setter();
     use_effect_with(moved.clone(), move |moved| {
+        // The effect's clean-up drops this token, which cancels the replays.
         let interest = Rc::new(());
         if let Some(moved) = moved.clone() {
             let interest = Rc::downgrade(&interest);
@@ -77,8 +80,8 @@ async fn describe(moved: &Moved, interest: Weak<()>) -> Option<String> {
     loop {
         tasks::pause().await;
         interest.upgrade()?;
-        let stop = Window.now_ms() + SLICE_MS;
-        while Window.now_ms() < stop {
+        let slice_end = Window.now_ms() + SLICE_MS;
+        while Window.now_ms() < slice_end {
             if let Poll::Ready(text) = advance(&mut work) {
                 return text;
             }

@@ -192,6 +192,7 @@ fn listen(
     let window = web_sys::window()?;
     let hear = move |event: &Event| {
         let event = event.dyn_ref::<MessageEvent>()?;
+        // Accept messages only from the figure's frame.
         (JsValue::from(event.source()) == JsValue::from(remote.window()?)).then_some(())?;
         let FigureEvent { event, data } = serde_wasm_bindgen::from_value(event.data()).ok()?;
         match (&*event, data.key.as_deref()) {

@@ -16,14 +16,19 @@ pub(super) fn controls(page: &ScreenPage<'_>) -> Html {
     let mut rows = screen.rows(runs.choice);
     let is_listed = !rows.is_empty();
     let has_rows = rows.len() > 1;
+    // A screen without listed choices gets a single button, which plays the current choice.
     if !is_listed {
-        let is_told = runs.screen.has_cards
+        let has_editable_messages = runs.screen.has_cards
             && (runs.given.as_ref()).is_some_and(|scenario| !screen.addressed(scenario).is_empty());
         let prompt = match screen.prompt.as_str() {
-            "" if is_told => t!("Tap a message to change it."),
+            "" if has_editable_messages => t!("Tap a message to change it."),
             prompt => prompt,
         };
-        let label = if is_told { t!("Send") } else { t!("Play") };
+        let label = if has_editable_messages {
+            t!("Send")
+        } else {
+            t!("Play")
+        };
         rows.push((prompt, vec![(label, runs.choice)]));
     }
     let is_open = page.study.phase == Phase::Open;
@@ -62,17 +67,17 @@ fn next_button(page: &ScreenPage<'_>) -> Html {
     let is_done = page
         .result()
         .is_some_and(|result| result.result.is_none_or(|index| index == 0));
-    let leaves = screen.opens_full_page && view.ui.mode.abilities().navigates;
+    let leaves_screens = screen.opens_full_page && view.ui.mode.abilities().navigates;
     let label = match screen.next.as_str() {
-        next if (is_done || leaves || screen.is_required) && !next.is_empty() => next,
+        next if (is_done || leaves_screens || screen.is_required) && !next.is_empty() => next,
         _ => t!("Continue"),
     };
     let is_offered = if screen.is_required {
         runs.screen.is_solved
     } else {
-        leaves || page.result().is_some()
+        leaves_screens || page.result().is_some()
     };
-    let onclick = if leaves {
+    let onclick = if leaves_screens {
         page.act(CourseAction::OpenFullPage)
     } else {
         page.open(page.place.1 + 1)

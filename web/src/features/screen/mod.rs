@@ -89,19 +89,21 @@ impl<'a> ScreenPage<'a> {
         let steps = &self.lesson.steps;
         let dot = |(index, step): (usize, &Rc<Step>)| {
             let number = index + 1;
-            let all = steps.len();
+            let total = steps.len();
             let label = t!(
                 "Step {number} of {all}: {title}",
                 number,
-                all,
+                all = total,
                 title = step.title
             );
             let current = (index == self.place.1).then_some("step");
             let class = (index < self.place.1).then_some("past");
             html! { <li><button type="button" {class} aria-label={label} aria-current={current} onclick={self.open(index)}></button></li> }
         };
-        let mut later = steps.iter().enumerate().skip(self.place.1);
-        let skip = match later.find(|entry| entry.1.screen().is_none()) {
+        // Skipping leaves the tour. In a lesson, it goes to the next step that is not a screen, or
+        // else past the last step.
+        let mut remaining = steps.iter().enumerate().skip(self.place.1);
+        let skip = match remaining.find(|entry| entry.1.screen().is_none()) {
             _ if self.study.is_tour() => self.act(CourseAction::GoTo(Section::Explore)),
             found => self.open(found.map_or(steps.len(), |entry| entry.0)),
         };
@@ -120,7 +122,7 @@ impl<'a> ScreenPage<'a> {
     /// Renders the question, until a result replaces it. Only the result is in the live region.
     fn text(&self) -> Html {
         let runs = &self.study.runs;
-        let none = Figures::default();
+        let no_figures = Figures::default();
         let file = self.study.curriculum.lessons[self.place.0].file.as_deref();
         let images = Images::of(self.study.own.as_ref(), file);
         let result = self
@@ -134,7 +136,7 @@ impl<'a> ScreenPage<'a> {
         let figures = runs
             .outcome
             .as_deref()
-            .map_or(&none, |outcome| &outcome.figures);
+            .map_or(&no_figures, |outcome| &outcome.figures);
         let question = reply
             .is_none()
             .then(|| prose(&self.step.question, figures, &images));

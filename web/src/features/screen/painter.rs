@@ -48,6 +48,7 @@ pub(super) fn paint(state: &State, theme: &Rc<Theme>) {
 fn scene(state: &State, theme: &Theme, canvas: &NodeRef) -> Option<Scene> {
     let stage = canvas.cast::<Element>()?.parent_element()?;
     let origin = stage.get_bounding_client_rect();
+    // Convert an element's box to scene units, relative to the stage.
     let bounds = |element: &Element| {
         let measured = element.get_bounding_client_rect();
         let edges = [
@@ -62,7 +63,7 @@ fn scene(state: &State, theme: &Theme, canvas: &NodeRef) -> Option<Scene> {
     let study = state.ui.place.study.as_ref()?;
     let session = &state.track.session;
     let is_playing = matches!(study.phase, Phase::Running(_)) && state.playback.is_playing();
-    let confer = !state.ui.screen()?.details.is_empty();
+    let shows_details = !state.ui.screen()?.details.is_empty();
     let picture = |area: &Element, run: &PlainRun, present: &Present| {
         let card = |node: NodeId| {
             let found = area.query_selector(&format!("[data-node='{}']", node.0));
@@ -78,7 +79,7 @@ fn scene(state: &State, theme: &Theme, canvas: &NodeRef) -> Option<Scene> {
         } else {
             Vec::new()
         };
-        draw(&cards, &flights, bounds(area).bottom(), confer)
+        draw(&cards, &flights, bounds(area).bottom(), shows_details)
     };
     let first = stage.query_selector(".screen-run").ok()?.unwrap_or(stage);
     let mut scene = picture(&first, &PlainRun::of(session), &state.track.present);

@@ -32,15 +32,15 @@ pub(super) fn stage(page: &ScreenPage<'_>, is_busy: bool) -> Html {
     let has_begun = matches!(page.study.phase, Phase::Running(_) | Phase::Explained(_));
     let cards =
         |run: &PlainRun, present: &Present| run.cards(present, &page.screen.details, has_begun);
-    let first = cards(&view.plain_run(), &view.present);
-    let all = || first.iter().flatten();
+    let first_cards = cards(&view.plain_run(), &view.present);
+    let all = || first_cards.iter().flatten();
     let has_lies = all().any(|card| card.is_traitor) && all().any(|card| card.votes.is_some());
     let addressed = runs
         .given
         .as_ref()
         .map(|scenario| page.screen.addressed(scenario));
     let addressed = addressed.unwrap_or_default();
-    let mut columns = first[1].len().max(1);
+    let mut columns = first_cards[1].len().max(1);
     // Each addressed node has one bit of the choice, which selects the client whose request the
     // traitor sends to it.
     let message = |card: &Card| {
@@ -51,14 +51,14 @@ pub(super) fn stage(page: &ScreenPage<'_>, is_busy: bool) -> Html {
         let onclick = page.act(CourseAction::Prepare(runs.choice ^ 1 << bit));
         Some(content_button(&card.name, &request.name, class, onclick))
     };
-    let mut shown = rows(&first, &view.present, &message);
+    let mut shown = rows(&first_cards, &view.present, &message);
     if let Some((run, present)) = painter::second_run(runs, view.present.now) {
-        let second = cards(&run, &present);
-        columns = columns.max(second[1].len());
-        let both = [shown, rows(&second, &present, &|_| None)]
+        let second_cards = cards(&run, &present);
+        columns = columns.max(second_cards[1].len());
+        let both_runs = [shown, rows(&second_cards, &present, &|_| None)]
             .into_iter()
             .enumerate();
-        shown = both
+        shown = both_runs
             .map(|(index, rows)| labelled(page, index, rows))
             .collect();
     }

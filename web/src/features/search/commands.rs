@@ -12,28 +12,32 @@ const MIN_LETTERS: usize = 3;
 /// Returns whether each word of the query begins a word of the command, in English or the current
 /// language.
 fn matches(command: &Command, query: &str) -> bool {
-    let own = [
+    let candidate = [
         command.title,
         command.keywords,
         t(command.title),
         t(command.keywords),
     ];
-    let written = own.join(" ");
-    let own = written.to_lowercase();
+    let command_text = candidate.join(" ");
+    let candidate = command_text.to_lowercase();
     let query = query.to_lowercase();
     let is_separator = |letter: char| !letter.is_alphanumeric();
-    let known = |word: &str| own.split(is_separator).any(|own| own.starts_with(word));
+    let is_prefix = |word: &str| {
+        candidate
+            .split(is_separator)
+            .any(|candidate| candidate.starts_with(word))
+    };
     let is_abbreviation = |word: &str| {
         word.len() > 1
-            && written
+            && command_text
                 .split(is_separator)
-                .any(|own| own == word.to_ascii_uppercase())
+                .any(|candidate| candidate == word.to_ascii_uppercase())
     };
     let mut words = query
         .split(is_separator)
         .filter(|word| word.len() >= MIN_LETTERS || is_abbreviation(word))
         .peekable();
-    words.peek().is_some() && words.all(known)
+    words.peek().is_some() && words.all(is_prefix)
 }
 
 /// Returns whether the query is the command's whole title, in English or the current language.
@@ -50,6 +54,7 @@ pub(super) fn find(view: &View, query: &str) -> Vec<Command> {
     let mut found = commands::all(view);
     found.retain(|command| matches(command, query));
     if let Some(exact) = found.iter().position(|command| has_title(command, query)) {
+        // Move that command to the front, and keep the order of the others.
         found[..=exact].rotate_right(1);
     }
     found

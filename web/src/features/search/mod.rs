@@ -63,8 +63,8 @@ fn Search(context: &PageContext) -> Html {
         let dialog = dialog.clone();
         let field = field.clone();
         move || {
-            let opened = show(&dialog, open);
-            if let Some(field) = field.cast::<HtmlInputElement>().filter(|_| opened) {
+            let has_just_opened = show(&dialog, open);
+            if let Some(field) = field.cast::<HtmlInputElement>().filter(|_| has_just_opened) {
                 let _ = field.focus();
                 field.select();
             }
@@ -75,17 +75,19 @@ fn Search(context: &PageContext) -> Html {
         Callback::from(move |text: String| query.set(text))
     };
 
-    let typed = use_state_eq(|| false);
-    use_effect_with(*typed, move |typed| fetch_systems(*typed, &rerender));
-    let course = use_course(*typed);
+    let has_typed = use_state_eq(|| false);
+    use_effect_with(*has_typed, move |has_typed| {
+        fetch_systems(*has_typed, &rerender);
+    });
+    let course = use_course(*has_typed);
     let oninput = set_query.reform(move |event: InputEvent| {
-        typed.set(true);
+        has_typed.set(true);
         event.target_unchecked_into::<HtmlInputElement>().value()
     });
     let close = context.on::<()>(UiAction::ShowDialog(None));
     let systems = systems::LISTED.iter();
     let loaded = systems
-        .filter(|one| registry::system(one.name).missing_to_show().is_none())
+        .filter(|listed| registry::system(listed.name).missing_to_show().is_none())
         .count();
     html! {
         <dialog ref={dialog} class="search" aria-label={t!("Search")} oncancel={dismissed(context)} onclose={dismissed(context)} onkeydown={navigate}>
@@ -164,10 +166,12 @@ fn navigate(event: KeyboardEvent) {
         ("ArrowDown", true) => find(".result .open"),
         ("ArrowDown", false) => find(".result:focus-within ~ .result .open"),
         ("ArrowUp", false) => {
+            // Go to the nearest earlier result that has a button, or else back to the field.
             let row = target.closest(".result").ok().flatten();
-            let before = std::iter::successors(row, Element::previous_element_sibling).skip(1);
+            let earlier_rows =
+                std::iter::successors(row, Element::previous_element_sibling).skip(1);
             let mut buttons =
-                before.filter_map(|row| row.query_selector(".open").ok()??.dyn_into().ok());
+                earlier_rows.filter_map(|row| row.query_selector(".open").ok()??.dyn_into().ok());
             buttons.next().or_else(|| find("input"))
         }
         _ => None,

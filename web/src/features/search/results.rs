@@ -62,9 +62,10 @@ pub(super) fn Results(props: &Props) -> Html {
         return glossary(props);
     }
     let course = props.course.as_deref();
-    let mut found = sentence::find_in(&language::current(), query, course, Some(props.system));
+    let mut hits = sentence::find_in(&language::current(), query, course, Some(props.system));
     let primer = primer::url();
-    found.retain(|hit| match hit {
+    // Drop the hits that cannot be opened here. A locked page keeps only definitions.
+    hits.retain(|hit| match hit {
         Hit::Entry(SearchEntry::Term(_), _) | Hit::Related(SearchEntry::Term(_)) => true,
         Hit::Question(question) => !props.locked && answers::is_offered(props, question),
         Hit::Primer(_) => !props.locked && primer.is_some(),
@@ -76,8 +77,8 @@ pub(super) fn Results(props: &Props) -> Html {
         .iter()
         .map(|command| commands::result(command, &props.act))
         .collect();
-    let (status, quiet) = status(query, &found, commands.len());
-    let mut results = found.iter().take(MAX_RESULTS).filter_map(|hit| match *hit {
+    let (status, is_status_hidden) = status(query, &hits, commands.len());
+    let mut results = hits.iter().take(MAX_RESULTS).filter_map(|hit| match *hit {
         Hit::Entry(entry, _) | Hit::Related(entry) => Some(result(props, entry)),
         Hit::Question(question) => answers::question(props, question),
         Hit::Step(chapter, step) => answers::step(props, chapter, step),
@@ -85,11 +86,12 @@ pub(super) fn Results(props: &Props) -> Html {
         Hit::Companion(companion) => Some(answers::companion(address(companion)?, companion)),
         _ => None,
     });
-    let mut rows: Vec<Html> = results.by_ref().take(leading(props, &found)).collect();
+    // The commands are inserted after the leading hits.
+    let mut rows: Vec<Html> = results.by_ref().take(leading(props, &hits)).collect();
     rows.extend(commands.into_iter().chain(results));
     html! {
         <div class="found" tabindex="-1">
-            <p role="status" class={if quiet { "visually-hidden" } else { "lead" }}>{ status }</p>
+            <p role="status" class={if is_status_hidden { "visually-hidden" } else { "lead" }}>{ status }</p>
             <ul>{ for rows }</ul>
         </div>
     }
@@ -224,7 +226,7 @@ fn definition(props: &Props, term: &'static Term) -> Html {
 fn open_callback(props: &Props, entry: SearchEntry) -> Callback<MouseEvent> {
     let act = props.act.clone();
     let in_course = props.in_course;
-    let now = props.system;
+    let current_system = props.system;
     Callback::from(move |_| {
         act.emit(UiAction::ShowDialog(None).into());
         if let SearchEntry::Term(term) = entry
@@ -250,7 +252,7 @@ fn open_callback(props: &Props, entry: SearchEntry) -> Callback<MouseEvent> {
                 act.emit(Change::Study(CourseAction::Find(name.into(), 0)).into());
             }
             SearchEntry::Setting(system, parameter) => {
-                if system.name != now {
+                if system.name != current_system {
                     act.emit(Change::System(system.name.into()).into());
                 }
                 act.emit(UiAction::OpenPanel(Panel::Settings).into());
@@ -270,10 +272,10 @@ fn run(act: &Callback<Action>, name: &'static str, term: Option<&'static Term>) 
         };
         let scenario = preset.scenario();
         let system = scenario.spec.name;
-        let named = term
+        let term_panel = term
             .and_then(|term| term.view)
             .and_then(|view| BottomPanel::named(view, system));
-        let panel = named.or_else(|| chart_named_in(preset.watch, system));
+        let panel = term_panel.or_else(|| chart_named_in(preset.watch, system));
         let term = term.map(|term| UiAction::ShowTerm(term, None));
         play(&act, scenario, panel, term);
     });
@@ -300,9 +302,9 @@ fn play(
     panel: Option<BottomPanel>,
     term: Option<UiAction>,
 ) {
-    let usual = term.as_ref().map(|_| BottomPanel::default_for(&scenario));
+    let default_panel = term.as_ref().map(|_| BottomPanel::default_for(&scenario));
     act.emit(Change::Watch(Rc::new(scenario)).into());
-    if let Some(panel) = panel.or(usual) {
+    if let Some(panel) = panel.or(default_panel) {
         act.emit(UiAction::SuggestBottomPanel(panel).into());
     }
     if panel.is_some() {
@@ -318,6 +320,7 @@ fn play(
 /// Returns the chart to which a preset's English viewing hint refers.
 fn chart_named_in(hint: &str, system: &str) -> Option<BottomPanel> {
     let mut charts = registry::system(system).charts().iter();
+    // A hint names a chart by its title, followed by the word "chart".
     let chart = charts.find(|chart| {
         hint.split(" chart")
             .next()

@@ -26,11 +26,11 @@ pub(super) fn latency_fields(context: &PageContext) -> Html {
     ]
     .map(|(value, title)| (value.into(), title.into()))
     .into();
-    let known = context.view.ui.side.latencies.clone();
+    let earlier_models = context.view.ui.side.latencies.clone();
     let choose = edit(
         context,
         "latency-model",
-        move |scenario, chosen: &String| with_model(scenario, chosen, &known),
+        move |scenario, chosen: &String| with_model(scenario, chosen, &earlier_models),
     );
     let leave = context.on(UiAction::LeaveField);
     html! {
@@ -56,7 +56,7 @@ fn name(latency: &Latency) -> &'static str {
 }
 
 /// Switches the latency model, restoring its last parameters or else keeping the typical delay.
-fn with_model(scenario: &Scenario, chosen: &str, known: &[Latency]) -> Scenario {
+fn with_model(scenario: &Scenario, chosen: &str, earlier_models: &[Latency]) -> Scenario {
     let with = |latency: Latency| Scenario {
         latency,
         ..scenario.clone()
@@ -64,18 +64,23 @@ fn with_model(scenario: &Scenario, chosen: &str, known: &[Latency]) -> Scenario 
     if name(&scenario.latency) == chosen {
         return scenario.clone();
     }
-    let kept = known.iter().find(|latency| name(latency) == chosen);
-    let kept = kept.map(|latency| with(latency.clone()));
+    let restored = earlier_models
+        .iter()
+        .find(|latency| name(latency) == chosen);
+    let restored = restored.map(|latency| with(latency.clone()));
     // Saved regions may not fit the current nodes.
-    kept.filter(|kept| check(kept).is_ok()).unwrap_or_else(|| {
-        let middle = scenario.latency.sampled_mean();
-        with(model(chosen, middle, scenario.servers()))
-    })
+    restored
+        .filter(|restored| check(restored).is_ok())
+        .unwrap_or_else(|| {
+            let typical = scenario.latency.sampled_mean();
+            with(model(chosen, typical, scenario.servers()))
+        })
 }
 
 /// Returns the latency model with the given name, with a typical delay of `middle`.
 fn model(name: &str, middle: Span, nodes: u16) -> Latency {
-    let part = |of: u64| Span((middle.0 * of / 100 / 1000).max(1) * 1000);
+    // Take a percentage of the typical delay, rounded down to whole milliseconds but at least 1 ms.
+    let part = |percent: u64| Span((middle.0 * percent / 100 / 1000).max(1) * 1000);
     match name {
         "constant" => Latency::Constant(part(100)),
         "normal" => Latency::Normal {
@@ -107,54 +112,66 @@ type LatencyField = (&'static str, &'static str, Span, fn(&mut Latency, Span));
 /// the range stays valid.
 fn fields(latency: &Latency) -> Vec<LatencyField> {
     match latency {
-        Latency::Constant(span) => vec![("latency", text!("One-way delay"), *span, |l, v| {
-            *l = Latency::Constant(v);
-        })],
+        Latency::Constant(span) => {
+            vec![("latency", text!("One-way delay"), *span, |model, value| {
+                *model = Latency::Constant(value);
+            })]
+        }
         Latency::Uniform { min, max } => vec![
-            ("latency-min", text!("Minimum"), *min, |l, v| {
-                if let Latency::Uniform { min, max } = l {
-                    (*min, *max) = (v, (*max).max(v));
+            ("latency-min", text!("Minimum"), *min, |model, value| {
+                if let Latency::Uniform { min, max } = model {
+                    (*min, *max) = (value, (*max).max(value));
                 }
             }),
-            ("latency-max", text!("Maximum"), *max, |l, v| {
-                if let Latency::Uniform { min, max } = l {
-                    (*min, *max) = ((*min).min(v), v);
+            ("latency-max", text!("Maximum"), *max, |model, value| {
+                if let Latency::Uniform { min, max } = model {
+                    (*min, *max) = ((*min).min(value), value);
                 }
             }),
         ],
         Latency::Normal { mean, sd } => vec![
-            ("latency-mean", text!("Mean"), *mean, |l, v| {
-                if let Latency::Normal { mean, .. } = l {
-                    *mean = v;
+            ("latency-mean", text!("Mean"), *mean, |model, value| {
+                if let Latency::Normal { mean, .. } = model {
+                    *mean = value;
                 }
             }),
-            ("latency-sd", text!("Standard deviation"), *sd, |l, v| {
-                if let Latency::Normal { sd, .. } = l {
-                    *sd = v;
-                }
-            }),
+            (
+                "latency-sd",
+                text!("Standard deviation"),
+                *sd,
+                |model, value| {
+                    if let Latency::Normal { sd, .. } = model {
+                        *sd = value;
+                    }
+                },
+            ),
         ],
         Latency::Exponential { min, mean } => vec![
-            ("latency-min", text!("Minimum"), *min, |l, v| {
-                if let Latency::Exponential { min, .. } = l {
-                    *min = v;
+            ("latency-min", text!("Minimum"), *min, |model, value| {
+                if let Latency::Exponential { min, .. } = model {
+                    *min = value;
                 }
             }),
-            ("latency-mean", text!("Mean extra delay"), *mean, |l, v| {
-                if let Latency::Exponential { mean, .. } = l {
-                    *mean = v;
-                }
-            }),
+            (
+                "latency-mean",
+                text!("Mean extra delay"),
+                *mean,
+                |model, value| {
+                    if let Latency::Exponential { mean, .. } = model {
+                        *mean = value;
+                    }
+                },
+            ),
         ],
         Latency::Pareto { min, max, .. } => vec![
-            ("latency-min", text!("Minimum"), *min, |l, v| {
-                if let Latency::Pareto { min, max, .. } = l {
-                    (*min, *max) = (v, (*max).max(v));
+            ("latency-min", text!("Minimum"), *min, |model, value| {
+                if let Latency::Pareto { min, max, .. } = model {
+                    (*min, *max) = (value, (*max).max(value));
                 }
             }),
-            ("latency-max", text!("Maximum"), *max, |l, v| {
-                if let Latency::Pareto { min, max, .. } = l {
-                    (*min, *max) = ((*min).min(v), v);
+            ("latency-max", text!("Maximum"), *max, |model, value| {
+                if let Latency::Pareto { min, max, .. } = model {
+                    (*min, *max) = ((*min).min(value), value);
                 }
             }),
         ],
@@ -163,9 +180,9 @@ fn fields(latency: &Latency) -> Vec<LatencyField> {
                 "latency-jitter",
                 text!("Maximum jitter"),
                 regions.jitter,
-                |l, v| {
-                    if let Latency::Regions(regions) = l {
-                        Rc::make_mut(regions).jitter = v;
+                |model, value| {
+                    if let Latency::Regions(regions) = model {
+                        Rc::make_mut(regions).jitter = value;
                     }
                 },
             )]
@@ -202,13 +219,13 @@ fn density_plot(latency: &Latency) -> Html {
     else {
         return html! { <p class="hint">{ t!("Every message takes {span}.", span = latency.sampled_mean()) }</p> };
     };
-    // Centre a constant latency.
-    let reach = if first == last {
+    // The axis centres a constant latency, and otherwise ends a little beyond the curve.
+    let axis_end_ms = if first == last {
         (last * 2.0).max(1.0)
     } else {
         last * 1.04
     };
-    let x = |ms: f64| ms / reach * W;
+    let x = |ms: f64| ms / axis_end_ms * W;
     let mut path = format!("M{:.1},{H}", x(*first));
     for (ms, weight) in &points {
         path.push_str(&format!(
@@ -225,7 +242,7 @@ fn density_plot(latency: &Latency) -> Html {
                 <path d={path} fill="var(--wash)" stroke="var(--accent)" stroke-width="1.5" vector-effect="non-scaling-stroke" />
             </svg>
             <figcaption>
-                <span>{ "0 ms" }</span><span>{ t!("about {ms} ms on average", ms = format!("{:.0}", latency.sampled_mean().ms())) }</span><span>{ format!("{reach:.0} ms") }</span>
+                <span>{ "0 ms" }</span><span>{ t!("about {ms} ms on average", ms = format!("{:.0}", latency.sampled_mean().ms())) }</span><span>{ format!("{axis_end_ms:.0} ms") }</span>
             </figcaption>
         </figure>
     }
@@ -239,8 +256,8 @@ fn density_points(latency: &Latency) -> Vec<(f64, f64)> {
         Latency::Uniform { min, max } if min == max => vec![(min.ms(), 1.0)],
         Latency::Uniform { min, max } => vec![(min.ms(), 1.0), (max.ms(), 1.0)],
         other => {
-            let drawn = other.histogram(48).into_iter();
-            drawn.map(|(span, weight)| (span.ms(), weight)).collect()
+            let bins = other.histogram(48).into_iter();
+            bins.map(|(span, weight)| (span.ms(), weight)).collect()
         }
     }
 }

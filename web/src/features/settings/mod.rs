@@ -32,36 +32,36 @@ impl Feature for Entry {
     }
 
     fn inset(&self, inset: Inset<'_>) -> Option<Html> {
-        let Inset::Fields(these, context) = inset else {
+        let Inset::Fields(fields, context) = inset else {
             return None;
         };
-        Some(field_list(context, these, false))
+        Some(field_list(context, fields, false))
     }
 }
 
 /// Renders the panel: the system's main settings first, and then all others by section.
 fn settings(context: &PageContext) -> Html {
     let spec = context.view.scenario.spec;
-    let first = Field::first(spec);
+    let main_fields = Field::first(spec);
     let [mut rule, mut cluster, mut network, mut byzantine, mut more] = [const { Vec::new() }; 5];
-    for one in Field::all(spec) {
-        let section = match one {
-            _ if first.contains(&one) => continue,
-            _ if one.sizes_the_cluster(spec) => &mut cluster,
-            _ if one.name(spec) == removable::SETTING => &mut rule,
+    for setting in Field::all(spec) {
+        let section = match setting {
+            _ if main_fields.contains(&setting) => continue,
+            _ if setting.sizes_the_cluster(spec) => &mut cluster,
+            _ if setting.name(spec) == removable::SETTING => &mut rule,
             Field::Latency | Field::Loss | Field::Fifo | Field::Processing | Field::Bandwidth => {
                 &mut network
             }
             Field::Byzantine => &mut byzantine,
             _ => &mut more,
         };
-        section.push(one);
+        section.push(setting);
     }
     let fields = |these: &[Field], leading| field_list(context, these, leading);
-    let rest = html! { <>{ fields(&more, false) }{ parameters::seed_and_end(context) }</> };
+    let more_section = html! { <>{ fields(&more, false) }{ parameters::seed_and_end(context) }</> };
     html! {
         <>
-            <section key="first" class="first" aria-label={t!("Main settings")}>{ fields(&first, true) }</section>
+            <section key="first" class="first" aria-label={t!("Main settings")}>{ fields(&main_fields, true) }</section>
             <div key="extent">{ forecast::size_warning(context) }</div>
             <div key="theory">{ theory::theory(context) }</div>
             <div key="rule">{ fields(&rule, false) }</div>
@@ -71,7 +71,7 @@ fn settings(context: &PageContext) -> Html {
             <h2 key="network" hidden={network.is_empty()}>{ t!("Network") }</h2>
             <div key="links">{ fields(&network, false) }</div>
             <div key="byzantine" hidden={byzantine.is_empty()}>{ collapsible(context, "byzantine", t!("Byzantine faults"), fields(&byzantine, false)) }</div>
-            <div key="more">{ collapsible(context, "more", parameters::names(spec, &more), rest) }</div>
+            <div key="more">{ collapsible(context, "more", parameters::names(spec, &more), more_section) }</div>
             <div key="metrics">{ metrics::metrics(context) }</div>
         </>
     }
@@ -83,11 +83,11 @@ fn field_list(context: &PageContext, these: &[Field], leading: bool) -> Html {
     let spec = scenario.spec;
     let shown = these
         .iter()
-        .filter(|one| !one.is_replaced_by_text(scenario));
-    let each = shown.map(|one| {
-        html! { <div key={format!("{} {}", spec.name, one.name(spec))}>{ field(context, *one, leading) }</div> }
+        .filter(|setting| !setting.is_replaced_by_text(scenario));
+    let rendered = shown.map(|setting| {
+        html! { <div key={format!("{} {}", spec.name, setting.name(spec))}>{ field(context, *setting, leading) }</div> }
     });
-    html! { <div class="fields">{ for each }</div> }
+    html! { <div class="fields">{ for rendered }</div> }
 }
 
 /// Renders a field. `leading` marks it as a main setting.

@@ -58,11 +58,11 @@ impl QuorumPair {
             let votes = Quorums::byzantine(self.votes.n);
             return Self { votes, ..self };
         }
-        let plain = 2 * self.votes.f + 1;
-        let more = u32::from(self.votes.quorum == plain);
+        let two_f_plus_one = 2 * self.votes.f + 1;
+        let extra_node = u32::from(self.votes.quorum == two_f_plus_one);
         let votes = Quorums {
-            n: self.votes.n + more,
-            quorum: plain,
+            n: self.votes.n + extra_node,
+            quorum: two_f_plus_one,
             ..self.votes
         };
         Self { votes, ..self }
@@ -81,14 +81,14 @@ impl QuorumPair {
                 n
             );
         }
-        let some = format!("{shared} {}", t(if shared == 1 { one } else { many }));
+        let shared_nodes = format!("{shared} {}", t(if shared == 1 { one } else { many }));
         match (self.holds(), byzantine) {
             (true, 0) => t!(
                 "Any two quorums of {quorum} out of {n} intersect in at least {some}, so every quorum has a \
                     member that knows of an earlier decision.",
                 quorum,
                 n,
-                some
+                some = shared_nodes
             ),
             (true, _) => t!(
                 "Any two quorums of {quorum} out of {n} intersect in at least {some}. At most {liars} may be \
@@ -96,7 +96,7 @@ impl QuorumPair {
                     values.",
                 quorum,
                 n,
-                some,
+                some = shared_nodes,
                 liars = byzantine
             ),
             (false, _) => t!(
@@ -104,7 +104,7 @@ impl QuorumPair {
                     is Byzantine, it can vote in both, and two conflicting values are decided.",
                 quorum,
                 n,
-                some
+                some = shared_nodes
             ),
         }
     }
@@ -126,26 +126,26 @@ pub(super) fn overlap(context: &PageContext) -> Html {
 /// Shows the intersection for this quorum size or a contrasting one.
 #[component]
 fn Overlap(props: &OverlapProps) -> Html {
-    let other = use_state(|| false);
+    let shows_contrast = use_state(|| false);
     let names = props.context.view.scenario.membership.serving();
-    let run = QuorumPair::of(props.votes, &props.context.view.scenario);
+    let actual = QuorumPair::of(props.votes, &props.context.view.scenario);
     use_effect_with(props.votes, {
-        let other = other.clone();
-        move |_| other.set(false)
+        let shows_contrast = shows_contrast.clone();
+        move |_| shows_contrast.set(false)
     });
-    let another = run.other();
-    let shown = if *other { another } else { run };
-    let choose = |to: bool| {
-        let other = other.clone();
-        Callback::from(move |_: MouseEvent| other.set(to))
+    let contrast = actual.other();
+    let shown = if *shows_contrast { contrast } else { actual };
+    let choose = |is_contrast_chosen: bool| {
+        let shows_contrast = shows_contrast.clone();
+        Callback::from(move |_: MouseEvent| shows_contrast.set(is_contrast_chosen))
     };
-    let option = |pair: QuorumPair, which: bool| {
+    let option = |pair: QuorumPair, is_contrast: bool| {
         let Quorums { n, quorum, .. } = pair.votes;
-        html! { <button type="button" class="button" aria-pressed={(*other == which).to_string()} onclick={choose(which)}>{ t!("{some} of {all}", some = quorum, all = n) }</button> }
+        html! { <button type="button" class="button" aria-pressed={(*shows_contrast == is_contrast).to_string()} onclick={choose(is_contrast)}>{ t!("{some} of {all}", some = quorum, all = n) }</button> }
     };
     let answer = html! {
         <>
-            <div class="menu" role="group" aria-label={t!("Quorum size")} hidden={run.byzantine == 0}>{ option(run, false) }{ option(another, true) }</div>
+            <div class="menu" role="group" aria-label={t!("Quorum size")} hidden={actual.byzantine == 0}>{ option(actual, false) }{ option(contrast, true) }</div>
             <figure>
                 { picture(shown) }
                 <figcaption role="status">{ shown.description(names.0, names.1) }</figcaption>
@@ -153,7 +153,7 @@ fn Overlap(props: &OverlapProps) -> Html {
             { failing_run_button(&props.context, shown) }
         </>
     };
-    collapsible(&props.context, "overlap", question(run), answer)
+    collapsible(&props.context, "overlap", question(actual), answer)
 }
 
 /// Returns the question that the figure answers.
@@ -184,15 +184,15 @@ fn failing_run_button(context: &PageContext, shown: QuorumPair) -> Html {
         context
             .view
             .preset
-            .is_some_and(|now| now.name == preset.name)
+            .is_some_and(|open_preset| open_preset.name == preset.name)
     };
     let spec = context.view.scenario.spec;
-    let all = if shown.holds() {
+    let presets = if shown.holds() {
         &[]
     } else {
         registry::system(spec.name).presets()
     };
-    let Some(preset) = all
+    let Some(preset) = presets
         .iter()
         .copied()
         .find(fails)
@@ -212,6 +212,7 @@ fn failing_run_button(context: &PageContext, shown: QuorumPair) -> Html {
 fn picture(pair: QuorumPair) -> Html {
     let Quorums { n, quorum, .. } = pair.votes;
     let step = WIDTH / n.max(1) as f32;
+    // A quorum's bar is given by its left edge and its width, and is inset by 2 units at each end.
     let edges = |from: u32, to: u32| (from as f32 * step + 2.0, (to - from) as f32 * step - 4.0);
     let above = edges(0, quorum.min(n));
     let below = edges(n - quorum.min(n), n);
@@ -236,9 +237,10 @@ fn picture(pair: QuorumPair) -> Html {
 fn voter(pair: QuorumPair, index: u32, step: f32) -> Html {
     let radius = (step * 0.4).min(MAX_RADIUS);
     let translate = format!("translate({:.2} 40)", (index as f32 + 0.5) * step);
-    let first = pair.votes.n - pair.votes.quorum.min(pair.votes.n);
-    let in_both = (first..pair.votes.quorum).contains(&index);
-    if in_both && index < first + pair.byzantine {
+    let overlap_start = pair.votes.n - pair.votes.quorum.min(pair.votes.n);
+    let in_both = (overlap_start..pair.votes.quorum).contains(&index);
+    // The first nodes of the intersection are the Byzantine ones, and are drawn as stars.
+    if in_both && index < overlap_start + pair.byzantine {
         let points = svg_points(&star(9, 1.25, 0.85), 0.0, radius);
         return html! { <polygon class="liar" points={points} transform={translate} /> };
     }

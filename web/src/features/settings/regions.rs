@@ -27,19 +27,20 @@ pub(super) fn region_fields(context: &PageContext, latency: &Latency) -> Html {
         .enumerate()
         .map(|(at, name)| (at.to_string().into(), title(name).into()))
         .collect();
-    let last = scenario.servers() + scenario.clients();
+    let node_count = scenario.servers() + scenario.clients();
+    // List the first servers, and then at most four clients.
     let rows = (0..scenario.servers().min(MAX_ROWS))
-        .chain(scenario.servers()..last.min(scenario.servers() + 4));
-    let more = (scenario.servers() > MAX_ROWS)
+        .chain(scenario.servers()..node_count.min(scenario.servers() + 4));
+    let omission_note = (scenario.servers() > MAX_ROWS)
         .then(|| t!("{Nodes} from {first} on are placed as the scenario file says, or else round robin across \
             these regions.", nodes = scenario.membership.serving().1, first = MAX_ROWS));
-    let each = html! {
+    let contents = html! {
         <>
             { for rows.map(|node| row(context, regions, NodeId(node), &options)) }
-            { for more.map(|text| html! { <p class="hint">{ text }</p> }) }
+            { for omission_note.map(|text| html! { <p class="hint">{ text }</p> }) }
         </>
     };
-    collapsible(context, "places", t!("Region of each node"), each)
+    collapsible(context, "places", t!("Region of each node"), contents)
 }
 
 fn row(

@@ -18,11 +18,11 @@ use yew::prelude::*;
 pub(super) fn field(context: &PageContext, parameter: &'static Parameter) -> Html {
     let scenario = &context.view.scenario;
     let spec = scenario.spec;
-    let all = registry::system(scenario.spec.name).removable();
-    if all.is_empty() || !context.view.ui.allows(Fact::Faults) {
+    let removable_rules = registry::system(scenario.spec.name).removable();
+    if removable_rules.is_empty() || !context.view.ui.allows(Fact::Faults) {
         return Html::default();
     }
-    let names = std::iter::once(NONE).chain(all.iter().map(|rule| rule.name));
+    let names = std::iter::once(NONE).chain(removable_rules.iter().map(|rule| rule.name));
     let chosen = removable::removed(&scenario.settings).unwrap_or(NONE);
     let option = |name: &'static str| {
         html! { <option key={name} value={name} selected={name == chosen}>{ rules::title(spec, name) }</option> }

@@ -29,16 +29,16 @@ pub(super) fn theory(context: &PageContext) -> Html {
             quorum = votes.quorum
         )
     });
-    let now = view
+    let byzantine_now = view
         .ui
         .allows(Fact::GlobalState)
         .then(|| view.present.byzantine_count());
-    let central = Field::first(view.scenario.spec).contains(&Field::Byzantine);
+    let features_traitors = Field::first(view.scenario.spec).contains(&Field::Byzantine);
     let search = Dialog::Counterexample { searches: true };
     html! {
         <section class="theory" aria-label={t!("What theory guarantees, and what this run has shown")}>
             { for formula.map(|formula| html! { <p class="formula">{ formula }</p> }) }
-            { for now.filter(|now| central || *now > 0).map(|now| html! { <p class="now">{ t!("Byzantine nodes now: {now}", now) }</p> }) }
+            { for byzantine_now.filter(|byzantine_now| features_traitors || *byzantine_now > 0).map(|byzantine_now| html! { <p class="now">{ t!("Byzantine nodes now: {now}", now = byzantine_now) }</p> }) }
             { overlap(context) }
             if view.ui.may_open(search) {
                 <button type="button" class="button to-finder" aria-haspopup="dialog" onclick={context.on(UiAction::ShowDialog(Some(search)))}>{ icon("search") }{ t!("Find a counterexample") }</button>
@@ -73,7 +73,7 @@ fn row(view: &View, state: &PropertyStatus, Verdict { status, given }: Verdict) 
             verdict(Some(false), "", t!("not guaranteed")),
         ),
     };
-    let shown = match status {
+    let observed = match status {
         Status::Violated => verdict(Some(false), "", t!("violated")),
         Status::Holds => verdict(Some(true), t!("holds"), ""),
         Status::NotChecked(why) => with_tooltip(
@@ -86,7 +86,7 @@ fn row(view: &View, state: &PropertyStatus, Verdict { status, given }: Verdict) 
         <tr key={property.name}>
             <th scope="row">{ with_tooltip(property.name, view.scenario.spec.property_title(property.name).into(), t(property.description).into()) }</th>
             <td>{ given }</td>
-            <td>{ unless_local_view(view, shown) }</td>
+            <td>{ unless_local_view(view, observed) }</td>
         </tr>
     }
 }

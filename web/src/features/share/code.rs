@@ -16,10 +16,10 @@ pub(super) fn qr(code: &QrState, chosen: &UseStateHandle<ShareOptions>) -> Html 
 }
 
 fn too_long(why: &str, code: &QrState, chosen: &UseStateHandle<ShareOptions>) -> Html {
-    let more = chosen.moment != Some(false) || chosen.tabs || chosen.selection;
+    let can_shorten = chosen.moment != Some(false) || chosen.tabs || chosen.selection;
     let chosen = chosen.clone();
     let code = code.clone();
-    let leave = Callback::from(move |_: MouseEvent| {
+    let shorten = Callback::from(move |_: MouseEvent| {
         let bare = ShareOptions {
             moment: Some(false),
             tabs: false,
@@ -29,7 +29,7 @@ fn too_long(why: &str, code: &QrState, chosen: &UseStateHandle<ShareOptions>) ->
         chosen.set(bare);
         code.set(None);
     });
-    let way_out = if more {
+    let way_out = if can_shorten {
         text!("The link is shorter without the current time and layout.")
     } else {
         text!(
@@ -39,7 +39,7 @@ fn too_long(why: &str, code: &QrState, chosen: &UseStateHandle<ShareOptions>) ->
     html! {
         <div class="warning" role="alert">
             <p>{ t!("No QR code: {why}. {way_out}", why, way_out) }</p>
-            <button type="button" class="button" hidden={!more} onclick={leave}>{ t!("Leave out time and layout") }</button>
+            <button type="button" class="button" hidden={!can_shorten} onclick={shorten}>{ t!("Leave out time and layout") }</button>
         </div>
     }
 }

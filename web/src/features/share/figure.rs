@@ -61,12 +61,12 @@ pub(super) fn kinds(sharing: &ShareState) -> Html {
 
 fn radios<T: Copy + PartialEq + 'static>(
     sharing: &ShareState,
-    all: &[(T, &'static str)],
+    kinds: &[(T, &'static str)],
     chosen: T,
     hint: &'static str,
     set: fn(&mut ShareOptions, T),
 ) -> Html {
-    let one = |&(kind, title): &(T, &'static str)| {
+    let radio = |&(kind, title): &(T, &'static str)| {
         let onchange = change(sharing, move |options, _: Event| set(options, kind));
         html! {
             <label key={title} class="box"><input type="radio" name="share-kind" checked={chosen == kind} {onchange} />{ t(title) }</label>
@@ -74,7 +74,7 @@ fn radios<T: Copy + PartialEq + 'static>(
     };
     html! {
         <div class="boxes kinds" role="radiogroup" aria-label={t!("Kind of embedding")} aria-describedby="share-kinds">
-            { for all.iter().map(one) }
+            { for kinds.iter().map(radio) }
             <p id="share-kinds" class="hint">{ hint }</p>
         </div>
     }
@@ -85,21 +85,21 @@ fn list<T: Clone + PartialEq + 'static>(
     sharing: &ShareState,
     id: &'static str,
     label: &'static str,
-    all: Vec<(T, String)>,
+    entries: Vec<(T, String)>,
     chosen: &T,
     set: fn(&mut ShareOptions, T),
 ) -> Html {
-    let selected = all
+    let selected = entries
         .iter()
         .position(|(value, _)| value == chosen)
         .unwrap_or(0);
-    let options = all.iter().enumerate().map(|(index, (_, title))| {
+    let options = entries.iter().enumerate().map(|(index, (_, title))| {
         html! { <option selected={index == selected}>{ title }</option> }
     });
     let options: Html = options.collect();
     let onchange = change(sharing, move |options, event: Event| {
         let list: HtmlSelectElement = event.target_unchecked_into();
-        if let Some((value, _)) = all.get(list.selected_index().max(0) as usize) {
+        if let Some((value, _)) = entries.get(list.selected_index().max(0) as usize) {
             set(options, value.clone());
         }
     });
@@ -114,7 +114,9 @@ pub(super) fn fields(view: &View, sharing: &ShareState) -> Html {
     let spec = view.scenario.spec;
     let settings = choices(&view.scenario).into_iter();
     let title = |field: Field| match field {
-        Field::Script(own) => format!("{}: {}", own.fault_title(), own.label()),
+        Field::Script(script_field) => {
+            format!("{}: {}", script_field.fault_title(), script_field.label())
+        }
         _ => field.title(spec).into(),
     };
     let mut settings = Vec::from_iter(settings.map(|(name, field)| (name, title(field))));
@@ -164,6 +166,7 @@ fn further_positions(view: &View, sharing: &ShareState) -> Html {
         return Html::default();
     }
     let controls = figure.controls();
+    // If the only control is a button, the only further position is to press it.
     if figure.only_control().is_some() && !controls.buttons(&view.scenario).is_empty() {
         let onchange = change(sharing, |chosen, event: Event| {
             chosen.figure.then.clear();
@@ -176,11 +179,11 @@ fn further_positions(view: &View, sharing: &ShareState) -> Html {
         };
     }
     // A figure that names no setting has the run's first one, and its positions need that name.
-    let first = choices(&view.scenario).into_iter().next();
-    let first = first.map(|(name, _)| name).unwrap_or_default();
+    let first_setting = choices(&view.scenario).into_iter().next();
+    let first_setting = first_setting.map(|(name, _)| name).unwrap_or_default();
     let oninput = change(sharing, move |chosen, event: InputEvent| {
         if chosen.figure.setting.is_empty() {
-            chosen.figure.setting.clone_from(&first);
+            chosen.figure.setting.clone_from(&first_setting);
         }
         chosen.figure.then = event.target_unchecked_into::<HtmlInputElement>().value();
     });

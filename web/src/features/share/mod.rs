@@ -159,6 +159,8 @@ fn use_link(
         |(open, run, page, chosen)| {
             let shown = chosen.view(snapshot);
             match window::home().filter(|_| *open) {
+                // `page` is `None` for a run, and `Some(None)` for a page whose lessons do not fit
+                // in a link.
                 Some(home) => match page {
                     Some(Some(page)) => Ok(share::lesson_link(
                         &home,
@@ -276,22 +278,28 @@ fn Share(context: &PageContext) -> Html {
     let snapshot = use_snapshot(view, open);
     let is_page = shared_page(view, &sharing.chosen).is_some();
     let chosen = &sharing.chosen.applied_to(is_page);
+    // Build the link, or find out why there is none.
     let link = use_link(view, open, &snapshot, chosen);
     let (link, refused) = match &*link {
         Ok(link) => (link.as_str(), None),
         Err(why) => ("", Some(*why)),
     };
-    let none = refused.is_some();
-    let is_live = !link.is_empty();
+    let has_no_link = refused.is_some();
+    let has_link = !link.is_empty();
     let (title, description) = title_and_description(view, chosen);
     let form = chosen.format(is_page);
     let size = chosen.size(&snapshot);
+    // A figure's still picture is drawn in the background. A picture for an earlier link is
+    // ignored.
     let has_still = chosen.is_drawn();
-    let result = written.as_ref().filter(|(of, _)| has_still && of == link);
+    let result = written
+        .as_ref()
+        .filter(|(drawn_link, _)| has_still && drawn_link == link);
     let drawn = result.and_then(|(_, result)| result.as_ref().ok());
     let failure = result.and_then(|(_, result)| result.clone().err());
     let (line, saver) = line::use_line(drawn.filter(|_| chosen.is_line()));
     let plain = || share::format_link(form, link, &title, &description, size, image.as_deref());
+    // Choose the text to copy, which is `None` while the still picture is not ready.
     let text = match form {
         _ if !has_still => Some(plain()),
         _ if failure.is_some() => Some(String::new()),
@@ -300,9 +308,9 @@ fn Share(context: &PageContext) -> Html {
         _ => drawn.map(|drawn| drawn.html.clone()),
     };
     let is_picture = form == Format::Picture;
-    let name = if is_picture { Format::Markdown } else { form };
+    let output_format = if is_picture { Format::Markdown } else { form };
     let on_share = web_share(title, description, link.to_owned(), sharing.status.clone());
-    let output = use_output(&dialog, &sharing, name, text, link, on_share);
+    let output = use_output(&dialog, &sharing, output_format, text, link, on_share);
     let is_framed = chosen.is_markup() || chosen.is_figure();
     let has_preview = is_framed && !is_page && link.starts_with(&window::base_url());
     let editor = Dialog::Editor(EditorStart::Form);
@@ -310,16 +318,16 @@ fn Share(context: &PageContext) -> Html {
         <dialog ref={dialog} class="share" aria-labelledby="share-title" oncancel={dismissed(context)} onclose={dismissed(context)}>
             { heading(view, is_page, refused) }
             { run_alone(view, &sharing) }
-            if !is_page { { remark::field(&sharing, !none) } }
-            <button type="button" class="button strong" hidden={!none || is_page} onclick={context.on(UiAction::ShowDialog(Some(Dialog::Files)))}>{ t!("Save as a file…") }</button>
-            <div hidden={none}>
+            if !is_page { { remark::field(&sharing, !has_no_link) } }
+            <button type="button" class="button strong" hidden={!has_no_link || is_page} onclick={context.on(UiAction::ShowDialog(Some(Dialog::Files)))}>{ t!("Save as a file…") }</button>
+            <div hidden={has_no_link}>
                 <div class="menu" role="group" aria-label={t!("Format")}>{ options::forms(&sharing, is_page) }</div>
                 if !is_page { { figure::kinds(&sharing) } }
-                if is_live && chosen.is_figure() { { figure::fields(view, &sharing) } }
+                if has_link && chosen.is_figure() { { figure::fields(view, &sharing) } }
                 <div class="boxes" hidden={is_page} role="group" aria-label={t!("Also include in the link")}>{ options::boxes(&sharing, &snapshot) }</div>
                 { options::frame(&sharing, size, is_page) }
-                if is_live && is_picture { <picture::Picture context={context.clone()} moment={snapshot.now} image={image.clone()} /> }
-                if is_live && has_still { <figure::Writer context={context.clone()} link={link.to_owned()} {written} /> }
+                if has_link && is_picture { <picture::Picture context={context.clone()} moment={snapshot.now} image={image.clone()} /> }
+                if has_link && has_still { <figure::Writer context={context.clone()} link={link.to_owned()} {written} /> }
                 if let Some(why) = failure { <p class="warning" role="alert">{ why }</p> }
                 { saver }
                 <div hidden={is_picture && image.is_none()}>{ output }</div>
@@ -355,26 +363,26 @@ fn web_share(
     status: UseStateHandle<String>,
 ) -> Callback<MouseEvent> {
     Callback::from(move |_| {
-        let given = Object::new();
+        let share_data = Object::new();
         for (name, value) in [("title", &title), ("text", &text), ("url", &link)] {
-            let _: Result<bool, JsValue> = Reflect::set(&given, &name.into(), &value.into());
+            let _: Result<bool, JsValue> = Reflect::set(&share_data, &name.into(), &value.into());
         }
-        let promise =
-            web_share_api().and_then(|(navigator, share)| share.call1(&navigator, &given).ok());
+        let promise = web_share_api()
+            .and_then(|(navigator, share)| share.call1(&navigator, &share_data).ok());
         let status = status.clone();
         spawn_local(async move {
-            let sent = match promise {
+            let is_sent = match promise {
                 Some(js_promise) => JsFuture::from(js_sys::Promise::resolve(&js_promise))
                     .await
                     .is_ok(),
                 None => false,
             };
-            let says = if sent {
+            let message = if is_sent {
                 t!("Shared.")
             } else {
                 t!("Not shared.")
             };
-            status.set(says.into());
+            status.set(message.into());
         });
     })
 }

@@ -171,17 +171,20 @@ impl ShareOptions {
     pub(super) fn size(&self, snapshot: &ViewSnapshot) -> (u16, u16) {
         const WITH_TABLE: u16 = 960;
         if self.is_figure() {
-            let (width, usual) = Frame::default().size;
+            let (width, default_height) = Frame::default().size;
             let twin = self.figure.twin(&snapshot.shown);
-            return (width, twin.map_or(usual, |_| TWIN_HEIGHT));
+            return (width, twin.map_or(default_height, |_| TWIN_HEIGHT));
         }
         let panel = self.view(snapshot).tabs.bottom;
         let has_table = panel.is_some_and(BottomPanel::has_own_runs) && !self.is_exercise();
-        let (width, usual) = self.frame.size;
+        let (width, default_height) = self.frame.size;
         (
             width,
-            self.height
-                .unwrap_or(if has_table { WITH_TABLE } else { usual }),
+            self.height.unwrap_or(if has_table {
+                WITH_TABLE
+            } else {
+                default_height
+            }),
         )
     }
 
@@ -214,9 +217,9 @@ pub(super) fn change<E: 'static>(
     let chosen = sharing.chosen.clone();
     let code: QrState = sharing.code.clone();
     Callback::from(move |event| {
-        let mut now = (*chosen).clone();
-        how(&mut now, event);
-        chosen.set(now);
+        let mut changed = (*chosen).clone();
+        how(&mut changed, event);
+        chosen.set(changed);
         code.set(None);
     })
 }
@@ -242,9 +245,9 @@ fn checkbox(
 pub(super) fn boxes(sharing: &ShareState, snapshot: &ViewSnapshot) -> Html {
     let chosen = &sharing.chosen;
     let moment = chosen.has_moment(snapshot);
-    let framed = chosen.is_markup();
-    let plays = chosen.frame().is_some_and(|frame| frame.autoplay);
-    let at = if plays || chosen.is_figure() {
+    let is_markup = chosen.is_markup();
+    let autoplays = chosen.frame().is_some_and(|frame| frame.autoplay);
+    let at = if autoplays || chosen.is_figure() {
         t!("This moment: {at}", at = ms(snapshot.now))
     } else {
         t!("This moment: {at}, paused", at = ms(snapshot.now))
@@ -279,7 +282,7 @@ pub(super) fn boxes(sharing: &ShareState, snapshot: &ViewSnapshot) -> Html {
             { moment }
             { checkbox(sharing, "share-view", t!("Open tabs").into(), chosen.tabs, false, |chosen, on| chosen.tabs = on) }
             { checkbox(sharing, "share-selected", t!("Current selection").into(), chosen.selection && snapshot.shown.selected.is_some(), snapshot.shown.selected.is_none(), |chosen, on| chosen.selection = on) }
-            { checkbox(sharing, "share-embed", t!("Only the run, as when embedded").into(), chosen.frame().is_some(), framed || chosen.form == Format::Picture, |chosen, on| chosen.embed = on) }
+            { checkbox(sharing, "share-embed", t!("Only the run, as when embedded").into(), chosen.frame().is_some(), is_markup || chosen.form == Format::Picture, |chosen, on| chosen.embed = on) }
             <p key="start" class="hint" hidden={chosen.start(snapshot).is_none()}>{ t!("The run begins just before its first fault.") }</p>
         </>
     }
@@ -328,11 +331,11 @@ pub(super) fn frame(sharing: &ShareState, (width, height): (u16, u16), is_page: 
         exercise,
         sliders,
     } = sharing.chosen.frame;
-    let sized = sharing.chosen.is_markup();
-    let wide = change(sharing, |chosen, px: f64| chosen.frame.size.0 = px as u16);
-    let high = change(sharing, |chosen, px: f64| chosen.height = Some(px as u16));
+    let has_size = sharing.chosen.is_markup();
+    let set_width = change(sharing, |chosen, px: f64| chosen.frame.size.0 = px as u16);
+    let set_height = change(sharing, |chosen, px: f64| chosen.height = Some(px as u16));
     html! {
-        <fieldset hidden={if is_page { !sized } else { sharing.chosen.frame().is_none() }}>
+        <fieldset hidden={if is_page { !has_size } else { sharing.chosen.frame().is_none() }}>
             <legend>{ t!("Embedded frame") }</legend>
             <div class="boxes" hidden={is_page}>
                 { checkbox(sharing, "frame-sliders", t!("With the main settings").into(), sliders && !exercise, exercise, |chosen, on| chosen.frame.sliders = on) }
@@ -340,9 +343,9 @@ pub(super) fn frame(sharing: &ShareState, (width, height): (u16, u16), is_page: 
                 { checkbox(sharing, "frame-controls", t!("Without controls").into(), !controls, false, |chosen, on| chosen.frame.controls = !on) }
                 { checkbox(sharing, "frame-exercise", t!("As an exercise: hide faults and Byzantine nodes").into(), exercise, false, |chosen, on| chosen.frame.exercise = on) }
             </div>
-            <div class="stretch" hidden={!sized}>
-                <NumberField id="frame-width" label={t!("Width")} value={f64::from(width)} min={200.0} max={4000.0} unit="px" change={wide} />
-                <NumberField id="frame-height" label={t!("Height")} value={f64::from(height)} min={200.0} max={4000.0} unit="px" change={high} />
+            <div class="stretch" hidden={!has_size}>
+                <NumberField id="frame-width" label={t!("Width")} value={f64::from(width)} min={200.0} max={4000.0} unit="px" change={set_width} />
+                <NumberField id="frame-height" label={t!("Height")} value={f64::from(height)} min={200.0} max={4000.0} unit="px" change={set_height} />
             </div>
         </fieldset>
     }

@@ -23,10 +23,10 @@ pub(super) fn Picture(props: &Props) -> Html {
     let context = &props.context;
     let image = props.image.setter();
     // Playback goes on behind the dialog, but the picture must show the instant of the link.
-    let opened = context.clone();
+    let page = context.clone();
     use_effect_with(props.moment, move |moment| {
-        if opened.view.clock.playing || opened.view.present.now != *moment {
-            opened.act.emit(Navigation::PauseAt(*moment).into());
+        if page.view.clock.playing || page.view.present.now != *moment {
+            page.act.emit(Navigation::PauseAt(*moment).into());
         }
     });
     let on_image = use_callback((), move |name: Option<String>, ()| image.set(name));

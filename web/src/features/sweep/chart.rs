@@ -77,23 +77,26 @@ pub(super) fn Chart(props: &Props) -> Html {
         (figure.draw(), "sweep-reading")
     };
     let selected = props.selected.filter(|cell| *cell < shown.points.len());
+    // The cursor is an outline around the selected point.
     let cursor = selected.and_then(|cell| drawing.places.get(cell));
-    let ring = if figure.is_heat_map() {
+    let outline = if figure.is_heat_map() {
         AROUND_NUMBER
     } else {
         AROUND_POINT
     };
-    let cursor = cursor.map(|(x, y)| format!("M{x:.1} {y:.1}{ring}"));
+    let cursor = cursor.map(|(x, y)| format!("M{x:.1} {y:.1}{outline}"));
     let places = drawing.places;
-    let across = if figure.is_heat_map() { 1.0 } else { X_WEIGHT };
+    let x_weight = if figure.is_heat_map() { 1.0 } else { X_WEIGHT };
+    // Select the point that is nearest to the pointer.
     let select: Callback<(i32, i32), Option<usize>> = Callback::from({
         let node = node.clone();
         let selected = props.selected.clone();
         move |(x, y): (i32, i32)| {
             let frame = node.cast::<Element>()?.get_bounding_client_rect();
             let (x, y) = (f64::from(x) - frame.left(), f64::from(y) - frame.top());
-            let distance =
-                |cell: &usize| ((places[*cell].0 - x) * across).abs() + (places[*cell].1 - y).abs();
+            let distance = |cell: &usize| {
+                ((places[*cell].0 - x) * x_weight).abs() + (places[*cell].1 - y).abs()
+            };
             let nearest = (0..places.len()).min_by(|a, b| distance(a).total_cmp(&distance(b)));
             selected.set(nearest);
             nearest
@@ -169,7 +172,10 @@ fn keys(props: &Props) -> Callback<KeyboardEvent> {
             .get(1)
             .map_or(1, |varied| varied.values.len());
         let last = (shown.points.len() / rows).saturating_sub(1);
+        // The points are stored column by column.
         let (column, row) = selected.map_or((0, 0), |cell| (cell / rows, cell % rows));
+        // With nothing selected, the first key press selects the first point instead of moving past
+        // it.
         let step = usize::from(selected.is_some());
         let (column, row) = match &*event.key() {
             "ArrowRight" => (column + step, row),

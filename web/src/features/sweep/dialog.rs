@@ -25,19 +25,19 @@ pub(super) fn SweepDialog(context: &PageContext) -> Html {
             .missing_to_show()
             .or(auditor)
     });
-    let failed = use_state(|| false);
+    let has_failed = use_state(|| false);
     use_effect_with(missing.filter(|_| open), {
-        let failed = failed.setter();
+        let has_failed = has_failed.setter();
         move |missing| {
             if let Some(absent) = *missing {
-                failed.set(false);
-                tasks::spawn(async move { failed.set(!parts::fetch(absent).await) });
+                has_failed.set(false);
+                tasks::spawn(async move { has_failed.set(!parts::fetch(absent).await) });
             }
         }
     });
     let contents = match missing {
         None => super::contents(context),
-        Some(_) if *failed => {
+        Some(_) if *has_failed => {
             let text = window::with_cause(t!("The sweep could not be loaded."));
             html! { <p class="editor-blocked" role="alert">{ text }</p> }
         }

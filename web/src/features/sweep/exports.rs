@@ -20,7 +20,7 @@ pub(super) fn downloads(shown: &Rc<ShownSweep>, job: &SweepJob) -> Html {
     let job = job.clone();
     let shown = Rc::clone(shown);
     let name = format!("{}-sweep", shown.sweep().scenario().spec.name);
-    let [table, picture] = [".csv", ".svg"].map(|end| format!("{name}{end}"));
+    let [csv_name, svg_name] = [".csv", ".svg"].map(|extension| format!("{name}{extension}"));
     let [slide, column] = [Size::Slide, Size::Column].map(|size| {
         let shown = Rc::clone(&shown);
         let name = format!("{name}-{}.svg", size.name());
@@ -33,11 +33,11 @@ pub(super) fn downloads(shown: &Rc<ShownSweep>, job: &SweepJob) -> Html {
         job.read(|results| {
             let lines = results.rows().map(|row| csv_line(results.sweep(), row));
             let text = csv_header(results.sweep()) + &lines.collect::<String>();
-            download::save_or_explain(&table, &text);
+            download::save_or_explain(&csv_name, &text);
         });
     });
     let svg = Callback::from(move |_| {
-        download::save_or_explain(&picture, &shown.figure().draw().svg);
+        download::save_or_explain(&svg_name, &shown.figure().draw().svg);
     });
     html! {
         <div class="sweep-saves">

@@ -41,8 +41,9 @@ fn edit<T: 'static>(props: &Props, change: impl Fn(&mut Value, T) + 'static) -> 
 
 /// Returns the first two entries of the document's `vary` list.
 fn entries(request: &SweepRequest) -> Vec<Value> {
-    let all = request.document["vary"].as_array().into_iter().flatten();
-    all.filter(|entry| entry.is_object())
+    let items = request.document["vary"].as_array().into_iter().flatten();
+    items
+        .filter(|entry| entry.is_object())
         .take(2)
         .cloned()
         .collect()
@@ -60,14 +61,14 @@ pub(super) fn form(props: &Props, plan: &Result<Rc<Plan>, Problem>) -> Html {
         .copied();
     let metrics = metrics
         .chain([&VIOLATIONS])
-        .map(|metric| (metric.name.into(), t(metric.title).into()));
+        .map(|set_metric| (set_metric.name.into(), t(set_metric.title).into()));
     let options: Rc<[(AttrValue, AttrValue)]> = metrics.collect();
     let (value, hint) = match plan {
         Ok(plan) => (plan.metric.name.to_owned(), t(plan.metric.description)),
         Err(_) => (written(&request.document["metrics"][0]), ""),
     };
-    let metric = edit(props, |document, name: String| {
-        document["metrics"] = json!([name])
+    let set_metric = edit(props, |document, name: String| {
+        document["metrics"] = json!([name]);
     });
     let seeds = request
         .document
@@ -76,11 +77,12 @@ pub(super) fn form(props: &Props, plan: &Result<Rc<Plan>, Problem>) -> Html {
     let set_seeds = edit(props, |document, text: String| {
         document["seeds"] = text.trim().parse::<u64>().map_or(text.into(), Value::from);
     });
-    let second = plan
+    // A second field with few enough values can be drawn either as lines or as a heat map.
+    let second_field = plan
         .as_ref()
         .ok()
         .and_then(|plan| plan.empty.sweep().varied().get(1));
-    let has_choice = second.is_some_and(|varied| varied.values.len() <= MAX_LINES);
+    let offers_heat_map = second_field.is_some_and(|varied| varied.values.len() <= MAX_LINES);
     let onchange = edit(props, |document, event: Event| {
         document["heat_map"] = event
             .target_unchecked_into::<HtmlInputElement>()
@@ -93,15 +95,15 @@ pub(super) fn form(props: &Props, plan: &Result<Rc<Plan>, Problem>) -> Html {
         .map(written)
         .unwrap_or_default();
     let set_title = edit(props, |document, text: String| {
-        document["title"] = text.into()
+        document["title"] = text.into();
     });
     let problem = plan.as_ref().err();
     html! {
         <div class="sweep-form" role="group" aria-label={t!("What to plot")}>
-            <Choice id="sweep-metric" label={t!("Metric")} {options} {value} {hint} stack=true change={metric} />
+            <Choice id="sweep-metric" label={t!("Metric")} {options} {value} {hint} stack=true change={set_metric} />
             { varied(props, 0, problem) }
             { varied(props, 1, problem) }
-            if has_choice {
+            if offers_heat_map {
                 <label class="box"><input type="checkbox" checked={request.document["heat_map"] == true} {onchange} />{ t!("Heat map") }</label>
             }
             <TextField id="sweep-seeds" label={t!("Seeds")} value={seeds} change={set_seeds} hint={t!("Runs for each point.")}
@@ -122,29 +124,33 @@ fn varied(props: &Props, index: usize, problem: Option<&Problem>) -> Html {
         let parameter = field.path.strip_prefix("workload.");
         parameter.is_none_or(|name| workload::applies(&scenario.workload, name))
     };
-    let mut all = fields(scenario);
+    let mut offered = fields(scenario);
     // If the request names a field by an alias, list the field under that alias.
     for given in (0..2).filter_map(|index| SweepField::find(scenario, path_at(index)?).ok()) {
-        if let Some(listed) = all
+        if let Some(listed) = offered
             .iter_mut()
             .find(|field| field.standard_path() == given.standard_path())
         {
             *listed = given;
         }
     }
-    all.retain(|field| {
+    // Offer the chosen field, and every applicable field that the other list has not chosen.
+    offered.retain(|field| {
         field.path == path || applies(field) && path_at(1 - index) != Some(field.path.as_str())
     });
-    let own = all.iter().find(|field| field.path == path);
-    let none = (index == 1).then(|| (String::new(), t!("None").into()));
-    let other = (own.is_none() && !path.is_empty()).then(|| (path.clone(), path.clone()));
-    let options = none
-        .into_iter()
-        .chain(other)
-        .chain(all.iter().map(|field| (field.path.clone(), field.label())));
+    let chosen_field = offered.iter().find(|field| field.path == path);
+    let none_option = (index == 1).then(|| (String::new(), t!("None").into()));
+    let unknown_option =
+        (chosen_field.is_none() && !path.is_empty()).then(|| (path.clone(), path.clone()));
+    let options = none_option.into_iter().chain(unknown_option).chain(
+        offered
+            .iter()
+            .map(|field| (field.path.clone(), field.label())),
+    );
     let options: Rc<[(AttrValue, AttrValue)]> = options
         .map(|(path, title)| (path.into(), title.into()))
         .collect();
+    // Replace, add or remove the entry at `index`. An empty path removes it.
     let choose = edit(props, move |document, path: String| {
         if let Some(vary) = document["vary"].as_array_mut() {
             let replaced = index.min(vary.len())..(index + 1).min(vary.len());
@@ -159,7 +165,7 @@ fn varied(props: &Props, index: usize, problem: Option<&Problem>) -> Html {
         .and_then(|entry| entry.get("values"))
         .map(written);
     let values = given
-        .or(own.map(|field| field.suggested.clone()))
+        .or(chosen_field.map(|field| field.suggested.clone()))
         .unwrap_or_default();
     let change = edit(props, move |document, text: String| {
         if let Some(entry) = document["vary"].get_mut(index) {
@@ -214,7 +220,7 @@ fn TextField(props: &TextProps) -> Html {
         }
     });
     let hint = format!("{}-hint", props.id);
-    let describes = if props.is_invalid {
+    let described_by = if props.is_invalid {
         "sweep-problem".into()
     } else {
         hint.clone()
@@ -224,7 +230,7 @@ fn TextField(props: &TextProps) -> Html {
         <div class="field stack">
             <label for={props.id.clone()}>{ &props.label }</label>
             <input id={props.id.clone()} type="text" autocomplete="off" autocapitalize="off" spellcheck="false" maxlength="2000" {value}
-                aria-invalid={props.is_invalid.to_string()} aria-describedby={describes} {oninput} {onchange} />
+                aria-invalid={props.is_invalid.to_string()} aria-describedby={described_by} {oninput} {onchange} />
             <span class="hint" id={hint}>{ &props.hint }</span>
         </div>
     }

@@ -106,26 +106,26 @@ impl SweepJob {
         let Ok(mut pool) = Pool::start("sweep", &document, jobs) else {
             return;
         };
-        let mut since = js_sys::Date::now();
-        let mut due = deadline(0.0);
+        let mut last_results_at = js_sys::Date::now();
+        let mut next_redraw = deadline(0.0);
         while let Some(rows) = pool.results().await {
             // The effect that sets `is_over` may run some time after the click on Cancel.
             if is_over.get() || !self.is_running() || self.key().as_ref() != Some(&document) {
                 return;
             }
             let now = js_sys::Date::now();
-            let took = now - std::mem::replace(&mut since, now);
+            let elapsed_ms = now - std::mem::replace(&mut last_results_at, now);
             self.update(|state| {
-                state.elapsed += took;
+                state.elapsed += elapsed_ms;
                 for row in &rows {
                     if let Some(row) = Row::from_value(state.results.sweep(), row) {
                         state.results.add(row);
                     }
                 }
             });
-            if due.passed() {
+            if next_redraw.passed() {
                 self.redraw.force_update();
-                due = deadline(REDRAW);
+                next_redraw = deadline(REDRAW);
             }
         }
         self.redraw.force_update();
@@ -145,13 +145,13 @@ impl SweepJob {
             job.update(|state| state.is_cancelled = !state.is_cancelled);
             job.redraw.force_update();
         });
-        let (name, status) = match (done == all, state.is_cancelled) {
+        let (state_name, status) = match (done == all, state.is_cancelled) {
             (true, _) => ("done", t!("The sweep is complete.")),
             (false, true) => ("cancelled", t!("The sweep is cancelled.")),
             (false, false) => ("running", ""),
         };
         html! {
-            <div class="sweep-progress" data-state={name}>
+            <div class="sweep-progress" data-state={state_name}>
                 if done < all {
                     <button type="button" class="button" {onclick}>{ if state.is_cancelled { t!("Continue") } else { t!("Cancel") } }</button>
                     <progress max={all.to_string()} value={done.to_string()} aria-label={t!("Progress of the sweep")} />

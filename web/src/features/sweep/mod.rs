@@ -72,13 +72,16 @@ struct Plan {
 fn plan(request: &SweepRequest) -> Result<Plan, Problem> {
     let scenario = &request.scenario;
     let mut document = request.document.clone();
-    let chosen = Sweep::new(scenario, &document)?.metrics().first().copied();
-    let named = document
+    let first_metric = Sweep::new(scenario, &document)?.metrics().first().copied();
+    let requested_metrics = document
         .as_object_mut()
         .and_then(|object| object.remove("metrics"));
     let sweep = Sweep::new(scenario, &document)?;
+    // Show the first metric of the request if it names any, and otherwise the usual metric.
     Ok(Plan {
-        metric: named.and(chosen).unwrap_or_else(|| usual_metric(&sweep)),
+        metric: requested_metrics
+            .and(first_metric)
+            .unwrap_or_else(|| usual_metric(&sweep)),
         empty: Results::new(&sweep, registry::system(scenario.spec.name).closed_forms())?,
         heat_map: document["heat_map"] == true,
     })
@@ -152,9 +155,13 @@ fn open_run(props: &Props, plan: &Rc<Plan>) -> Callback<u64> {
         let Ok(scenario) = sweep.scenario_of(run).map(Rc::new) else {
             return;
         };
-        let some = cell_name(sweep, run / sweep.seeds());
+        // Each cell has one run for each seed, and these runs have consecutive numbers.
+        let cell_label = cell_name(sweep, run / sweep.seeds());
         let seed = scenario.seed;
-        let opened = Some((Rc::clone(&scenario), t!("{some}, seed {seed}", some, seed)));
+        let opened = Some((
+            Rc::clone(&scenario),
+            t!("{some}, seed {seed}", some = cell_label, seed),
+        ));
         act.emit(
             UiAction::Sweep(Some(Rc::new(SweepRequest {
                 opened,

@@ -20,12 +20,12 @@ pub(super) fn remarks(point: &Point) -> Vec<String> {
     let missing = point.runs - point.measured;
     let cut = point.cut_short;
     let rejected = point.rejected.as_ref();
-    let all = [
+    let sentences = [
         rejected.map(|problem| t!("Not a valid scenario: {problem}.", problem)),
         (missing > 0).then(|| t!("Runs without a value: {missing} of {runs}.", missing, runs)),
         (cut > 0).then(|| t!("Runs cut short: {cut} of {runs}.", cut, runs)),
     ];
-    all.into_iter().flatten().collect()
+    sentences.into_iter().flatten().collect()
 }
 
 /// The table, which is built only while it is unfolded.
@@ -51,15 +51,16 @@ fn table(shown: &ShownSweep) -> Html {
     let sweep = shown.sweep();
     let metric = shown.plan.metric;
     let has_theory = shown.points.iter().any(|point| point.theory.is_some());
-    let second = shown.points.iter().find_map(|point| point.second_theory);
+    let second_theory = shown.points.iter().find_map(|point| point.second_theory);
     let has_median = metric.name != VIOLATIONS.name;
+    // The optional columns must be chosen alike in the header and in each row.
     let medians = [t!("Median"), t!("10th percentile"), t!("90th percentile")];
     let fields = sweep.varied().iter().map(|varied| varied.field.label());
     let names = medians
         .into_iter()
         .filter(|_| has_median)
         .chain(has_theory.then(|| t!("Closed form")))
-        .chain(second.map(|(_, formula)| formula));
+        .chain(second_theory.map(|(_, formula)| formula));
     let names = fields.chain(
         names
             .chain([t(VIOLATIONS.title), t!("Runs")])
@@ -79,7 +80,7 @@ fn table(shown: &ShownSweep) -> Html {
             .into_iter()
             .filter(|_| has_median)
             .chain(has_theory.then_some(point.theory))
-            .chain(second.map(|_| point.second_theory.map(|(value, _)| value)));
+            .chain(second_theory.map(|_| point.second_theory.map(|(value, _)| value)));
         let numbers = numbers.map(|number| {
             number
                 .map(|value| with_unit(metric.unit, value))

@@ -15,8 +15,8 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 pub(super) fn view(view: &View) -> Html {
-    let all = once(&view.scenario).chain(view.compared_runs().map(|run| &run.scenario));
-    html! { <Throughput runs={Vec::from_iter(all.cloned())} /> }
+    let scenarios = once(&view.scenario).chain(view.compared_runs().map(|run| &run.scenario));
+    html! { <Throughput runs={Vec::from_iter(scenarios.cloned())} /> }
 }
 
 #[derive(PartialEq, Properties)]
@@ -47,29 +47,32 @@ fn Throughput(Props { runs }: &Props) -> Html {
             .collect::<Result<Vec<_>, _>>()
     });
     let sweeps = planned.as_deref().unwrap_or_default();
+    // Hooks cannot be called in a loop, so there is one call for each possible run.
     let first = use_series(sweeps.first(), None);
     let second = use_series(sweeps.get(1), first.as_ref());
     let third = use_series(sweeps.get(2), second.as_ref());
-    let all = Vec::from_iter([first, second, third].into_iter().flatten());
+    let all_series = Vec::from_iter([first, second, third].into_iter().flatten());
     let node = use_node_ref();
     let size = use_size(node.clone());
     let (state, status) = match &*planned {
         Err(problem) => ("failed", t!("This sweep cannot run: {problem}", problem)),
-        Ok(_) if all.iter().all(Series::is_complete) => ("done", conclusion(&all, &conditions)),
+        Ok(_) if all_series.iter().all(Series::is_complete) => {
+            ("done", conclusion(&all_series, &conditions))
+        }
         Ok(_) => ("running", t!("Measuring each system under load…").into()),
     };
     html! {
         <section class="throughput" aria-labelledby="throughput" data-state={state}>
             <h2 id="throughput">{ t!("Throughput against n") }</h2>
-            <div ref={node} aria-hidden="true">{ picture(&all, size) }</div>
+            <div ref={node} aria-hidden="true">{ picture(&all_series, size) }</div>
             <p role="status">{ status.replace(" = ", "\u{a0}=\u{a0}") }</p>
             <p class="conditions">{ conditions.description() }</p>
-            <details><summary>{ t!("Table") }</summary>{ table(&all) }</details>
+            <details><summary>{ t!("Table") }</summary>{ table(&all_series) }</details>
         </section>
     }
 }
 
-fn picture(all: &[Series], (width, height): (f64, f64)) -> Html {
+fn picture(all_series: &[Series], (width, height): (f64, f64)) -> Html {
     let colour = |ink| {
         let name = match ink {
             Ink::Paper => "surface",
@@ -90,19 +93,19 @@ fn picture(all: &[Series], (width, height): (f64, f64)) -> Html {
         title: "",
         caption: "",
     };
-    Html::from_html_unchecked(svg::svg(&chart::chart(&plot(all), size, None), &style).into())
+    Html::from_html_unchecked(svg::svg(&chart::chart(&plot(all_series), size, None), &style).into())
 }
 
-fn table(all: &[Series]) -> Html {
+fn table(all_series: &[Series]) -> Html {
     let row = |n: u16| {
-        let rates = all
+        let rates = all_series
             .iter()
             .map(|series| series.at(n).map_or("—".into(), |rate| decimal(rate, 1)));
         html! { <tr><th scope="row">{ n }</th>{ for rates.map(|rate| html! { <td>{ rate }</td> }) }</tr> }
     };
     html! {
         <table class="verdicts" aria-label={t!("responses per second")}>
-            <thead><tr><th scope="col">{ "n" }</th>{ for all.iter().map(|series| html! { <th scope="col">{ series.title() }</th> }) }</tr></thead>
+            <thead><tr><th scope="col">{ "n" }</th>{ for all_series.iter().map(|series| html! { <th scope="col">{ series.title() }</th> }) }</tr></thead>
             <tbody>{ for SIZES.map(row) }</tbody>
         </table>
     }

@@ -72,8 +72,8 @@ fn card(context: &PageContext, listed: &'static Listed) -> Html {
 /// Returns a thumbnail of the system's opening run, which has bars in place of text.
 fn picture(listed: &Listed) -> Html {
     let mut pictures = LISTED.iter().zip(PICTURES.split("\n\n"));
-    let own = pictures.find(|(other, _)| other.name == listed.name);
-    Html::from_html_unchecked(own.map_or("", |(_, picture)| picture).into())
+    let found = pictures.find(|(other, _)| other.name == listed.name);
+    Html::from_html_unchecked(found.map_or("", |(_, picture)| picture).into())
 }
 
 #[cfg(test)]

@@ -30,7 +30,7 @@ pub(super) fn chosen(view: &View) -> Vec<&'static str> {
         choices.len() == pending.len() && pairs.all(|(held, choice)| held.choices.contains(choice))
     };
     match &view.ui.tools.chosen_contents {
-        Some((about, choices)) if Some(*about) == id && fits(choices) => choices.clone(),
+        Some((message_id, choices)) if Some(*message_id) == id && fits(choices) => choices.clone(),
         _ => vec!["genuine"; pending.len()],
     }
 }
@@ -42,26 +42,27 @@ fn buttons(context: &PageContext) -> Vec<(String, Html)> {
     let chosen = chosen(view);
     let button = |index: usize| {
         let held = &pending[index];
-        let now = chosen[index];
+        let current = chosen[index];
         let mut next = chosen.clone();
-        let mut later = held
+        // A click moves to the following choice, and from the last choice back to the first.
+        let mut following = held
             .choices
             .iter()
-            .skip_while(|choice| **choice != now)
+            .skip_while(|choice| **choice != current)
             .skip(1);
-        next[index] = later
+        next[index] = following
             .next()
             .or(held.choices.first())
             .copied()
-            .unwrap_or(now);
-        let class = match now {
+            .unwrap_or(current);
+        let class = match current {
             "genuine" => "genuine",
             "withhold" => "withheld",
             _ => "forged",
         };
         let onclick = context.on(UiAction::ChooseContents((pending[0].transit.message, next)));
         let to = held.transit.to;
-        let content = view.scenario.spec.title_of(now).unwrap_or(now);
+        let content = view.scenario.spec.title_of(current).unwrap_or(current);
         let button = content_button(&view.name(to), t(content), class.into(), onclick);
         (view.present.membership.short(to), button)
     };
@@ -73,6 +74,7 @@ fn places(view: &View) -> Option<Vec<Rect>> {
     let pending = first(view.pending_choices());
     let from = pending.first()?.transit.from;
     let to: Vec<_> = pending.iter().map(|held| held.transit.to).collect();
+    // The buttons grow with the text, so their size is converted to scene units.
     let zoom = view.ui.viewport.scale / view.ui.viewport.text_scale;
     let size = (BUTTON.0 / zoom, BUTTON.1 / zoom);
     on_links(from, &to, size, &view.layout())
@@ -92,8 +94,8 @@ pub(super) fn on_stage(context: &PageContext) -> Option<Html> {
         let [x, y] = middle.map(|coordinate| hundredths(coordinate * view.ui.viewport.scale));
         html! { <div style={format!("left:{x}px;top:{y}px")} data-to={name}>{ button }</div> }
     };
-    let all = buttons(context).into_iter().zip(places).map(placed);
-    Some(html! { <div class="told" aria-hidden="true">{ for all }</div> })
+    let placed_buttons = buttons(context).into_iter().zip(places).map(placed);
+    Some(html! { <div class="told" aria-hidden="true">{ for placed_buttons }</div> })
 }
 
 /// Renders the buttons in a row. While the stage also shows them, the row appears only when it has

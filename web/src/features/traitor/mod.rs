@@ -60,7 +60,7 @@ fn ByzantinePrompt(props: &PageContext) -> Html {
             send.emit(());
         })
     };
-    let genuine = send(props, vec!["genuine"; pending.len()]).reform(|_: MouseEvent| ());
+    let send_unchanged = send(props, vec!["genuine"; pending.len()]).reform(|_: MouseEvent| ());
     let more = awaited.len() - pending.len();
     html! {
         <section ref={element} class="puppet" tabindex="-1" aria-labelledby="puppet-asks" hidden={pending.is_empty()}>
@@ -71,7 +71,7 @@ fn ByzantinePrompt(props: &PageContext) -> Html {
                 { messages::in_row(props) }
                 <span class="send">
                     <button type="submit" class="button strong">{ t!("Send") }</button>
-                    <button type="button" class="button" onclick={genuine}>{ t!("Send all unchanged") }</button>
+                    <button type="button" class="button" onclick={send_unchanged}>{ t!("Send all unchanged") }</button>
                 </span>
                 <span class="hint">{ t!("Tap a message to change it.") }</span>
                 <span class="hint" hidden={more == 0}>{ t!("{more} more waiting", more) }</span>
@@ -85,22 +85,25 @@ fn ByzantinePrompt(props: &PageContext) -> Html {
 fn win_status(context: &PageContext) -> Html {
     // The status is also hidden once the user has won.
     let present = &context.view.present;
-    let won = present
+    let has_won = present
         .properties
         .iter()
-        .any(|one| !one.holds() && !one.promise.is_state_based());
+        .any(|property| !property.holds() && !property.promise.is_state_based());
     let mut script = context.view.scenario.script.iter();
-    let moved = script.any(|action| action.fault.name == names::DICTATE);
+    let has_moved = script.any(|action| action.fault.name == names::DICTATE);
     let in_lesson = context.view.ui.place.study.is_some();
-    let known = context.view.choice_outcomes.filter(|_| !won && !in_lesson);
-    let live = if known.is_some_and(|known| known.finished) {
+    let search = context
+        .view
+        .choice_outcomes
+        .filter(|_| !has_won && !in_lesson);
+    let live = if search.is_some_and(|search| search.finished) {
         "polite"
     } else {
         "off"
     };
-    let text = known.map(|known| {
-        if moved {
-            describe_search(known)
+    let text = search.map(|search| {
+        if has_moved {
+            describe_search(search)
         } else {
             t!("You win if a property is violated.").into()
         }

@@ -24,15 +24,17 @@ fn Warnings(context: &PageContext) -> Html {
         .view
         .may_warn_of_inputs()
         .then_some(context.view.scenario.clone());
-    let all = use_memo(scenario, |scenario| {
+    let warnings = use_memo(scenario, |scenario| {
         scenario
             .as_deref()
             .map(ignored::ignored_inputs)
             .unwrap_or_default()
     });
-    let closed = use_state(Vec::new);
-    let open = all.iter().filter(|warning| !closed.contains(*warning));
-    let shown: Vec<_> = open.take(MOST).cloned().collect();
+    let dismissed = use_state(Vec::new);
+    let remaining = warnings
+        .iter()
+        .filter(|warning| !dismissed.contains(*warning));
+    let shown: Vec<_> = remaining.take(MOST).cloned().collect();
     if shown.is_empty() {
         return Html::default();
     }
@@ -40,7 +42,7 @@ fn Warnings(context: &PageContext) -> Html {
         html! { <li><code>{ warning.path.clone() }</code>{ ": " }{ warning.reason.clone() }</li> }
     });
     let lines: Html = lines.collect();
-    let close = move |_| closed.set([&closed[..], &shown[..]].concat());
+    let close = move |_| dismissed.set([&dismissed[..], &shown[..]].concat());
     html! {
         <section class="ignored-inputs" aria-label={t!("Ignored inputs")}>
             <div role="status"><ul>{ lines }</ul></div>
