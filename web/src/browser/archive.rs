@@ -9,13 +9,13 @@ use zip::{CompressionMethod, ZipWriter};
 pub(crate) type ArchiveEntry = (String, Vec<u8>);
 
 /// Returns a zip archive of these files, or an error if a path occurs twice.
-pub(crate) fn zip(all: &[ArchiveEntry]) -> Result<Vec<u8>, String> {
+pub(crate) fn zip(entries: &[ArchiveEntry]) -> Result<Vec<u8>, String> {
     let options = SimpleFileOptions::default()
         .compression_method(CompressionMethod::Deflated)
         .unix_permissions(0o644);
     let pack = || -> ZipResult<Vec<u8>> {
         let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
-        for (path, bytes) in all {
+        for (path, bytes) in entries {
             archive.start_file(path.as_str(), options)?;
             archive.write_all(bytes)?;
         }

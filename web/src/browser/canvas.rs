@@ -48,8 +48,8 @@ impl ContextState {
 }
 
 /// Stores a value, and returns whether it changed.
-fn update<T: Copy + PartialEq>(last: &Cell<Option<T>>, value: T) -> bool {
-    last.replace(Some(value)) != Some(value)
+fn update<T: Copy + PartialEq>(current: &Cell<Option<T>>, value: T) -> bool {
+    current.replace(Some(value)) != Some(value)
 }
 
 /// Returns the number of canvas pixels per CSS pixel.
@@ -141,7 +141,7 @@ impl SceneCanvas {
     ) {
         // The backdrop covers the unchanged marks at the start of the scene, up to the last long
         // path among them.
-        let kept = marks
+        let backdrop_marks = marks
             .iter()
             .zip(before)
             .take_while(|(new, old)| new == old)
@@ -149,10 +149,12 @@ impl SceneCanvas {
             .filter(|(_, (mark, _))| is_long(mark))
             .last()
             .map_or(0, |(last, _)| last + 1);
-        let (backdrop, count) = &self.backdrop;
-        let needs_backdrop = count.replace(kept) != kept && kept > 0;
+        let (backdrop, cached_marks) = &self.backdrop;
+        let needs_backdrop =
+            cached_marks.replace(backdrop_marks) != backdrop_marks && backdrop_marks > 0;
         // The backdrop is copied from the canvas, so all of the canvas must be cleared for it.
         let damage = damage.filter(|_| !needs_backdrop);
+        // Clear the area to be painted, and prepare the context for scene coordinates.
         let pixel_ratio = self.resize() * f64::from(scale);
         self.context.save();
         if let Some(damage) = damage {
@@ -174,8 +176,9 @@ impl SceneCanvas {
             &"textRendering".into(),
             &"geometricPrecision".into(),
         );
+        // Paint the unchanged marks and cache them, or else copy them from the cache.
         if needs_backdrop {
-            self.draw(&marks[..kept], None, theme);
+            self.draw(&marks[..backdrop_marks], None, theme);
             // Setting the size also clears the backdrop.
             backdrop.set_width(self.canvas.width());
             backdrop.set_height(self.canvas.height());
@@ -183,10 +186,10 @@ impl SceneCanvas {
                 let _: Result<(), JsValue> =
                     copy.draw_image_with_html_canvas_element(&self.canvas, 0.0, 0.0);
             }
-        } else if kept > 0 {
+        } else if backdrop_marks > 0 {
             self.draw_layer(backdrop, pixel_ratio);
         }
-        self.draw(&marks[kept..], damage, theme);
+        self.draw(&marks[backdrop_marks..], damage, theme);
         self.context.restore();
     }
 
@@ -213,27 +216,27 @@ impl SceneCanvas {
     /// Draws all marks, or those that touch `damage`.
     fn draw(&self, marks: &[Mark], damage: Option<Damage>, theme: &Theme) {
         // Consecutive lines of one style are stroked as one path, which halves the time.
-        let mut line: Option<LineStyle> = None;
+        let mut open_style: Option<LineStyle> = None;
         for mark in marks {
-            let next = LineStyle::of(mark);
-            if line != next {
-                self.flush_lines(line.take(), theme);
+            let mark_style = LineStyle::of(mark);
+            if open_style != mark_style {
+                self.flush_lines(open_style.take(), theme);
             }
             // A skipped mark still ends a run of lines, so that translucent lines blend as before.
             if damage.is_some_and(|damage| !damage.touches(mark)) {
                 continue;
             }
-            if line != next {
+            if open_style != mark_style {
                 self.context.begin_path();
             }
-            line = next;
+            open_style = mark_style;
             match mark {
-                Mark::Path { segs, .. } if line.is_some() => self.add_line(segs),
+                Mark::Path { segs, .. } if open_style.is_some() => self.add_line(segs),
                 Mark::Path { .. } => self.draw_shape(mark, theme),
                 Mark::Text { .. } => self.draw_text(mark, theme),
             }
         }
-        self.flush_lines(line, theme);
+        self.flush_lines(open_style, theme);
         self.context.set_global_alpha(1.0);
     }
 
@@ -337,6 +340,7 @@ impl SceneCanvas {
 
     /// Adds a line to the current path, without joining it to the line before.
     fn add_line(&self, segs: &[Seg]) {
+        // The canvas would connect an arc to the previous point, so move to the arc's start first.
         if let Some(&Seg::Arc(centre, radius, from, _)) = segs.first() {
             let (sine, cosine) = sin_cos(from);
             let radius = radius.max(0.0);
@@ -406,6 +410,7 @@ impl SceneCanvas {
         let y = f64::from(at.y + measure::BASELINE * size);
         // Without the page's typeface, text that is wider than the layout assumed is condensed.
         let max_width = f64::from(measure::max_width(text, *size, *bold));
+        // The halo is an outline in the background colour, which keeps the text legible over lines.
         if *halo {
             self.stroke_with(Ink::Paper, theme);
             self.context.set_line_width(4.0);

@@ -26,16 +26,17 @@ thread_local! {
 
 /// Returns the file with this identifier, or `None` if it must be [fetched](fetch) first.
 fn file(id: &str) -> Option<Rc<[u8]>> {
-    let known = FILES.with_borrow(|all| Some(Rc::clone(&all.iter().find(|file| file.0 == id)?.1)));
+    let cached =
+        FILES.with_borrow(|files| Some(Rc::clone(&files.iter().find(|file| file.0 == id)?.1)));
     #[cfg(not(feature = "split"))]
-    let known = known.or_else(|| Some(keep(id, prebuilt::write(id)?)));
-    known
+    let cached = cached.or_else(|| Some(keep(id, prebuilt::write(id)?)));
+    cached
 }
 
 /// Adds a file to the cache, and returns its contents.
 fn keep(id: &str, bytes: Vec<u8>) -> Rc<[u8]> {
     let bytes = Rc::from(bytes);
-    FILES.with_borrow_mut(|all| all.push((id.into(), Rc::clone(&bytes))));
+    FILES.with_borrow_mut(|files| files.push((id.into(), Rc::clone(&bytes))));
     bytes
 }
 
@@ -43,7 +44,7 @@ fn keep(id: &str, bytes: Vec<u8>) -> Rc<[u8]> {
 fn read<T>(id: &str, decode: impl FnOnce(&[u8]) -> Option<T>) -> Option<T> {
     let value = decode(&file(id)?);
     if value.is_none() {
-        FILES.with_borrow_mut(|all| all.retain(|file| file.0 != id));
+        FILES.with_borrow_mut(|files| files.retain(|file| file.0 != id));
     }
     value
 }
@@ -93,15 +94,15 @@ fn is_missing(entry: &Entry, wanted: Wanted<'_>) -> bool {
 /// Returns the curriculum with the text and runs of the wanted lessons filled in, or `None` if one
 /// of their files has not arrived.
 pub(crate) fn complete(curriculum: &Curriculum, wanted: Wanted<'_>) -> Option<Curriculum> {
-    let mut whole = curriculum.clone();
-    for entry in whole
+    let mut completed = curriculum.clone();
+    for entry in completed
         .lessons
         .iter_mut()
         .filter(|lesson| is_missing(lesson, wanted))
     {
         *entry = read(&entry.lesson.id, |file| prebuilt::complete(entry, file))?;
     }
-    Some(whole)
+    Some(completed)
 }
 
 /// Downloads the wanted lessons, and then [completes](complete) the curriculum. Returns `None` if a
@@ -148,6 +149,7 @@ pub(crate) async fn fetch(ids: &[String]) {
     let language = language::current();
     let request = |id| JsFuture::from(loader::load_file(&format!("{language}-{id}.lesson.bin")));
     let missing = ids.iter().filter(|id| file(id).is_none());
+    // Collecting starts every download before the first is awaited.
     let requests: Vec<_> = missing.map(|id| (id, request(id))).collect();
     for (id, response) in requests {
         if let Ok(bytes) = response.await {

@@ -73,9 +73,9 @@ fn range(prefix: &str) -> Result<JsValue, JsValue> {
 /// Lists the keys (if `getter` is `getAllKeys`) or the texts (if it is `getAll`) of the entries
 /// with a prefix.
 async fn list(store: &JsValue, getter: &str, prefix: &str) -> Result<Vec<String>, JsValue> {
-    let all = result(&method(store, getter, &[range(prefix)?])?).await?;
-    let all = Array::from(&all).to_vec().into_iter();
-    Ok(all
+    let items = result(&method(store, getter, &[range(prefix)?])?).await?;
+    let items = Array::from(&items).to_vec().into_iter();
+    Ok(items
         .map(|text| text.as_string().unwrap_or_default())
         .collect())
 }
@@ -83,8 +83,8 @@ async fn list(store: &JsValue, getter: &str, prefix: &str) -> Result<Vec<String>
 impl Database {
     /// Begins a transaction, and returns its object store.
     async fn begin(&self, mode: &str) -> Result<JsValue, JsValue> {
-        let known = self.connection.borrow().clone();
-        let connection = match known {
+        let existing = self.connection.borrow().clone();
+        let connection = match existing {
             Some(connection) => connection,
             None => connect().await?,
         };
@@ -99,6 +99,7 @@ impl Database {
     /// pending entries are found.
     pub(crate) async fn read(&self, prefix: &str) -> BTreeMap<String, String> {
         let mut entries = self.stored(prefix).await.unwrap_or_default();
+        // Pending changes override what is stored.
         for (key, change) in self.pending.borrow().iter() {
             match change {
                 Some(text) if key.starts_with(prefix) => {
@@ -163,11 +164,13 @@ impl Database {
             return false;
         }
         let mut is_written = true;
+        // More changes may arrive during a write, so repeat until none is left.
         while is_written && !self.pending.borrow().is_empty() {
             let changes = self.pending.borrow().clone();
             is_written = self.write(&changes).await.is_ok();
             if is_written {
                 let mut pending = self.pending.take();
+                // A key that changed again during the write stays pending.
                 pending.retain(|key, change| changes.get(key) != Some(change));
                 self.pending.replace(pending);
             }

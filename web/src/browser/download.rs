@@ -23,7 +23,8 @@ pub(crate) fn blob(bytes: &[u8], media_type: &str) -> Result<Blob, JsValue> {
 pub(crate) fn save(name: &str, file: &Blob) -> Result<bool, JsValue> {
     let window = web_sys::window().ok_or("no window")?;
     let document = window.document().ok_or("no document")?;
-    let sandbox = window.origin() == "null" && window.location().protocol()? != "file:";
+    // A sandboxed page has the origin "null". So may a local file, which is allowed to download.
+    let is_sandboxed = window.origin() == "null" && window.location().protocol()? != "file:";
     let url = Url::create_object_url_with_blob(file)?;
     let link: HtmlAnchorElement = document.create_element("a")?.dyn_into()?;
     link.set_href(&url);
@@ -31,8 +32,8 @@ pub(crate) fn save(name: &str, file: &Blob) -> Result<bool, JsValue> {
     link.click();
     // The URL keeps the whole file in memory until it is revoked.
     Timeout::new(START_MS, move || drop(Url::revoke_object_url(&url))).forget();
-    let framed = JsValue::from(window.parent()?) != JsValue::from(&window);
-    Ok(!sandbox && !framed)
+    let is_framed = JsValue::from(window.parent()?) != JsValue::from(&window);
+    Ok(!is_sandboxed && !is_framed)
 }
 
 /// Saves a text under exactly this name, as [`save`] does. The error is a message for the user.

@@ -70,18 +70,20 @@ pub(crate) fn transfer(from: &Progress, to: &Progress) {
 
 /// Applies `change` to the drafts and stores them. Drafts that cannot be stored stay in memory.
 pub(crate) fn update(change: impl FnOnce(&mut Drafts)) {
-    let before = stored();
-    let mut drafts = with_unsaved(before.clone().unwrap_or_default());
+    let stored_drafts = stored();
+    let mut drafts = with_unsaved(stored_drafts.clone().unwrap_or_default());
     change(&mut drafts);
+    // Nothing is written over an unreadable entry.
     let write = |drafts: &[ProgramDraft]| {
-        before.is_some()
+        stored_drafts.is_some()
             && serde_json::to_string(drafts).is_ok_and(|json| saving::write(KEY, &json))
     };
     let is_saved = write(&drafts.0);
-    let before = before.unwrap_or_default();
+    let stored_drafts = stored_drafts.unwrap_or_default();
+    // After a failed write, the drafts that differ from the stored ones stay in memory.
     drafts
         .0
-        .retain(|draft| !is_saved && !before.0.contains(draft));
+        .retain(|draft| !is_saved && !stored_drafts.0.contains(draft));
     UNSAVED.set(drafts.0);
     UNLOAD_GUARD.with(|guard| _ = guard.get_or_init(|| saving::guard_unload(has_unsaved)));
 }

@@ -149,25 +149,27 @@ impl Compositor {
     async fn start(clip: &Clip<'_>) -> Result<Self, JsValue> {
         clip.show(clip.frames.first().ok_or("no frame")?.at, 0.0, true)
             .await?;
-        let count = clip.stages.len() as u32;
+        let stage_count = clip.stages.len() as u32;
         let (stage, title) = clip.stages.first().ok_or("no stage")?;
         let (width, height) = (
             f64::from(stage.client_width()),
             f64::from(stage.client_height()),
         );
         let scale = (MAX_STAGE_WIDTH / width.max(1.0)).min(1.0);
-        let top = if count > 1 || !title.is_empty() {
+        let top = if stage_count > 1 || !title.is_empty() {
             TITLE_HEIGHT
         } else {
             0.0
         };
         // Video codecs need even dimensions.
         let even = |side: f64| (side / 2.0).round() as u32 * 2;
-        let (canvas, context) = picture::canvas(even(width * scale) * count, 2)?;
+        // The height is provisional, because it depends on how the captions wrap at this width.
+        let (canvas, context) = picture::canvas(even(width * scale) * stage_count, 2)?;
         let theme = Theme::read().ok_or("no theme")?;
         context.set_font(&format!("{} {}", captions::FONT, theme.font));
         let fits = |line: &str| fits(&context, line);
         let notes = Captions::new(&clip.notes, clip.range(), &fits);
+        // Reserve room for the caption that needs the most lines.
         context.set_font(&format!("{CAPTION_FONT} {}", theme.font));
         let mut texts = Vec::from_iter(
             clip.frames
@@ -175,12 +177,12 @@ impl Compositor {
                 .filter_map(|frame| frame.caption.as_deref()),
         );
         texts.dedup();
-        let lines = texts.iter().map(|text| wrap(text, &fits).len()).max();
-        let caption_height = CAPTION_HEIGHT + captions::LINE * (lines.unwrap_or(1) - 1) as f64;
-        let each = (canvas.width() / count) as f32;
-        let bar_height = f64::from(PhaseBar::height(painted_bars().first(), each));
-        let below = bar_height + caption_height + notes.height();
-        canvas.set_height(even(top + height * scale + below));
+        let max_lines = texts.iter().map(|text| wrap(text, &fits).len()).max();
+        let caption_height = CAPTION_HEIGHT + captions::LINE * (max_lines.unwrap_or(1) - 1) as f64;
+        let stage_width = (canvas.width() / stage_count) as f32;
+        let bar_height = f64::from(PhaseBar::height(painted_bars().first(), stage_width));
+        let footer_height = bar_height + caption_height + notes.height();
+        canvas.set_height(even(top + height * scale + footer_height));
         Ok(Self {
             stages: clip.stages.clone(),
             top,
@@ -205,27 +207,45 @@ impl Compositor {
         let above_notes = height - self.notes.height();
         context.set_fill_style_str(self.theme.colour(Ink::Paper));
         context.fill_rect(0.0, 0.0, width, height);
+        // Draw the stages side by side, each below its title.
         context.set_fill_style_str(self.theme.colour(Ink::Ink));
         context.set_text_align("center");
         context.set_font(&format!("bold 12px {}", self.theme.font));
-        let w = width / self.stages.len() as f64;
-        let h = above_notes - self.top - self.bar_height - self.caption_height;
+        let stage_width = width / self.stages.len() as f64;
+        let stage_height = above_notes - self.top - self.bar_height - self.caption_height;
         for (index, (stage, title)) in self.stages.iter().enumerate() {
-            let x = w * index as f64;
-            context.draw_image_with_html_canvas_element_and_dw_and_dh(stage, x, self.top, w, h)?;
-            context.fill_text_with_max_width(title, x + w / 2.0, 18.0, w - 24.0)?;
+            let x = stage_width * index as f64;
+            context.draw_image_with_html_canvas_element_and_dw_and_dh(
+                stage,
+                x,
+                self.top,
+                stage_width,
+                stage_height,
+            )?;
+            context.fill_text_with_max_width(
+                title,
+                x + stage_width / 2.0,
+                18.0,
+                stage_width - 24.0,
+            )?;
         }
+        // Draw a phase bar below each stage.
         let mut bars = Scene::default();
         for (index, bar) in painted_bars().iter().enumerate() {
-            let corner = geometry::at(w as f32 * index as f32, (self.top + h) as f32);
-            bar.draw(&mut bars, corner, w as f32);
+            let corner = geometry::at(
+                stage_width as f32 * index as f32,
+                (self.top + stage_height) as f32,
+            );
+            bar.draw(&mut bars, corner, stage_width as f32);
         }
         self.painter.paint_over(&bars.marks, &self.theme);
+        // Draw the scenario's note at the bottom.
         context.set_font(&format!("{} {}", captions::FONT, self.theme.font));
         for (row, line) in (0..).zip(self.notes.at(frame.at.0 as f64)) {
             let y = above_notes + captions::LINE * (f64::from(row) + 0.4);
             context.fill_text_with_max_width(line, width / 2.0, y, width - 24.0)?;
         }
+        // Centre the frame's caption between the bars and the note.
         context.set_font(&format!("{CAPTION_FONT} {}", self.theme.font));
         let lines = match &frame.caption {
             Some(text) => wrap(text, &|line| fits(context, line)),
@@ -271,16 +291,19 @@ fn page_caption() -> Result<String, JsValue> {
 /// Returns the frames for a GIF. A frame that is too short absorbs the next one, if that is short
 /// too and has the same caption.
 fn thinned(frames: &[Frame]) -> Vec<Frame> {
-    let mut all: Vec<Frame> = Vec::new();
+    let mut merged: Vec<Frame> = Vec::new();
     for frame in frames {
-        match all.last_mut() {
-            Some(last) if last.ms.max(frame.ms) < GIF_FRAME_MS && last.caption == frame.caption => {
-                last.ms += frame.ms;
+        match merged.last_mut() {
+            Some(previous)
+                if previous.ms.max(frame.ms) < GIF_FRAME_MS
+                    && previous.caption == frame.caption =>
+            {
+                previous.ms += frame.ms;
             }
-            _ => all.push(frame.clone()),
+            _ => merged.push(frame.clone()),
         }
     }
-    all
+    merged
 }
 
 /// Records a GIF.
@@ -310,21 +333,22 @@ pub(crate) async fn gif(clip: &Clip<'_>) -> Result<Blob, JsValue> {
 async fn perform(clip: &Clip<'_>, compositor: &Compositor) -> Result<(), JsValue> {
     let (last, earlier) = clip.frames.split_last().ok_or("no frame")?;
     let clock = window()?.performance().ok_or("no clock")?;
-    let length = f64::from(earlier.iter().map(|frame| frame.ms).sum::<u32>());
-    let began = clock.now();
-    let mut end = 0.0;
+    let total_ms = f64::from(earlier.iter().map(|frame| frame.ms).sum::<u32>());
+    let start_ms = clock.now();
+    let mut deadline = 0.0;
     for frame in earlier {
-        end += f64::from(frame.ms);
-        while clock.now() - began < end {
-            clip.show(frame.at, end / length, false).await?;
+        deadline += f64::from(frame.ms);
+        while clock.now() - start_ms < deadline {
+            clip.show(frame.at, deadline / total_ms, false).await?;
             compositor.draw(frame)?;
         }
     }
-    let mut end = f64::INFINITY;
-    while clock.now() < end {
+    // The last frame's duration counts from the moment when it is first drawn.
+    let mut deadline = f64::INFINITY;
+    while clock.now() < deadline {
         clip.show(last.at, 1.0, true).await?;
         compositor.draw(last)?;
-        end = end.min(clock.now() + f64::from(last.ms));
+        deadline = deadline.min(clock.now() + f64::from(last.ms));
     }
     Ok(())
 }
@@ -351,6 +375,7 @@ pub(crate) async fn video(clip: &Clip<'_>) -> Result<(Blob, &'static str), JsVal
         recorder.stop()?;
         return Err(error);
     }
+    // The recorder delivers its last data before it reports that it has stopped.
     let stopped = Promise::new(&mut |done: Function, _| recorder.set_onstop(Some(&done)));
     recorder.stop()?;
     JsFuture::from(stopped).await?;

@@ -39,6 +39,7 @@ impl FileSource {
     /// Returns the selection of a file or folder picker.
     pub(crate) fn picked(list: &FileList) -> Vec<Self> {
         let files: Vec<File> = (0..list.length()).filter_map(|at| list.get(at)).collect();
+        // Only files from a folder picker have a relative path.
         if files.first().is_some_and(|file| !path(file).is_empty()) {
             vec![Self::Picked(files)]
         } else {
@@ -68,6 +69,8 @@ impl FileSource {
             Self::Picked(files) if files.len() > MAX_ENTRIES => return Err(too_many_files()),
             Self::Picked(files) => {
                 let files = files.iter().map(|file| (path(file), Some(file.clone())));
+                // The chosen folder itself may have a hidden name, so the first component is
+                // skipped.
                 let visible = files.filter(|(path, _)| !path.split('/').skip(1).any(is_hidden));
                 visible.collect()
             }
@@ -81,7 +84,7 @@ impl FileSource {
 async fn walk(folder: &JsValue) -> Result<Vec<(String, Option<File>)>, String> {
     let mut stack = vec![(text(folder, "name"), folder.clone())];
     let mut files = Vec::new();
-    let mut count = 0;
+    let mut entry_count = 0;
     while let Some((path, entry)) = stack.pop() {
         if !is_folder(&entry) {
             let file = call_with_callbacks(&entry, "file").await;
@@ -92,14 +95,14 @@ async fn walk(folder: &JsValue) -> Result<Vec<(String, Option<File>)>, String> {
             files.push((path, None));
             continue;
         };
-        count += entries.len();
-        if count > MAX_ENTRIES {
+        entry_count += entries.len();
+        if entry_count > MAX_ENTRIES {
             return Err(too_many_files());
         }
-        let named = entries
+        let named_entries = entries
             .into_iter()
             .map(|entry| (text(&entry, "name"), entry));
-        let visible = named.filter(|(name, _)| !is_hidden(name));
+        let visible = named_entries.filter(|(name, _)| !is_hidden(name));
         stack.extend(visible.map(|(name, entry)| (format!("{path}/{name}"), entry)));
     }
     Ok(files)
@@ -108,13 +111,13 @@ async fn walk(folder: &JsValue) -> Result<Vec<(String, Option<File>)>, String> {
 /// Reads all entries of a folder, which the browser delivers in batches.
 async fn entries(folder: &JsValue) -> Option<Vec<JsValue>> {
     let reader = method(folder, "createReader", &[]).ok()?;
-    let mut all = Vec::new();
+    let mut entries = Vec::new();
     loop {
         let batch = Array::from(&call_with_callbacks(&reader, "readEntries").await?);
-        if batch.length() == 0 || all.len() > MAX_ENTRIES {
-            return Some(all);
+        if batch.length() == 0 || entries.len() > MAX_ENTRIES {
+            return Some(entries);
         }
-        all.extend(batch.iter());
+        entries.extend(batch.iter());
     }
 }
 

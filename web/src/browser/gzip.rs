@@ -29,6 +29,7 @@ pub(crate) async fn bytes_of(file: Blob) -> Result<Vec<u8>, JsValue> {
     if file.size() > limit {
         return Err(too_long());
     }
+    // A gzip file begins with the bytes 1f 8b.
     let head = JsFuture::from(file.slice_with_i32_and_i32(0, 2)?.array_buffer()).await?;
     let plain = match Uint8Array::new(&head).to_vec().as_slice() {
         [0x1f, 0x8b] => gunzip(&file, limit).await?.ok_or_else(too_long)?,
@@ -44,18 +45,18 @@ async fn gunzip(file: &Blob, limit: f64) -> Result<Option<Blob>, JsValue> {
     let chunks = Array::new();
     let mut size = 0.0;
     loop {
-        let read = JsFuture::from(reader.read()).await;
-        let read = read.map_err(|_| t!("is a damaged gzip file"))?;
-        let read: ReadableStreamReadResult = read.unchecked_into();
-        if read.get_done().unwrap_or(true) {
+        let result = JsFuture::from(reader.read()).await;
+        let result = result.map_err(|_| t!("is a damaged gzip file"))?;
+        let result: ReadableStreamReadResult = result.unchecked_into();
+        if result.get_done().unwrap_or(true) {
             return Blob::new_with_u8_array_sequence(&chunks).map(Some);
         }
-        let piece: Uint8Array = read.get_value().unchecked_into();
-        size += f64::from(piece.length());
+        let chunk: Uint8Array = result.get_value().unchecked_into();
+        size += f64::from(chunk.length());
         if size > limit {
             return Ok(None);
         }
-        chunks.push(&piece);
+        chunks.push(&chunk);
     }
 }
 

@@ -37,15 +37,16 @@ pub async fn load(part: &str) -> bool {
     if code == ENGLISH {
         return true;
     }
-    let known =
-        REQUESTED.with_borrow(|all| Some(all.iter().find(|request| request.0 == part)?.1.clone()));
-    let loading = known.unwrap_or_else(|| {
+    // Callers that ask for the same catalogue share one download.
+    let requested = REQUESTED
+        .with_borrow(|requests| Some(requests.iter().find(|request| request.0 == part)?.1.clone()));
+    let loading = requested.unwrap_or_else(|| {
         let name = format!("{code}{part}");
         let loading = future_to_promise(async move {
             let catalogue = fetch(&name).await?;
             Ok(load_catalogue(&code, Uint8Array::new(&catalogue).to_vec()).into())
         });
-        REQUESTED.with_borrow_mut(|all| all.push((part.into(), loading.clone())));
+        REQUESTED.with_borrow_mut(|requests| requests.push((part.into(), loading.clone())));
         loading
     });
     JsFuture::from(loading)

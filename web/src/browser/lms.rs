@@ -50,6 +50,7 @@ impl Package {
     /// Returns whether `curriculum` is the package's own, which is the only one whose progress the
     /// LMS stores.
     pub(crate) fn contains(&self, curriculum: &Curriculum) -> bool {
+        // For the built-in course, both sides are `None`.
         self.course.as_ref() == (!curriculum.is_built_in).then_some(&curriculum.id)
     }
 }

@@ -147,11 +147,11 @@ pub(crate) async fn fetch_to_play(missing: Vec<Absent>) -> bool {
 /// Fetches the second part of each system that [`fetch_to_play`] has loaded. Returns false if that
 /// fails.
 pub(crate) async fn complete_systems() -> bool {
-    let known = registry::known()
+    let entries = registry::known()
         .into_iter()
         .map(|spec| registry::system(spec.name));
-    let begun = known.filter(|system| system.state() == LoadState::Runnable);
-    fetch_to_play(begun.filter_map(Entry::missing_to_show).collect()).await
+    let half_loaded = entries.filter(|system| system.state() == LoadState::Runnable);
+    fetch_to_play(half_loaded.filter_map(Entry::missing_to_show).collect()).await
 }
 
 /// Fetches what is absent, and returns whether it has loaded. A system is always fetched whole,
@@ -180,9 +180,9 @@ pub(crate) async fn fetch_for(step: &Step) -> bool {
 /// Fetches whatever `missing` names, until it names nothing. Returns false as soon as a part does
 /// not load, or is still missing after its download.
 pub(crate) async fn fetch_while(missing: &dyn Fn() -> Option<Absent>) -> bool {
-    let mut last = None;
+    let mut previous = None;
     while let Some(absent) = missing() {
-        if last.replace(absent) == Some(absent) || !fetch(absent).await {
+        if previous.replace(absent) == Some(absent) || !fetch(absent).await {
             return false;
         }
     }

@@ -33,12 +33,12 @@ pub(crate) async fn png(
     let (width, height) = ((width * scale).round(), (height * scale).round());
     let (canvas, context) = canvas(width as u32, height as u32)?;
     context.draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, 0.0, width, height)?;
-    let made = Promise::new(&mut |done: Function, failed: Function| {
+    let encoded = Promise::new(&mut |done: Function, failed: Function| {
         if let Err(error) = canvas.to_blob(&done) {
             let _: Result<JsValue, JsValue> = failed.call1(&JsValue::NULL, &error);
         }
     });
-    let blob = JsFuture::from(made).await?;
+    let blob = JsFuture::from(encoded).await?;
     blob.dyn_into()
         .map_err(|_| t!("no file was produced").into())
 }

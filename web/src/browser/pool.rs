@@ -41,6 +41,7 @@ fn engine_instances(document: &Value) -> usize {
     /// The largest number of servers that a sweep may try.
     const MAX_SERVERS: usize = 25;
     let scenario = Scenario::from_value(&document["scenario"]).ok();
+    // A sweep may vary the number of servers, so the worst case is assumed.
     match scenario.filter(|scenario| scenario.spec.is_programmable()) {
         Some(_) if document["vary"].is_array() => MAX_SERVERS,
         Some(scenario) => scenario.membership.servers().into(),
@@ -143,19 +144,21 @@ impl Pool {
             resolver: Rc::default(),
         };
         let workers = Rc::downgrade(&pool.started);
-        let text = document.to_string();
+        let task_json = document.to_string();
         let wake: Rc<dyn Fn()> = Rc::new(pool.waker());
+        // The workers start in the background, once their program and catalogues have loaded.
         spawn_local(async move {
             let program = Program::load().await.ok();
             let mut catalogues = Vec::new();
             for part in staffing.catalogues {
                 catalogues.extend(language::catalogue(part).await);
             }
+            // No worker is started if the pool has been dropped meanwhile.
             if let Some(workers) = workers.upgrade() {
                 let start =
-                    |_| Worker::start(program.as_ref()?, kind, &text, &catalogues, &wake).ok();
-                let count = worker::count(staffing.instances).min(staffing.max_workers);
-                workers.set(Some((0..count).map_while(start).collect()));
+                    |_| Worker::start(program.as_ref()?, kind, &task_json, &catalogues, &wake).ok();
+                let worker_count = worker::count(staffing.instances).min(staffing.max_workers);
+                workers.set(Some((0..worker_count).map_while(start).collect()));
             }
         });
         pool
@@ -170,6 +173,7 @@ impl Pool {
             return None;
         }
         self.assign();
+        // The user's code waits for workers that are still starting. Other jobs do not wait.
         let has_workers = if self.runs_code {
             self.is_loading || !self.workers.is_empty()
         } else {
@@ -180,6 +184,7 @@ impl Pool {
         if !has_workers && !Program::is_compiling() {
             pause().await;
         } else {
+            // Sleep until a worker answers or the timeout fires.
             let _timeout = Timeout::new(MAX_WAIT_MS, self.waker());
             let woken = Promise::new(&mut |resolve, _| self.resolver.set(Some(resolve)));
             drop(JsFuture::from(woken).await);
@@ -188,6 +193,7 @@ impl Pool {
             self.run_local_slice();
         }
         self.collect();
+        // Deliver the results in order, up to the first that is missing.
         let mut results = Vec::new();
         while let Some(result) = self.finished.remove(&self.undelivered.start) {
             self.undelivered.start += 1;
@@ -215,6 +221,7 @@ impl Pool {
     /// Takes the lowest unassigned job within the look-ahead window.
     fn take_job(&mut self) -> Option<u64> {
         self.requeued.pop_first().or_else(|| {
+            // No job waits to be started again, so try a new job.
             let job = self.next_job;
             let end = self.undelivered.start.saturating_add(LOOK_AHEAD);
             let in_window = job < end.min(self.undelivered.end);
@@ -226,6 +233,7 @@ impl Pool {
     /// Fills the queues of the ready workers evenly. A worker also takes over the job that the main
     /// thread is running.
     fn assign(&mut self) {
+        // The workers are moved out, so that the loop can call `take_job`.
         let mut workers = std::mem::take(&mut self.workers);
         let max_queued = self.max_queued;
         while let Some(worker) = (workers.iter_mut())
@@ -247,6 +255,7 @@ impl Pool {
             (self.workers, self.is_loading) = (started, false);
         }
         self.workers.retain_mut(|worker| {
+            // The user's code may run for long, so only other jobs can be overdue.
             let is_alive = worker.collect(|job, result| drop(self.finished.insert(job, result)))
                 && (self.runs_code || !worker.is_overdue());
             if !is_alive {
@@ -260,6 +269,7 @@ impl Pool {
     fn run_local_slice(&mut self) {
         let deadline = window::deadline(SLICE_MS);
         while !deadline.passed() {
+            // Continue the unfinished job, or else start the next.
             let local_job = self.local_job.take();
             let local_job =
                 local_job.or_else(|| self.take_job().map(|number| (number, (self.task)(number))));

@@ -11,6 +11,7 @@ use web_sys::Url;
 /// knows that page.
 pub(crate) fn url() -> Option<String> {
     let code = language::current();
+    // The first language is English, whose primer has no subfolder.
     let is_translated = LANGUAGES[1..].iter().any(|(known, _)| *known == code);
     let path = if is_translated {
         format!("primer/{code}/")
@@ -28,6 +29,7 @@ pub(crate) fn url() -> Option<String> {
 pub(crate) fn origin() -> Option<String> {
     let address = loader::initial_address();
     let (_, rest) = address.split_once("&primer=")?;
+    // The section's name ends at the first character that is not a small letter or a hyphen.
     let mut anchor = rest.split(|letter: char| !letter.is_ascii_lowercase() && letter != '-');
     Some(format!("{}#{}", url()?, anchor.next()?))
 }

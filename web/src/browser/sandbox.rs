@@ -26,7 +26,7 @@ thread_local! {
 /// engine is available.
 pub(crate) async fn load() -> bool {
     let result = match loader::load_engine() {
-        Ok(pending) => JsFuture::from(pending).await,
+        Ok(promise) => JsFuture::from(promise).await,
         Err(_) => {
             UNAVAILABLE.set(Some(t!(
                 "the single-file page cannot run your own code, so use the hosted page"

@@ -42,14 +42,15 @@ thread_local! {
 /// called, every canvas counts as in view.
 pub(crate) fn start(on_change: impl Fn() + 'static) -> Option<()> {
     let out_of_view = WeakSet::new();
-    let set = out_of_view.clone();
+    let hidden_canvases = out_of_view.clone();
     let callback = Closure::<dyn Fn(Array)>::new(move |entries: Array| {
         for entry in entries.iter() {
             let field = |name: &str| Reflect::get(&entry, &name.into()).unwrap_or_default();
             let target: Object = field("target").unchecked_into();
+            // Both observers share this callback. A resize entry has no such field.
             match field("isIntersecting").as_bool() {
-                Some(true) => _ = set.delete(&target),
-                Some(false) => _ = set.add(&target),
+                Some(true) => _ = hidden_canvases.delete(&target),
+                Some(false) => _ = hidden_canvases.add(&target),
                 None => {}
             }
         }
@@ -64,6 +65,7 @@ pub(crate) fn start(on_change: impl Fn() + 'static) -> Option<()> {
         out_of_view,
     };
     let window = web_sys::window()?;
+    // Repaint when printing begins and when it ends.
     for (event, is_printing) in [("beforeprint", true), ("afterprint", false)] {
         let listener = EventListener::new(&window, event, move |_| {
             IS_PRINTING.set(is_printing);

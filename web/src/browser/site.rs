@@ -93,11 +93,11 @@ async fn body(response: &Response, limit: usize) -> Result<Option<Vec<u8>>, JsVa
     };
     let reader: ReadableStreamDefaultReader = stream.get_reader().unchecked_into();
     while bytes.len() <= limit {
-        let read: ReadableStreamReadResult = JsFuture::from(reader.read()).await?.unchecked_into();
-        if read.get_done().unwrap_or(true) {
+        let chunk: ReadableStreamReadResult = JsFuture::from(reader.read()).await?.unchecked_into();
+        if chunk.get_done().unwrap_or(true) {
             return Ok(Some(bytes));
         }
-        bytes.extend(read.get_value().unchecked_into::<Uint8Array>().to_vec());
+        bytes.extend(chunk.get_value().unchecked_into::<Uint8Array>().to_vec());
     }
     drop(JsFuture::from(reader.cancel()).await);
     Ok(None)
@@ -105,6 +105,7 @@ async fn body(response: &Response, limit: usize) -> Result<Option<Vec<u8>>, JsVa
 
 /// Encodes a file's contents as a `data:` URL.
 pub(crate) fn data_url(media_type: &str, bytes: &[u8]) -> Option<String> {
+    // `btoa` takes a string with one character for each byte.
     let binary: String = bytes.iter().copied().map(char::from).collect();
     let encoded = web_sys::window()?.btoa(&binary).ok()?;
     Some(format!("data:{media_type};base64,{encoded}"))

@@ -17,10 +17,10 @@ use quorumscope_systems::{self as systems, Absent, polyfills};
 /// Returns the first problem, with its position if it lies in the text.
 pub async fn check(text: &str) -> Result<Scenario, SourceProblem> {
     let mut result = source::scenario(text);
-    let mut last = None;
+    let mut previous = None;
     // Load what the parser lacks and try again. Stop if the same part is still missing.
     while let Some(absent) = result.as_ref().err().and_then(|error| error.problem.absent)
-        && last.replace(absent) != Some(absent)
+        && previous.replace(absent) != Some(absent)
     {
         result = match load(absent).await {
             Ok(()) => source::scenario(text),
@@ -41,21 +41,23 @@ pub async fn check(text: &str) -> Result<Scenario, SourceProblem> {
         .await;
         result = source::scenario(text);
     }
+    // A user's program may need the polyfills.
     if let Some(absent) = result.as_ref().ok().and_then(polyfills::absent_for)
         && let Err(problem) = load(absent).await
     {
         result = Err(problem.into());
     }
+    // If the error lies in the text, the text's further errors are reported too.
     result.map_err(|error| {
-        let mut all = error
+        let mut errors = error
             .position
             .map_or_else(Vec::new, |_| source::errors(text))
             .into_iter();
-        let first = all.next().unwrap_or(error);
+        let first_error = errors.next().unwrap_or(error);
         SourceProblem {
-            message: first.problem.to_string(),
-            position: first.position.map(|at| (at.line, at.column)),
-            further: all.map(|other| other.to_string()).collect(),
+            message: first_error.problem.to_string(),
+            position: first_error.position.map(|at| (at.line, at.column)),
+            further: errors.map(|other| other.to_string()).collect(),
         }
     })
 }

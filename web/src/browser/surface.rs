@@ -77,14 +77,17 @@ impl Surface {
         self.attach();
         let canvas = self.canvas.as_ref()?;
         let shown = self.shown.take();
-        let room = Some(canvas.size(theme.scale)).filter(|size| size.0 >= 1.0 && size.1 >= 1.0)?;
-        let scale = theme.scale * zoom(room);
+        // A canvas without a size is not painted, and its content is forgotten.
+        let available =
+            Some(canvas.size(theme.scale)).filter(|size| size.0 >= 1.0 && size.1 >= 1.0)?;
+        let scale = theme.scale * zoom(available);
         let format = (canvas.size(scale), scale, pixel_ratio());
         // A new, uncovered or resized canvas is painted at once, because its position is known only
         // a frame later.
         self.shown =
             shown.filter(|content| content.format == format && Rc::ptr_eq(&content.theme, theme));
         let shown = self.shown.as_ref();
+        // A patch is a partial repaint. When paused, a patched picture is replaced by a whole one.
         let max_patches = if IS_PLAYING.get() { MAX_PATCHES } else { 0 };
         let patchable = shown.filter(|shown| shown.patches <= max_patches);
         // There is nothing to do if the canvas is up to date, or if it has a picture and is out of
@@ -95,14 +98,16 @@ impl Surface {
             return None;
         }
         let scene = Rc::new(measure::on_canvas(|| build(format.0)));
-        let before = shown.map_or(&[][..], |shown| &shown.scene.marks);
+        let old_marks = shown.map_or(&[][..], |shown| &shown.scene.marks);
         let mut patches = shown.map_or(0, |shown| shown.patches);
-        if patchable.is_none() || before != scene.marks {
+        // A new version may give the same marks, which need no painting.
+        if patchable.is_none() || old_marks != scene.marks {
             measure::on_canvas(|| {
+                // Without damage the whole canvas is painted, which resets the count of patches.
                 let damage = patchable
                     .filter(|_| max_patches > 0)
-                    .and_then(|_| Damage::between(before, &scene.marks));
-                canvas.paint(&scene.marks, before, damage, theme, scale);
+                    .and_then(|_| Damage::between(old_marks, &scene.marks));
+                canvas.paint(&scene.marks, old_marks, damage, theme, scale);
                 patches = damage.map_or(0, |_| patches + 1);
             });
         }

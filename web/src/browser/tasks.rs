@@ -70,8 +70,8 @@ pub(crate) async fn in_slices<T>(
     loop {
         pause().await;
         is_wanted().then_some(())?;
-        let stop = super::window::deadline(SLICE_MS);
-        while !stop.passed() {
+        let deadline = super::window::deadline(SLICE_MS);
+        while !deadline.passed() {
             if let Poll::Ready(result) = advance(&mut work) {
                 return Some(result);
             }

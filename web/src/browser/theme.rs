@@ -133,6 +133,7 @@ fn scale_of(pixels: &str) -> f32 {
 /// Parses a colour such as `#0072b2`; invalid channels are 255.
 #[must_use]
 fn rgb(colour: &str) -> [u8; 3] {
+    // Each channel is two hexadecimal digits, after the leading `#`.
     [1, 3, 5].map(|from| {
         let hex = colour.get(from..from + 2).unwrap_or("ff");
         u8::from_str_radix(hex, 16).unwrap_or(255)
@@ -143,6 +144,7 @@ fn rgb(colour: &str) -> [u8; 3] {
 #[must_use]
 pub fn contrast_colour(colour: &str) -> &'static str {
     let mut luminance = 0.0;
+    // The weights are those of red, green and blue in the relative luminance of sRGB.
     for (level, weight) in rgb(colour).into_iter().zip([0.2126, 0.7152, 0.0722]) {
         luminance += weight * to_linear(f64::from(level) / 255.0);
     }
@@ -156,6 +158,7 @@ pub fn contrast_colour(colour: &str) -> &'static str {
 
 /// Converts an sRGB level from 0 to 1 to linear light.
 fn to_linear(level: f64) -> f64 {
+    // A gamma of 2.2 approximates the sRGB curve.
     #[cfg(target_arch = "wasm32")]
     let light = js_sys::Math::pow(level, 2.2);
     #[cfg(not(target_arch = "wasm32"))]

@@ -46,6 +46,7 @@ pub(crate) fn listen(document: &Document) -> [EventListener; 6] {
         let is_internal_drag = Rc::clone(&is_internal_drag);
         let options = EventListenerOptions::enable_prevent_default();
         EventListener::new_with_options(document, name, options, move |event| {
+            // The flag is set from `dragstart` until `dragend`.
             is_internal_drag
                 .set(name == "dragstart" || is_internal_drag.get() && name != "dragend");
             if name == "paste" || !is_internal_drag.get() {
@@ -86,17 +87,17 @@ fn on_drop(event: &Event) {
 
 /// Imports pasted content, unless it is pasted into a form field.
 fn on_paste(event: &Event) {
-    let into = event
+    let target_element = event
         .target()
         .and_then(|target| target.dyn_into::<Element>().ok());
-    let field = |element: &Element| {
+    let is_form_field = |element: &Element| {
         element
             .closest("input, textarea, select")
             .ok()
             .flatten()
             .is_some()
     };
-    if into.as_ref().is_some_and(field) {
+    if target_element.as_ref().is_some_and(is_form_field) {
         return;
     }
     let data = event

@@ -22,6 +22,7 @@ pub(crate) async fn load() -> Option<()> {
         Some(context)
     };
     let contexts = [context_of(false)?, context_of(true)?];
+    // Each width is given as a fraction of the font size.
     measure::set_typeface(&|letter, bold| {
         let metrics = contexts[usize::from(bold)].measure_text(letter.encode_utf8(&mut [0; 4]));
         metrics.map_or(1.0, |metrics| metrics.width() as f32 / SIZE)

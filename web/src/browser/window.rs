@@ -134,7 +134,7 @@ pub fn report_progress(message: &str) {
     let listener = Reflect::get(&js_sys::global(), &"quorumscopeLearnt".into());
     if let Some(listener) = listener
         .ok()
-        .and_then(|one| one.dyn_into::<Function>().ok())
+        .and_then(|value| value.dyn_into::<Function>().ok())
     {
         let _: Result<JsValue, JsValue> = listener.call1(&JsValue::NULL, &message.into());
     }
@@ -245,6 +245,7 @@ pub(crate) fn set_title(title: &str) {
     };
     let original = PAGE_TITLE.take();
     if !title.is_empty() {
+        // Only the first replacement saves the title, as later ones would save a replaced title.
         PAGE_TITLE.set(original.or_else(|| Some(document.title())));
         document.set_title(&format!("{title} · Quorumscope"));
     } else if let Some(original) = original {

@@ -68,6 +68,8 @@ pub async fn export(
 async fn finish(export: &JsValue, on_progress: &dyn Fn(f64) -> bool) -> Result<File, String> {
     let invoke =
         |name: &str, args: &[JsValue]| method(export, name, args).map_err(|e| error_message(&e));
+    // `go_on` works for one slice and returns whether the export is complete. `part` is the
+    // fraction done.
     while !invoke("go_on", &[SLICE_MS.into()])?.is_truthy() {
         if !on_progress(invoke("part", &[])?.as_f64().unwrap_or(0.0)) {
             return Err(t!("export cancelled").into());
@@ -172,6 +174,7 @@ fn error_message(error: &JsValue) -> String {
         Some(error) if error.name() == "RuntimeError" => {
             t!("there is not enough memory: choose a shorter time range").into()
         }
+        // A failed download throws a `TypeError`, which the arms below explain.
         Some(error) if error.name() != "TypeError" => String::from(error.message()),
         _ if super::window::is_offline() => {
             t!("you are offline, and the file module is not saved on this device").into()

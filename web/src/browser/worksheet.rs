@@ -45,8 +45,8 @@ pub(crate) struct WorksheetStep {
 /// Evaluates a step. The pictures show the start of the step, or the moment of the answer if
 /// `solved` is true.
 pub(crate) async fn evaluate(step: &Rc<Step>, solved: bool) -> WorksheetStep {
-    let printed = try_evaluate(step, solved).await;
-    printed.unwrap_or_else(|error| WorksheetStep {
+    let result = try_evaluate(step, solved).await;
+    result.unwrap_or_else(|error| WorksheetStep {
         error: Some(error.to_string()),
         ..WorksheetStep::default()
     })
@@ -63,14 +63,15 @@ async fn try_evaluate(step: &Rc<Step>, solved: bool) -> Result<WorksheetStep, So
             },
         }
     };
+    // On a solved worksheet, the author's solution replaces the first run, if there is a solution.
     let original = finish(Evaluation::new(step, &scenarios)).await?;
-    let mut shown = original.clone();
+    let mut explained = original.clone();
     if let Some(solution) = step.solution()?.filter(|_| solved) {
-        shown = finish(Evaluation::of_attempt(step, &solution)?).await?;
+        explained = finish(Evaluation::of_attempt(step, &solution)?).await?;
         scenarios[0] = solution;
     }
     let at = if solved || matches!(step.task, Task::Read) {
-        shown.stop
+        explained.stop
     } else {
         original.start
     };
@@ -84,7 +85,7 @@ async fn try_evaluate(step: &Rc<Step>, solved: bool) -> Result<WorksheetStep, So
     }
     Ok(WorksheetStep {
         figures: original.figures,
-        explanation_figures: shown.figures,
+        explanation_figures: explained.figures,
         number: original.number,
         case: scenarios
             .into_iter()
@@ -99,8 +100,8 @@ async fn try_evaluate(step: &Rc<Step>, solved: bool) -> Result<WorksheetStep, So
 /// Runs an evaluation to its end, and lets the browser handle its events between slices.
 async fn finish(mut evaluation: Evaluation) -> Result<Outcome, SourceError> {
     loop {
-        let stop = deadline(SLICE_MS);
-        evaluation.go_on(&mut || !stop.passed());
+        let slice_end = deadline(SLICE_MS);
+        evaluation.go_on(&mut || !slice_end.passed());
         match evaluation.result() {
             Some(result) => return result.clone(),
             None => pause().await,
@@ -112,10 +113,11 @@ async fn finish(mut evaluation: Evaluation) -> Result<Outcome, SourceError> {
 async fn picture(scenario: &Scenario, at: Time) -> Option<String> {
     let mut session = Session::open(scenario);
     session.seek(at);
+    // A long seek is continued in slices.
     while session.busy() {
         pause().await;
-        let stop = deadline(SLICE_MS);
-        session.continue_move(&mut || !stop.passed());
+        let slice_end = deadline(SLICE_MS);
+        session.continue_move(&mut || !slice_end.passed());
     }
     let present = session.present(Span::ZERO);
     let layout = Layout::of(SIZE, &present);

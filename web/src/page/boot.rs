@@ -50,13 +50,14 @@ pub fn start() {
     #[cfg(feature = "echo")]
     quorumscope_systems::add(quorumscope_echo::SYSTEM);
     wasm_bindgen_futures::spawn_local(async {
-        let translated = language::load("").await;
+        let has_catalogue = language::load("").await;
         #[cfg(not(feature = "split"))]
         language::load_built_in_systems().await;
         let startup = startup::of_address().await;
         startup::apply_layout_classes(&startup.options);
         theme::set_projector_mode(startup.options.projector);
 
+        // Play the run on the static page while the player loads.
         show_status(match startup.options.lesson {
             Some(_) => t!("The controls are loading…"),
             None => t!("The run is playing; the controls are loading…"),
@@ -65,7 +66,7 @@ pub fn start() {
         if !chapters::is_run_withheld() {
             playback.play();
         }
-        if !translated {
+        if !has_catalogue {
             window::report_load_failure(CATALOGUE_FAILED);
         }
 
@@ -183,23 +184,26 @@ impl EarlyRun {
         } = &mut self.startup;
         playback.apply(PlaybackCommand::Suspend(is_suspended()));
         let elapsed = playback.begin_frame(wall);
-        let stop = deadline(SLICE_MS);
-        if let Some(reason) = playback.play_frame(session, limits, elapsed, &mut || !stop.passed())
+        let slice_end = deadline(SLICE_MS);
+        if let Some(reason) =
+            playback.play_frame(session, limits, elapsed, &mut || !slice_end.passed())
         {
             playback.apply(PlaybackCommand::Pause(reason));
         }
-        let flash = FLASH_MS * playback.micros_per_ms();
+        let flash_us = FLASH_MS * playback.micros_per_ms();
+        // Rebuild the description of the instant only if it is out of date.
         if self.present.0 != session.version() || self.present.1.is_outdated(session.now()) {
             let before = &self.present.1;
-            let recent = Span(flash as u64);
+            let recent = Span(flash_us as u64);
             let present = session.present_after(before, recent, ActiveNodes::default());
             self.present = (session.version(), present);
         }
         let stage_view = StageView {
             reduced_motion: *reduced_motion,
-            flash_micros: flash,
+            flash_micros: flash_us,
             ..StageView::still(session.now())
         };
+        // The wall time serves as the version, so that the scene is built anew in every frame.
         if let Some(theme) = &self.theme {
             self.painter
                 .paint(wall.to_bits(), &self.present.1, &stage_view, theme);

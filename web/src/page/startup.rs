@@ -98,6 +98,8 @@ pub(super) async fn of_address() -> Startup {
             Startup::of(options, requested, &Window)
         }
         None => {
+            // A part failed to load. A reload is offered, unless this copy of the page lacks the
+            // JavaScript engine.
             let missing = window::missing_part();
             let mut default =
                 Startup::of(Options::default(), Err(Problem::new("", missing)), &Window);
@@ -127,7 +129,7 @@ pub(super) fn apply_layout_classes(options: &Options) {
     for part in &options.hidden {
         add(&format!("no-{}", part.name()));
     }
-    for (on, class) in [
+    for (applies, class) in [
         (options.embed && options.shows_bottom_panel(), "with-deck"),
         (options.embed && options.shows_side(), "with-side"),
         (options.embed && !options.is_bare_frame(), "with-lesson"),
@@ -139,7 +141,7 @@ pub(super) fn apply_layout_classes(options: &Options) {
         (options.locked, "locked"),
         (options.hides_faults, "secret"),
     ] {
-        if on {
+        if applies {
             add(class);
         }
     }

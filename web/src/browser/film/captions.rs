@@ -28,11 +28,12 @@ impl Captions {
             }
             (notes[0].at.0 as f64, lines)
         };
+        // Notes of the same instant share a caption.
         let moments = notes.chunk_by(|one, other| one.at == other.at);
-        let mut all = Vec::from_iter(moments.map(caption).filter(|(at, _)| *at <= to));
+        let mut captions = Vec::from_iter(moments.map(caption).filter(|(at, _)| *at <= to));
         // The last caption that began before the range is still visible at its start.
-        let begun = all.partition_point(|(at, _)| *at <= from);
-        Self(all.split_off(begun.saturating_sub(1)))
+        let started_count = captions.partition_point(|(at, _)| *at <= from);
+        Self(captions.split_off(started_count.saturating_sub(1)))
     }
 
     /// Returns the height of the longest caption, in pixels.

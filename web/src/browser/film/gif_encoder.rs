@@ -80,6 +80,7 @@ impl GifEncoder {
                 }
             }
         }
+        // No pixel has changed.
         if left > right {
             return (0, 0, 1, 1);
         }
@@ -99,6 +100,7 @@ impl GifEncoder {
                 return transparent;
             }
             let bin = bin(pixels, at);
+            // A bin without a palette entry uses the nearest colour, which is looked up only once.
             if palette_index[bin].is_none() {
                 palette_index[bin] = Some(nearest(&colours, rgb(pixels, at)));
             }
@@ -106,6 +108,7 @@ impl GifEncoder {
         };
         let buffer = offsets.map(quantize).collect();
         let mut palette = colours.concat();
+        // The transparent index needs an entry too, although its colour is never shown.
         palette.extend([0, 0, 0]);
         (palette, buffer, transparent)
     }
@@ -139,15 +142,16 @@ fn build_palette(
             _ => *votes -= 1,
         }
     }
-    let mut ranks: Vec<usize> = (0..BINS).filter(|bin| bins[*bin].0 > 0).collect();
-    ranks.sort_by_key(|bin| std::cmp::Reverse(bins[*bin].0));
-    ranks.truncate(MAX_COLOURS);
+    // The fullest bins make up the palette.
+    let mut ranked_bins: Vec<usize> = (0..BINS).filter(|bin| bins[*bin].0 > 0).collect();
+    ranked_bins.sort_by_key(|bin| std::cmp::Reverse(bins[*bin].0));
+    ranked_bins.truncate(MAX_COLOURS);
     let mut palette_index = vec![None; BINS];
-    for (index, bin) in ranks.iter().enumerate() {
+    for (index, bin) in ranked_bins.iter().enumerate() {
         palette_index[*bin] = Some(index as u8);
     }
     (
-        ranks.into_iter().map(|bin| bins[bin].1).collect(),
+        ranked_bins.into_iter().map(|bin| bins[bin].1).collect(),
         palette_index,
     )
 }

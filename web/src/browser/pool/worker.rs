@@ -46,6 +46,7 @@ impl Program {
         if let Some(program) = PROGRAM.with_borrow(Clone::clone) {
             return Ok(program);
         }
+        // Download and compile the wasm module.
         let global = js_sys::global();
         let folder = loader::parts_folder();
         let folder = Url::new_with_base(&folder.ok_or(JsValue::NULL)?, &window::base_url())?.href();
@@ -60,6 +61,7 @@ impl Program {
         let compiled = await_promise(&WebAssembly::compile(&bytes)).await;
         COMPILING.set(COMPILING.get() - 1);
         let module = compiled?;
+        // The worker's script is part of this binary, and is served from a blob URL.
         let source = Array::of1(&include_str!("worker.js").into());
         let options = JSON::parse(r#"{"type":"text/javascript"}"#)?;
         let source = Blob::new_with_str_sequence_and_options(&source, options.unchecked_ref())?;
@@ -109,10 +111,11 @@ impl Worker {
         wake: &Rc<dyn Fn()>,
     ) -> Result<Self, JsValue> {
         let class: Function = Reflect::get(&js_sys::global(), &"Worker".into())?.dyn_into()?;
-        let (script, files) = &program.scripts;
-        let target = Reflect::construct(&class, &Array::of1(&script.into()))?;
+        let (script_url, bindings_url) = &program.scripts;
+        let target = Reflect::construct(&class, &Array::of1(&script_url.into()))?;
         let target: EventTarget = target.unchecked_into();
         let inbox = Array::new();
+        // Messages queue up in the inbox. An error is queued as `false`, which reports a failure.
         let listeners = ["message", "error"].map(|name| {
             let inbox = inbox.clone();
             let wake = wake.clone();
@@ -129,7 +132,14 @@ impl Worker {
             jobs: VecDeque::new(),
             _listeners: listeners,
         };
-        let init = Array::of4(&files.into(), &program.module, &kind.into(), &task.into());
+        // The first message holds everything that the worker needs, in the order that `worker.js`
+        // expects.
+        let init = Array::of4(
+            &bindings_url.into(),
+            &program.module,
+            &kind.into(),
+            &task.into(),
+        );
         init.push(&quorumscope_browser_sandbox::engine());
         init.push(&quorumscope_browser_sandbox::polyfills());
         init.push(&language::current().into());
@@ -160,9 +170,12 @@ impl Worker {
         while self.inbox.length() > 0 {
             let message = self.inbox.shift();
             self.deadline = Some(window::deadline(TIMEOUT_MS));
+            // The message `true` only shows that the worker is alive.
             if message.as_bool() == Some(true) {
                 continue;
             }
+            // Any other message must be the JSON result of the oldest job, or else the worker has
+            // failed.
             let value = message.as_string().and_then(|text| text.parse().ok());
             let Some((value, job)) = value.and_then(|value| Some((value, self.jobs.pop_front()?)))
             else {

@@ -59,12 +59,12 @@ fn before_answers(steps: &StepRuns, run: &Scenario) -> Range<u64> {
     let questions = steps
         .iter()
         .filter(|(step, runs)| has_secret_answer(step) && runs.contains(run));
-    let waits = questions.map(|(step, runs)| {
+    let start_and_answer_times = questions.map(|(step, runs)| {
         let outcome = Evaluation::new(step, runs).finish().expect(&step.name);
         let evidence = outcome.evidence.map_or(outcome.stop, |moment| moment.at);
         (outcome.start.0, outcome.stop.min(evidence).0)
     });
-    match waits.min_by_key(|(_, answer)| *answer) {
+    match start_and_answer_times.min_by_key(|(_, answer)| *answer) {
         Some((start, answer)) if start < answer => start..start.midpoint(answer),
         Some((_, answer)) => 0..answer / 2,
         None => 0..run.until.0.min(run.latency.sampled_mean().0 * DELAYS),
@@ -91,6 +91,7 @@ fn busiest(run: &Scenario, times: &Range<u64>) -> Present {
 /// fractions, and they are a large part of its download.
 fn coarse(picture: &str) -> String {
     let mut pieces = Vec::from_iter(picture.split('"').map(str::to_owned));
+    // After a split at the quotation marks, every odd piece is an attribute's value.
     for index in (1..pieces.len()).step_by(2) {
         let is_position = [" d=", " x=", " y=", " width=", " height=", " rx="]
             .iter()
