@@ -125,6 +125,7 @@ impl App {
             }
             _ => {}
         }
+        // Install the controllers of the loaded features, so that they see this action.
         for (id, feature) in loader::loaded() {
             if let Some(controller) = feature.controller() {
                 self.state.install(id as usize, controller);
@@ -173,7 +174,7 @@ impl Component for App {
     }
 
     fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
-        let shown = self.state.view.version;
+        let rendered_version = self.state.view.version;
         self.state
             .playback
             .apply(PlaybackCommand::Suspend(is_suspended()));
@@ -203,12 +204,12 @@ impl Component for App {
         if !self.is_rendering && (self.state.needs_frame() || self.browser.history.is_pending()) {
             self.browser.request_frame();
         }
-        self.state.view.version != shown
+        self.state.view.version != rendered_version
     }
 
-    fn rendered(&mut self, _: &Context<Self>, first: bool) {
+    fn rendered(&mut self, _: &Context<Self>, is_first: bool) {
         self.is_rendering = false;
-        if first {
+        if is_first {
             self.browser.observe_resize(&self.canvas);
             // The static picture was just replaced, so paint before the next frame.
             self.paint();

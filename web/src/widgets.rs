@@ -112,9 +112,10 @@ fn read(text: &str, props: &NumberProps) -> Result<f64, String> {
             max
         ));
     }
-    let places = (1.0 / props.step).max(1.0).round();
-    if ((number * places).round() - number * places).abs() > 1e-6 {
-        let message = match places as u32 {
+    // The number must be a multiple of the step, apart from floating-point error.
+    let steps_per_unit = (1.0 / props.step).max(1.0).round();
+    if ((number * steps_per_unit).round() - number * steps_per_unit).abs() > 1e-6 {
+        let message = match steps_per_unit as u32 {
             1 => t!("Type a whole number."),
             10 => t!("Type a number with at most one decimal."),
             _ => t!("Type a number with at most three decimals."),
@@ -153,25 +154,29 @@ impl Typing {
 
     /// Stores typed text and restarts the timer.
     fn typed(&self, text: String, props: &NumberProps) {
-        let pause = read(&text, props).ok().map(|number| {
+        let debounce = read(&text, props).ok().map(|number| {
             let change = props.change.clone();
-            let waits = Rc::new(Cell::new(true));
-            let over = Rc::clone(&waits);
-            let pause = Timeout::new(DEBOUNCE_MS, move || {
-                over.set(false);
+            let is_pending = Rc::new(Cell::new(true));
+            let pending_flag = Rc::clone(&is_pending);
+            let debounce = Timeout::new(DEBOUNCE_MS, move || {
+                pending_flag.set(false);
                 change.emit(number);
             });
-            (pause, waits)
+            (debounce, is_pending)
         });
-        self.pause.replace(pause);
+        self.pause.replace(debounce);
         self.draft.set(Some(text));
     }
 
     /// Applies a valid number at once. Invalid text stays in the field, with its error.
     fn commit(&self, props: &NumberProps) {
-        let waited = self.pause.take().is_some_and(|(_, waits)| waits.get());
+        let was_pending = self
+            .pause
+            .take()
+            .is_some_and(|(_, is_pending)| is_pending.get());
         if let Some(Ok(number)) = self.draft.as_ref().map(|text| read(text, props)) {
-            if waited {
+            // If the timer has fired, it has applied the number already.
+            if was_pending {
                 props.change.emit(number);
             }
             self.draft.set(None);
@@ -267,14 +272,14 @@ fn text_input(props: &NumberProps, typing: &Typing) -> Html {
             String::new()
         }
     });
-    let describes = format!(
+    let described_by = format!(
         "{}-{}",
         props.id,
         if error.is_some() { "error" } else { "hint" }
     );
     html! {
         <input id={props.id.clone()} type="text" inputmode="decimal" autocomplete="off" value={shown} placeholder={(!props.value.is_finite()).then_some("–")}
-            aria-invalid={error.is_some().to_string()} aria-describedby={describes} {oninput} {onkeydown} {onblur} />
+            aria-invalid={error.is_some().to_string()} aria-describedby={described_by} {oninput} {onkeydown} {onblur} />
     }
 }
 
@@ -300,6 +305,7 @@ fn plot_button(props: &NumberProps) -> Html {
 /// stops.
 fn slider(props: &NumberProps, typing: &Typing) -> Html {
     let stops = typing.stops(props, props.reach);
+    // Only a logarithmic field has stops.
     let (min, max, step, value) = match stops.len().checked_sub(1) {
         Some(last) => {
             let position = stops::position(&stops, props.value);
@@ -389,21 +395,22 @@ fn options(props: &ChoiceProps) -> Html {
     };
     let nameless = AttrValue::default();
     let group = |index: usize| props.groups.get(index).unwrap_or(&nameless);
-    let mut all: Vec<Html> = Vec::new();
+    let mut rendered: Vec<Html> = Vec::new();
     let mut from = 0;
+    // Each turn takes one run of adjacent options with the same group.
     while from < props.options.len() {
         let name = group(from);
         let end = (from..props.options.len()).find(|index| group(*index) != name);
         let end = end.unwrap_or(props.options.len());
-        let alike = props.options[from..end].iter().map(option);
-        all.push(if name.is_empty() {
-            html! { <>{ for alike }</> }
+        let group_options = props.options[from..end].iter().map(option);
+        rendered.push(if name.is_empty() {
+            html! { <>{ for group_options }</> }
         } else {
-            html! { <optgroup key={name.to_string()} label={name.clone()}>{ for alike }</optgroup> }
+            html! { <optgroup key={name.to_string()} label={name.clone()}>{ for group_options }</optgroup> }
         });
         from = end;
     }
-    html! { <>{ for all }</> }
+    html! { <>{ for rendered }</> }
 }
 
 /// Wraps a `select` whose options may be longer than a line. The wrapper shows the chosen option on

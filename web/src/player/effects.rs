@@ -47,9 +47,9 @@ impl App {
             Effect::Reload => window::reload(),
             Effect::LoadSystem(absent, then) => tasks::spawn(async move {
                 if parts::fetch(absent).await {
-                    app::send(then)
+                    app::send(then);
                 } else {
-                    app::send(UiAction::Notify(Some(system_load_error(absent))))
+                    app::send(UiAction::Notify(Some(system_load_error(absent))));
                 }
             }),
             Effect::PrefetchSystems(missing) => tasks::spawn(async move {

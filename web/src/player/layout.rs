@@ -77,7 +77,7 @@ fn page(app: &App, retry: Callback<MouseEvent>) -> Html {
             Id::Diagram | Id::Charts | Id::Logs | Id::FailureTable | Id::BoundMap
         )
     });
-    let about = view.has_commentary();
+    let has_commentary = view.has_commentary();
     let hash = format!("{:016x}", view.present.hash);
     let end = view.final_hash.map(|end| format!("{end:016x}"));
     html! {
@@ -86,7 +86,7 @@ fn page(app: &App, retry: Callback<MouseEvent>) -> Html {
             { notice::notices(context, loading.has_failed().then_some(retry)) }
             { memory_limit::memory_limit(context) }
             { invitation::invitation(context) }
-            <main class="main" tabindex="-1" data-keys={view.ui.selection.current.map(|_| "Escape")} inert={is_screen} aria-label={about.then(|| view.title())} aria-describedby={about.then_some("scenario-description")}
+            <main class="main" tabindex="-1" data-keys={view.ui.selection.current.map(|_| "Escape")} inert={is_screen} aria-label={has_commentary.then(|| view.title())} aria-describedby={has_commentary.then_some("scenario-description")}
                 data-trace-hash={hash} data-events={view.present.events.to_string()} data-ended={view.present.ended.to_string()} data-end-hash={end}>
                 <div class="top">{ fill(Slot::Banner) }{ commentary::banner(context) }{ side_panel::topic(view) }{ headline::headline(context) }{ phase_bar::phase_bar(context) }{ legend::beside(context) }</div>
                 <div class="stages">{ ring::ring(context, canvas, fill(Slot::Overlay)) }{ fill(Slot::SecondStage) }</div>

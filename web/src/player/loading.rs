@@ -70,6 +70,7 @@ impl Loading {
             return self.check_soon(link);
         }
         window::dispatch("QuorumscopeLoaded");
+        // A visitor who saves data gets no prefetching, so every feature counts as considered.
         if window::saves_data() {
             self.considered.extend(likely_next(state));
         } else if let Some(id) = self.next_ahead(state) {

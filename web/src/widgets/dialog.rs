@@ -100,9 +100,9 @@ fn offer_focus(id: &'static str, tries: u8) {
         let _guard = guard;
         let field = window::document().and_then(|document| document.get_element_by_id(id));
         let field = field.and_then(|field| field.dyn_into::<HtmlElement>().ok());
-        let focused =
+        let has_focus =
             field.is_some_and(|field| field.focus().is_ok() && field.matches(":focus") == Ok(true));
-        if !focused && tries > 0 {
+        if !has_focus && tries > 0 {
             offer_focus(id, tries - 1);
         }
     };
@@ -112,29 +112,31 @@ fn offer_focus(id: &'static str, tries: u8) {
 /// Renders warnings about a link that only this computer or its network can reach, or that may be
 /// cut short.
 pub(crate) fn link_warnings(link: &str) -> Html {
-    let length = is_long_lesson_link(link).then(|| {
+    let length_warning = is_long_lesson_link(link).then(|| {
         t!("Some chats and mail programs cut a link this long. For a short link, host the lesson's file beside the page.")
     });
-    let all = reach_warning(link).into_iter().chain(length);
-    all.map(|text| html! { <p class="warning">{ text }</p> })
+    let warnings = reach_warning(link).into_iter().chain(length_warning);
+    warnings
+        .map(|text| html! { <p class="warning">{ text }</p> })
         .collect()
 }
 
 /// Returns a warning if the host of `url` is this computer, or lies on a private network.
 fn reach_warning(url: &str) -> Option<&'static str> {
+    // The host and port follow the `//` of the URL. An IPv6 address is enclosed in brackets.
     let authority = url.split('/').nth(2)?;
     let host = match authority.strip_prefix('[') {
         Some(rest) => rest.split(']').next()?,
         None => authority.split(':').next()?,
     };
-    let domain = host.rsplit('.').next()?;
-    let (is_own, is_private) = match host.parse::<IpAddr>() {
+    let top_level_domain = host.rsplit('.').next()?;
+    let (is_this_computer, is_private) = match host.parse::<IpAddr>() {
         Ok(ip) if ip.is_loopback() || ip.is_unspecified() => (true, false),
         Ok(IpAddr::V4(ip)) => (false, ip.is_private() || ip.is_link_local()),
         Ok(IpAddr::V6(ip)) => (false, ip.is_unique_local() || ip.is_unicast_link_local()),
-        Err(_) => (domain == "localhost", domain == "local"),
+        Err(_) => (top_level_domain == "localhost", top_level_domain == "local"),
     };
-    if is_own {
+    if is_this_computer {
         return Some(t!(
             "This link works only on this computer. For others, make it on a hosted copy of the page."
         ));
@@ -183,8 +185,8 @@ pub(crate) fn copy_callback(
         let field = field.clone();
         let status = status.clone();
         tasks::spawn(async move {
-            let done = copy(&field).await;
-            status.set(if done {
+            let is_copied = copy(&field).await;
+            status.set(if is_copied {
                 t!("{name}: copied.", name)
             } else {
                 t!("{name}: selected; press Ctrl+C or ⌘C.", name)

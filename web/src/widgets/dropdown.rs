@@ -85,12 +85,13 @@ pub(crate) fn Dropdown(props: &Props) -> Html {
         move_focus(&event);
         (is_open && event.key() == "Escape").then(|| event.prevent_default())
     });
-    let closes = !props.stays_open;
+    // A click on an enabled command closes the list.
+    let closes_after_command = !props.stays_open;
     let onclick = toggle.filter_reform(move |event: MouseEvent| {
         let item = event
             .target_unchecked_into::<Element>()
             .closest(".item:not([aria-disabled])");
-        item.ok()?.filter(|_| closes).map(drop)
+        item.ok()?.filter(|_| closes_after_command).map(drop)
     });
     html! {
         <div class={classes!("dropdown", props.class)} ref={root} onkeydown={move |event| { onkeydown.emit(event); }}>
@@ -140,7 +141,7 @@ fn close_outside(
 
 /// Moves the focus among the commands when the up or down arrow is pressed.
 fn move_focus(event: &KeyboardEvent) -> Option<()> {
-    let from = event
+    let focused = event
         .target_dyn_into::<Element>()
         .filter(|element| matches!(&*element.tag_name(), "BUTTON" | "A"))?;
     let step = match event.key().as_str() {
@@ -148,11 +149,11 @@ fn move_focus(event: &KeyboardEvent) -> Option<()> {
         "ArrowUp" => Element::previous_element_sibling,
         _ => return None,
     };
-    let next = std::iter::successors(step(&from), step).find_map(|successor| {
-        match successor.matches(".item") {
-            Ok(true) => Some(successor),
-            _ => successor.query_selector(".item").ok()?,
-        }
+    let next = std::iter::successors(step(&focused), step).find_map(|successor| match successor
+        .matches(".item")
+    {
+        Ok(true) => Some(successor),
+        _ => successor.query_selector(".item").ok()?,
     })?;
     event.prevent_default();
     next.unchecked_into::<HtmlElement>().focus().ok()

@@ -101,13 +101,15 @@ fn Choice(props: &Props) -> Html {
     let select = use_node_ref();
     let option = |encoding: &'static str| {
         let line = decode(encoding, &props.line, false).unwrap_or_default();
-        let first = line
+        // The sample begins shortly before the first character that is not ASCII, where the
+        // encodings differ.
+        let first_non_ascii = line
             .chars()
             .position(|letter| !letter.is_ascii())
             .unwrap_or(0);
         let sample: String = line
             .chars()
-            .skip(first.saturating_sub(SAMPLE / 4))
+            .skip(first_non_ascii.saturating_sub(SAMPLE / 4))
             .take(SAMPLE)
             .collect();
         let selected = ENCODINGS.starts_with(encoding);

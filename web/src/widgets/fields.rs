@@ -63,17 +63,21 @@ pub(crate) fn moving<T: 'static>(
 pub(crate) fn count(context: &PageContext, index: usize) -> NumberProps {
     let scenario = &context.view.scenario;
     let role = &scenario.spec.roles[index];
-    let alone = role.serves && scenario.membership.serving().0 == role.noun();
+    let names_the_servers = role.serves && scenario.membership.serving().0 == role.noun();
     // The role that forms quorums is labelled n, as in the formulas.
-    let voters = alone
+    let forms_quorums = names_the_servers
         && (scenario.spec.quorums.is_some()
             || Field::first(scenario.spec).contains(&Field::Byzantine));
-    let label = if voters {
+    let label = if forms_quorums {
         format!("{}, n", t(role.title))
     } else {
         t(role.title).into()
     };
-    let id = if alone { "nodes" } else { role.plural };
+    let id = if names_the_servers {
+        "nodes"
+    } else {
+        role.plural
+    };
     let value = f64::from(scenario.membership.count(index));
     let min = f64::from(role.bounds.0);
     let max = f64::from(role.bounds.1);
@@ -89,18 +93,19 @@ pub(crate) fn count(context: &PageContext, index: usize) -> NumberProps {
     let change = if index == scenario.spec.main_role() {
         moving(context, id, |n: f64| Move::Size(n as u16))
     } else {
-        edit(context, id, move |s, n: &f64| {
-            with_count(s, index, *n as u16)
+        edit(context, id, move |old, n: &f64| {
+            with_count(old, index, *n as u16)
         })
     };
-    let alone_serves = scenario
+    // Choose the path by which a sweep names this count.
+    let has_one_serving_role = scenario
         .spec
         .roles
         .iter()
         .filter(|role| role.serves)
         .count()
         == 1;
-    let path = if role.serves && alone_serves {
+    let path = if role.serves && has_one_serving_role {
         "nodes".into()
     } else if !role.serves && role.plural == "clients" {
         "clients".into()
@@ -124,9 +129,11 @@ pub(crate) fn count(context: &PageContext, index: usize) -> NumberProps {
 
 /// Returns the field for the message loss rate of all links.
 pub(crate) fn loss_field(context: &PageContext) -> NumberProps {
+    // The field shows per cent, while the scenario stores per mille.
     let change = moving(context, "loss", |per_cent: f64| {
         Move::Loss((per_cent * 10.0).round() as u16)
     });
+    // A sweep needs a loss action to vary, so the scenario gets at least the smallest loss.
     let plot = plot::prepared(context, |scenario| {
         let lossy = with_loss(scenario, loss(scenario).max(1));
         let index = lossy.script.iter().position(is_loss).unwrap_or_default();

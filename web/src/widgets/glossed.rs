@@ -69,29 +69,33 @@ fn Mention(MentionProps { term, text }: &MentionProps) -> Html {
     let link = use_node_ref();
     let tip = use_node_ref();
     // The CSS that places the tooltip, or `None` while the tooltip is hidden.
-    let shown = use_state_eq(|| None::<String>);
-    use_effect_with(shown.is_some(), {
+    let tooltip_style = use_state_eq(|| None::<String>);
+    use_effect_with(tooltip_style.is_some(), {
         let tip = tip.clone();
-        let shown = shown.setter();
+        let tooltip_style = tooltip_style.setter();
         move |_| {
-            let listeners = tip.cast::<HtmlElement>().map(|tip| raise(&tip, &shown));
+            let listeners = tip
+                .cast::<HtmlElement>()
+                .map(|tip| raise(&tip, &tooltip_style));
             move || drop(listeners)
         }
     });
     let show = {
         let link = link.clone();
-        let shown = shown.setter();
-        Callback::from(move |()| shown.set(link.cast::<Element>().and_then(|link| beside(&link))))
+        let tooltip_style = tooltip_style.setter();
+        Callback::from(move |()| {
+            tooltip_style.set(link.cast::<Element>().and_then(|link| beside(&link)));
+        })
     };
     let hide = {
-        let shown = shown.setter();
-        Callback::from(move |()| shown.set(None))
+        let tooltip_style = tooltip_style.setter();
+        Callback::from(move |()| tooltip_style.set(None))
     };
     html! {
         <span onmouseenter={show.reform(drop)} onmouseleave={hide.reform(drop)}>
             <a ref={link} class="term" href={format!("?term={}", term.id)} data-term={term.id} aria-description={t(term.definition)}
                 onfocus={show.reform(drop)} onblur={hide.reform(drop)} onkeydown={|event| move_focus(&event).unwrap_or_default()}>{ text }</a>
-            if let Some(style) = (*shown).clone() {
+            if let Some(style) = (*tooltip_style).clone() {
                 <span ref={tip} class="gloss" role="tooltip" popover="manual" {style}><b>{ t(term.name) }</b>{ t(term.definition) }</span>
             }
         </span>
@@ -102,16 +106,18 @@ fn Mention(MentionProps { term, text }: &MentionProps) -> Html {
 /// arrow keys move among them.
 fn move_focus(event: &KeyboardEvent) -> Option<()> {
     let link = event.target_dyn_into::<HtmlElement>()?;
-    let all = link
+    let controls = link
         .closest("p, li, dd, .hint")
         .ok()??
         .query_selector_all("a, button")
         .ok()?;
-    let all = Vec::from_iter(
-        (0..all.length()).filter_map(|index| all.get(index)?.dyn_into::<HtmlElement>().ok()),
+    let controls = Vec::from_iter(
+        (0..controls.length())
+            .filter_map(|index| controls.get(index)?.dyn_into::<HtmlElement>().ok()),
     );
     let is_term = |element: &HtmlElement| element.has_attribute("data-term");
-    let terms = all
+    // Find the unbroken run of terms that contains this link.
+    let terms = controls
         .split(|element| !is_term(element))
         .find(|part| part.contains(&link))?;
     let index = terms.iter().position(|term| *term == link)?;
@@ -148,15 +154,15 @@ fn raise(tip: &HtmlElement, shown: &UseStateSetter<Option<String>>) -> Option<[E
 /// Returns the CSS that places a tooltip above or below the link, on the side that has more room.
 fn beside(link: &Element) -> Option<String> {
     let root = web_sys::window()?.document()?.document_element()?;
-    let wide = f64::from(root.client_width());
-    let high = f64::from(root.client_height());
+    let window_width = f64::from(root.client_width());
+    let window_height = f64::from(root.client_height());
     let rect = link.get_bounding_client_rect();
-    let width = WIDTH.min(wide - 2.0 * MARGIN);
-    let left = rect.left().min(wide - width - MARGIN).max(MARGIN);
-    let (side, offset) = if rect.bottom() < high / 2.0 {
+    let width = WIDTH.min(window_width - 2.0 * MARGIN);
+    let left = rect.left().min(window_width - width - MARGIN).max(MARGIN);
+    let (side, offset) = if rect.bottom() < window_height / 2.0 {
         ("top", rect.bottom())
     } else {
-        ("bottom", high - rect.top())
+        ("bottom", window_height - rect.top())
     };
     Some(format!("left:{left}px;width:{width}px;{side}:{offset}px"))
 }

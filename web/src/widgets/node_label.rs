@@ -16,10 +16,12 @@ use quorumscope_session::{regions, rings};
 pub(crate) fn node_label(view: &View, actor: &Actor, lag: u64) -> String {
     let label = card_label(view, actor, lag);
     let is_faulty = !actor.status.honest && view.ui.allows(Fact::OtherNodes);
-    let is_drawn = view.ui.visibility().shows_node(actor.id) && actor.status.up && !is_faulty;
+    let shows_rings = view.ui.visibility().shows_node(actor.id) && actor.status.up && !is_faulty;
     let rings = view.present.board.rings.nodes.get(actor.id.index());
-    let parts = rings.filter(|_| is_drawn).map(rings::describe);
-    [vec![label], parts.unwrap_or_default()].concat().join("; ")
+    let ring_labels = rings.filter(|_| shows_rings).map(rings::describe);
+    [vec![label], ring_labels.unwrap_or_default()]
+        .concat()
+        .join("; ")
 }
 
 /// Describes a node by its card, with its states added to the card's tag.
@@ -28,6 +30,7 @@ fn card_label(view: &View, actor: &Actor, lag: u64) -> String {
         return summary_label(view, actor, lag);
     };
     let mut tags = states(view, actor, lag);
+    // The card's own tag is kept only while the node is running.
     tags.extend((actor.status.up && !card.tag.is_empty()).then_some(card.tag.full));
     card.tag = tags.join(", ").into();
     card.spoken()
@@ -77,33 +80,39 @@ fn summary_label(view: &View, actor: &Actor, lag: u64) -> String {
 /// Returns short labels for a node's faults, its lag, its part in a conflict, and its region.
 fn states(view: &View, actor: &Actor, lag: u64) -> Vec<String> {
     let condition = actor.status;
-    let all_seen = view.ui.allows(Fact::OtherNodes);
+    let sees_other_nodes = view.ui.allows(Fact::OtherNodes);
     let suspicions = suspicion_count(view, actor);
-    let lag = if all_seen { lag } else { 0 };
-    let by = (lag > 0).then(|| t!("{lag} behind", lag));
+    let lag = if sees_other_nodes { lag } else { 0 };
+    let lag_label = (lag > 0).then(|| t!("{lag} behind", lag));
     let suspected = (suspicions > 0).then(|| t!("suspected by {doubts}", doubts = suspicions));
-    let side = condition.side.filter(|_| all_seen);
+    let side = condition.side.filter(|_| sees_other_nodes);
     let side = side.map(|side| t!("side {side}", side = cut::letter(side)));
-    let all = [
+    let conditions = [
         (!condition.up, t!("crashed")),
-        (!condition.honest && all_seen, t!("Byzantine")),
-        (condition.twins > 1 && all_seen, t!("equivocating")),
+        (!condition.honest && sees_other_nodes, t!("Byzantine")),
+        (condition.twins > 1 && sees_other_nodes, t!("equivocating")),
         (condition.slow > 0, t!("slowed")),
         (suspicions > 0, suspected.as_deref().unwrap_or_default()),
         (actor.is_paused, t!("paused")),
         (condition.silent, t!("silent")),
         (condition.stale, t!("restarted with stale state")),
         (actor.summary.behind && lag == 0, t!("behind")),
-        (lag > 0, by.as_deref().unwrap_or_default()),
+        (lag > 0, lag_label.as_deref().unwrap_or_default()),
     ];
-    let active = all.iter().filter(|(on, _)| *on);
-    let conflict = view.present.board.conflict.as_ref().filter(|_| all_seen);
-    let part = conflict.and_then(|conflict| conflict.spoken(actor.id, &view.present.membership));
+    let active = conditions.iter().filter(|(applies, _)| *applies);
+    let conflict = view
+        .present
+        .board
+        .conflict
+        .as_ref()
+        .filter(|_| sees_other_nodes);
+    let conflict_role =
+        conflict.and_then(|conflict| conflict.spoken(actor.id, &view.present.membership));
     let regions = view.present.board.regions.as_deref();
     active
         .map(|(_, label)| (*label).to_owned())
         .chain(side)
-        .chain(part)
+        .chain(conflict_role)
         .chain(regions.and_then(|region| regions::title_of(region, actor.id)))
         .collect()
 }

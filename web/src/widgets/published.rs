@@ -51,8 +51,8 @@ fn use_folder(folder: Option<String>) -> Option<String> {
 /// answer for a missing file with their home page.
 #[hook]
 fn use_file(path: Option<String>) -> Published {
-    let found = use_state_eq(|| None::<(String, bool)>);
-    let setter = found.setter();
+    let checked_file = use_state_eq(|| None::<(String, bool)>);
+    let setter = checked_file.setter();
     use_effect_with(path.clone(), move |path| {
         let Some(path) = path.clone() else { return };
         tasks::spawn(async move {
@@ -62,7 +62,7 @@ fn use_file(path: Option<String>) -> Published {
             setter.set(Some((path, is_there)));
         });
     });
-    match (path, &*found) {
+    match (path, &*checked_file) {
         (Some(path), Some((checked, true))) if path == *checked => {
             Published::At(site::sibling_path(&window::base_url(), &path))
         }

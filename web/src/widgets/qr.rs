@@ -29,7 +29,8 @@ pub(crate) fn draw(link: &str, code: &QrState) -> Callback<MouseEvent> {
 
 /// Renders a QR code as an SVG image.
 pub(crate) fn square(code: &QrCode) -> Html {
-    let sheet = format!("-4 -4 {0} {0}", code.size() + 8);
+    // A QR code needs a blank margin of four modules on each side.
+    let view_box = format!("-4 -4 {0} {0}", code.size() + 8);
     let mut path = String::new();
     for y in 0..code.size() {
         for x in (0..code.size()).filter(|x| code.get_module(*x, y)) {
@@ -37,6 +38,6 @@ pub(crate) fn square(code: &QrCode) -> Html {
         }
     }
     html! {
-        <div class="qr"><svg viewBox={sheet} role="img" aria-label={t!("QR code of the link")} shape-rendering="crispEdges"><path d={path} /></svg></div>
+        <div class="qr"><svg viewBox={view_box} role="img" aria-label={t!("QR code of the link")} shape-rendering="crispEdges"><path d={path} /></svg></div>
     }
 }

@@ -88,7 +88,8 @@ fn between(props: &NumberProps, typing: &Typing, value: f64) -> f64 {
 
 /// Returns the next value above or below the field's value, or `None` at the end of the range.
 fn neighbour(props: &NumberProps, typing: &Typing, up: bool) -> Option<f64> {
-    // NaN stands for no limit.
+    // Bring the value to within one step of the range. NaN, which stands for no limit, becomes one
+    // above the maximum.
     let value = props.value.min(props.max + 1.0).max(props.min - 1.0);
     let mut stops = typing.stops(props, props.max).into_iter();
     let next = match (props.logarithmic, up) {

@@ -33,8 +33,8 @@ fn scroll_to(row: &NodeRef, index: usize) -> Option<()> {
         let edges = element.get_bounding_client_rect();
         edges.left() + edges.width() / 2.0
     };
-    let off = middle(&row.children().item(index as u32)?) - middle(&row);
-    row.set_scroll_left(row.scroll_left() + off as i32);
+    let offset = middle(&row.children().item(index as u32)?) - middle(&row);
+    row.set_scroll_left(row.scroll_left() + offset as i32);
     Some(())
 }
 

@@ -25,23 +25,24 @@ pub(crate) fn verdict(context: &PageContext, verdict: Verdict, is_main_run: bool
     let Look {
         class, icon: sign, ..
     } = Look::of(grade);
-    let explains = view.can_explain();
+    let can_explain = view.can_explain();
     let with_reason = |mut actions: Vec<Action>| {
         let show = [
             UiAction::ShowReason(true),
             UiAction::ScrollTo(PageRegion::Reason),
         ];
-        actions.extend(show.into_iter().filter(|_| explains).map(Action::from));
+        actions.extend(show.into_iter().filter(|_| can_explain).map(Action::from));
         context.on_all(actions)
     };
-    let why = explains.then(|| t!("Why?"));
+    let why = can_explain.then(|| t!("Why?"));
+    // A verdict without a violation is a button only if the run has a result to explain.
     let Some((index, at)) = violation else {
         // A run in which nothing has gone wrong yet needs no explanation.
         let is_eventful = view.is_over()
             || view.is_resting
             || !view.scenario.script.is_empty()
             || !matches!(grade, Grade::Good | Grade::Unchecked);
-        if explains && is_eventful {
+        if can_explain && is_eventful {
             // Without a verdict, the button only leads to the reason.
             let (text, why) = if text.is_empty() {
                 (t!("Show the result").into(), None)
@@ -65,8 +66,8 @@ pub(crate) fn verdict(context: &PageContext, verdict: Verdict, is_main_run: bool
         .find(|violation| is_main_run && usize::from(violation.property_index) == index);
     let onclick = with_reason(match event.map(|violation| violation.line.id) {
         // A liveness violation is known only at the end, where its reason is.
-        None if explains => Vec::new(),
-        Some(_) if explains => vec![Navigation::PauseAt(at).into()],
+        None if can_explain => Vec::new(),
+        Some(_) if can_explain => vec![Navigation::PauseAt(at).into()],
         Some(id) => vec![
             Navigation::GoTo(id).into(),
             UiAction::Select(Some(Target::Event(id))).into(),

@@ -21,36 +21,45 @@ const TAP_MS: f64 = 500.0;
 /// Installs capturing listeners, which last until they are dropped.
 pub(crate) fn listen(document: &Document) -> [EventListener; 3] {
     // The label of the button that the previous click or key press activated.
-    let first = Rc::new(RefCell::new(None::<String>));
-    let held = Rc::clone(&first);
+    let last_label = Rc::new(RefCell::new(None::<String>));
+    let key_label = Rc::clone(&last_label);
     // The time at which the last pointer was lifted, if it was lifted on a picture.
-    let released = Rc::new(Cell::new(None::<f64>));
-    let tapped = Rc::clone(&released);
+    let released_at = Rc::new(Cell::new(None::<f64>));
+    let tap_time = Rc::clone(&released_at);
     let options = || EventListenerOptions {
         phase: EventListenerPhase::Capture,
         passive: false,
     };
     [
         EventListener::new_with_options(document, "pointerup", options(), move |event| {
-            released.set(picture_of(event).map(|_| event.time_stamp()));
+            released_at.set(picture_of(event).map(|_| event.time_stamp()));
         }),
         EventListener::new_with_options(document, "click", options(), move |event| {
             let clicks = event
                 .dyn_ref::<MouseEvent>()
                 .map_or(0, |event| event.detail());
             let label = button_label(event);
-            let before = first.borrow().clone();
-            let is_of_tap = (tapped.take()).is_some_and(|at| event.time_stamp() - at < TAP_MS);
+            let previous_label = last_label.borrow().clone();
+            let is_of_tap = (tap_time.take()).is_some_and(|at| event.time_stamp() - at < TAP_MS);
             // The tap was on a picture, but its click has landed on something else.
             let has_strayed = is_of_tap && clicks > 0 && picture_of(event).is_none();
+            // The empty label matches no labelled button, so a second click of the same gesture is
+            // cancelled too.
             if has_strayed {
-                first.replace(Some(String::new()));
+                last_label.replace(Some(String::new()));
             }
-            if has_strayed || clicks > 1 && before.is_some() && label.is_some() && label != before {
+            // Cancel a stray click, or a repeated click on a button with another label. A
+            // keyboard's click has a count of 0.
+            if has_strayed
+                || clicks > 1
+                    && previous_label.is_some()
+                    && label.is_some()
+                    && label != previous_label
+            {
                 event.stop_immediate_propagation();
                 event.prevent_default();
             } else if clicks != 0 {
-                first.replace(label);
+                last_label.replace(label);
             }
         }),
         // Key repeat must not activate a different button either.
@@ -62,8 +71,8 @@ pub(crate) fn listen(document: &Document) -> [EventListener; 3] {
                 return;
             };
             if !key.repeat() {
-                held.replace(button_label(event));
-            } else if button_label(event) != *held.borrow() {
+                key_label.replace(button_label(event));
+            } else if button_label(event) != *key_label.borrow() {
                 event.prevent_default();
             }
         }),

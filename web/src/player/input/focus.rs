@@ -36,8 +36,8 @@ impl FocusKeeper {
                 if name == "focusin" {
                     let control = event.target().and_then(|target| target.dyn_into().ok());
                     let path = std::iter::successors(control, section_around).collect();
-                    if let Some(left) = keeper.path.replace(path).first() {
-                        drop(left.remove_attribute(PARKED));
+                    if let Some(previous_control) = keeper.path.replace(path).first() {
+                        drop(previous_control.remove_attribute(PARKED));
                     }
                 }
                 keeper.check_soon();
@@ -53,6 +53,7 @@ impl FocusKeeper {
             let _frame = keeper.frame.take();
             keeper.check();
         };
+        // Request a frame only if none is pending.
         let frame = self
             .frame
             .take()
@@ -73,10 +74,12 @@ impl FocusKeeper {
         let is_lost = has_gone && (active == control || active.tag_name() == "BODY");
         // A frame must not take the focus from its host page.
         (is_lost && document.has_focus().ok()?).then_some(())?;
+        // Try the sections around the lost control, innermost first, and then these parts of the
+        // page.
         let fallbacks = [".phase-bar .verdict", ".main", ".page"].into_iter();
         let fallbacks = fallbacks.filter_map(|fallback| document.query_selector(fallback).ok()?);
-        let mut places = path.into_iter().chain(fallbacks).filter(is_usable);
-        let next = places.find(|place| takes_focus(&document, place))?;
+        let mut candidates = path.into_iter().chain(fallbacks).filter(is_usable);
+        let next = candidates.find(|place| takes_focus(&document, place))?;
         next.set_attribute(PARKED, "").ok()
     }
 }

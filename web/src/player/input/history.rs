@@ -82,7 +82,7 @@ impl History {
             if pending.is_new {
                 pending.title = Some(title);
             } else {
-                window::set_title(&title)
+                window::set_title(&title);
             }
         });
     }
@@ -124,18 +124,19 @@ impl History {
 /// One move may fire both `popstate` and `hashchange`, and must be followed only once. `popstate`
 /// counts for an entry that the page has written, and `hashchange` counts for any other.
 fn is_news(event: &Event, returned_to: &Cell<Vec<String>>) -> bool {
-    let mut known = returned_to.take();
+    let mut followed_addresses = returned_to.take();
     let url = js_sys::Reflect::get(event, &"newURL".into()).ok();
+    // Only `hashchange` has a new URL, so an event without one is `popstate`.
     let Some(url) = url.and_then(|url| url.as_string()) else {
         let is_return = window::entry_state().is_some();
         if is_return {
-            known.push(window::address());
-            returned_to.set(known);
+            followed_addresses.push(window::address());
+            returned_to.set(followed_addresses);
         }
         return is_return;
     };
-    let is_news = !known.contains(&url);
-    returned_to.set(known);
+    let is_news = !followed_addresses.contains(&url);
+    returned_to.set(followed_addresses);
     // The event comes after the change, so a pending write may have replaced the new address since.
     if let Some(history) = window::history().filter(|_| is_news && url != window::address()) {
         drop(history.replace_state_with_url(&wasm_bindgen::JsValue::NULL, "", Some(&url)));

@@ -27,8 +27,8 @@ pub(crate) fn listen(
 ) -> [EventListener; 2] {
     let letters = Rc::clone(letters);
     let clicked = Rc::clone(clicked);
-    let toggled = Rc::new(Cell::new(false));
-    let toggles = Rc::clone(&toggled);
+    let space_was_handled = Rc::new(Cell::new(false));
+    let handled_space = Rc::clone(&space_was_handled);
     let options = EventListenerOptions::enable_prevent_default;
     [
         EventListener::new_with_options(document, "keydown", options(), move |event| {
@@ -36,14 +36,15 @@ pub(crate) fn listen(
                 return;
             };
             if is_in_editor(event) {
-                return toggles.set(false);
+                return handled_space.set(false);
             }
             if handle_presenter_key(event) {
                 return event.prevent_default();
             }
+            // After Tab, the focus comes from the keyboard.
             clicked.set(clicked.get() && event.key() != "Tab");
             let action = action(event, letters.get(), clicked.get()).filter(is_about_shown);
-            toggles.set(action.is_some() && event.key() == " ");
+            handled_space.set(action.is_some() && event.key() == " ");
             if let Some(action) = action {
                 event.prevent_default();
                 app::send(action);
@@ -52,7 +53,7 @@ pub(crate) fn listen(
         // Some browsers activate a button on Space's keyup even if its keydown was prevented.
         EventListener::new_with_options(document, "keyup", options(), move |event| {
             let space = event.dyn_ref::<KeyboardEvent>().map(KeyboardEvent::key);
-            if toggled.get() && space.as_deref() == Some(" ") {
+            if space_was_handled.get() && space.as_deref() == Some(" ") {
                 event.prevent_default();
             }
         }),
@@ -110,6 +111,7 @@ fn action(event: &KeyboardEvent, letters: bool, clicked: bool) -> Option<Action>
     }
     let key = event.key();
     let focused = recipient(event);
+    // With a modifier, only a few keys are shortcuts.
     if event.ctrl_key() || event.meta_key() {
         if key.eq_ignore_ascii_case("k") && !event.shift_key() && !event.alt_key() {
             return Some(Action::Ui(UiAction::ShowDialog(Some(Dialog::Search))));
@@ -132,8 +134,10 @@ fn action(event: &KeyboardEvent, letters: bool, clicked: bool) -> Option<Action>
     if !letters && key.chars().count() == 1 && key != " " {
         return None;
     }
-    let toggled = key == " " && clicked && focused.as_ref().is_some_and(space_toggles_playback);
-    if !toggled
+    // After a click on a control, Space plays or pauses instead of pressing that control again.
+    let space_toggles =
+        key == " " && clicked && focused.as_ref().is_some_and(space_toggles_playback);
+    if !space_toggles
         && focused
             .as_ref()
             .is_some_and(|focused| consumes_key(focused, &key))
@@ -167,14 +171,14 @@ fn presenter_turn(
     let document = crate::browser::window::document()?;
     document.query_selector(".presenting").ok()??;
     let key = event.key();
-    let is_kept = focused.is_some_and(|focused| {
+    let control_keeps_key = focused.is_some_and(|focused| {
         let is_typing = focused.matches(".number input") == Ok(true);
         consumes_key(focused, &key) && (is_typing || !clicked)
     });
     match &*key {
         "PageDown" => Some(StepDirection::Forward),
         "PageUp" => Some(StepDirection::Back),
-        _ if is_kept => None,
+        _ if control_keeps_key => None,
         " " if event.shift_key() => Some(StepDirection::Back),
         "ArrowRight" | "ArrowDown" | " " => Some(StepDirection::Forward),
         "ArrowLeft" | "ArrowUp" => Some(StepDirection::Back),
@@ -240,8 +244,8 @@ fn consumes_key(focused: &Element, key: &str) -> bool {
     let consumes = match focused.tag_name().as_str() {
         "INPUT" if focused.get_attribute("type").as_deref() == Some("range") => {
             // A presenter's clicker must not move the slider that was used last.
-            let pages = key.starts_with("Page") && focused.matches(".projector *") != Ok(true);
-            key.starts_with("Arrow") || pages || key == "Home" || key == "End"
+            let is_paging = key.starts_with("Page") && focused.matches(".projector *") != Ok(true);
+            key.starts_with("Arrow") || is_paging || key == "Home" || key == "End"
         }
         "INPUT" | "TEXTAREA" | "SELECT" => true,
         "BUTTON" | "A" | "SUMMARY" => key == " " || key == "Enter",

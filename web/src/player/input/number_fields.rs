@@ -30,8 +30,8 @@ pub(crate) fn listen(document: &Document) -> [EventListener; 2] {
 /// Returns whether a field is a text field that holds a number, and has no selection made by the
 /// user.
 fn holds_a_number(field: &HtmlInputElement) -> bool {
-    let number = parse_lenient(&field.value()).is_ok();
+    let is_number = parse_lenient(&field.value()).is_ok();
     let has_selection =
         field.selection_start().ok().flatten() != field.selection_end().ok().flatten();
-    field.type_() == "text" && number && !has_selection
+    field.type_() == "text" && is_number && !has_selection
 }

@@ -79,8 +79,8 @@ fn pointer_action(event: &Event, phase: PointerPhase) -> Option<Action> {
     let (x, y) = position_on(&canvas, event);
     match phase {
         PointerPhase::Move if event.buttons() == 0 => {
-            let hovers = event.pointer_type() != "touch";
-            return hovers.then_some(Action::Pointer(Pointer::Over(picture, Some((x, y)))));
+            let can_hover = event.pointer_type() != "touch";
+            return can_hover.then_some(Action::Pointer(Pointer::Over(picture, Some((x, y)))));
         }
         PointerPhase::Down if event.button() != 0 => return None,
         PointerPhase::Down => {
@@ -100,6 +100,7 @@ fn pointer_action(event: &Event, phase: PointerPhase) -> Option<Action> {
 /// Returns the action for a right click, a long press or the menu key on a picture.
 fn context_menu_action(event: &Event) -> Option<Action> {
     let (target, canvas, picture) = picture_of(event)?;
+    // An event from the menu key has no pointer type.
     let by_key = |event: &PointerEvent| event.pointer_type().is_empty();
     if event.dyn_ref().is_some_and(by_key)
         && let Some(node) = keys::node_of(&target)
@@ -123,32 +124,35 @@ fn drag_fault(
 ) -> Option<Action> {
     let pointer = event.dyn_ref::<PointerEvent>()?;
     let (x, y) = (pointer.client_x(), pointer.client_y());
+    // A press on a fault's button may begin a drag.
     if phase == PointerPhase::Down {
         let grabbed = fault_under(event).filter(|_| pointer.pointer_type() != "touch");
         dragged.set(grabbed.map(|fault| (fault, (x, y), false)));
         return None;
     }
-    let (fault, from, moved) = dragged.get()?;
-    let moved = moved || (x - from.0).abs() + (y - from.1).abs() > DRAG_THRESHOLD;
+    let (fault, start, has_moved) = dragged.get()?;
+    let has_moved = has_moved || (x - start.0).abs() + (y - start.1).abs() > DRAG_THRESHOLD;
     if phase == PointerPhase::Move && pointer.buttons() != 0 {
-        dragged.set(Some((fault, from, moved)));
-        return moved.then_some(Action::Ui(UiAction::DragFault(Some((
+        dragged.set(Some((fault, start, has_moved)));
+        return has_moved.then_some(Action::Ui(UiAction::DragFault(Some((
             fault, x as f32, y as f32,
         )))));
     }
+    // The gesture has ended. Without movement it was a click, which the button handles.
     dragged.set(None);
-    if !moved {
+    if !has_moved {
         return None;
     }
     let stage = web_sys::window()?
         .document()?
         .query_selector(".stage canvas")
         .ok()??;
-    let (px, py) = position_on(&stage, pointer);
+    let (stage_x, stage_y) = position_on(&stage, pointer);
     let size = stage.get_bounding_client_rect();
-    let inside =
-        (0.0..size.width()).contains(&px.into()) && (0.0..size.height()).contains(&py.into());
-    let position = (inside && phase == PointerPhase::Up).then_some((px, py));
+    let is_over_stage = (0.0..size.width()).contains(&stage_x.into())
+        && (0.0..size.height()).contains(&stage_y.into());
+    // The drop has a position only if the pointer was released over the stage.
+    let position = (is_over_stage && phase == PointerPhase::Up).then_some((stage_x, stage_y));
     Some(Action::Change(Change::DropFault(fault, position)))
 }
 
@@ -192,7 +196,7 @@ impl Browser {
         let keys = document
             .as_ref()
             .map(|document| keys::listen(document, [&letters, &clicked]));
-        let menu = document.as_ref().map(|document| {
+        let context_menu = document.as_ref().map(|document| {
             let options = EventListenerOptions::enable_prevent_default();
             EventListener::new_with_options(document, "contextmenu", options, move |event| {
                 if let Some(action) = context_menu_action(event) {
@@ -202,25 +206,27 @@ impl Browser {
             })
         });
         let dragged = Rc::new(Cell::new(None));
-        let over = Rc::new(Cell::new(false));
+        let is_hovering = Rc::new(Cell::new(false));
         let pointers = document.as_ref().map(|document| {
             POINTER_EVENTS.map(|(name, phase)| {
                 let dragged = Rc::clone(&dragged);
-                let over = Rc::clone(&over);
+                let is_hovering = Rc::clone(&is_hovering);
                 let clicked = Rc::clone(&clicked);
                 EventListener::new(document, name, move |event| {
                     clicked.set(clicked.get() || phase == PointerPhase::Down);
                     let action =
                         drag_fault(&dragged, event, phase).or_else(|| pointer_action(event, phase));
                     // The pointer has moved off a picture, so the hover must end.
-                    let left =
-                        action.is_none() && phase == PointerPhase::Move && over.replace(false);
-                    if left {
+                    let has_left = action.is_none()
+                        && phase == PointerPhase::Move
+                        && is_hovering.replace(false);
+                    if has_left {
                         app::send(Action::Pointer(Pointer::Over(Picture::Stage, None)));
                     }
                     if let Some(action) = action {
-                        over.set(
-                            over.get() || matches!(action, Action::Pointer(Pointer::Over(..))),
+                        is_hovering.set(
+                            is_hovering.get()
+                                || matches!(action, Action::Pointer(Pointer::Over(..))),
                         );
                         app::send(action);
                     }
@@ -238,7 +244,7 @@ impl Browser {
             frame: None,
             _keys: keys,
             _pointers: pointers,
-            _context_menu: menu,
+            _context_menu: context_menu,
             _sight: window.map(|window| {
                 EventListener::new(&window, SIGHT_CHANGED, move |_| on_sight.emit(()))
             }),

@@ -52,6 +52,7 @@ fn is_main_picture(context: &PageContext) -> bool {
 /// there is no choice, only a title is rendered.
 fn chooser(context: &PageContext, panels: Vec<(BottomPanel, &'static str)>) -> Html {
     let view = &context.view;
+    // The entry for the outcome's reason is no panel, and is represented by `None`.
     let reason = (view.explanation.as_ref()).map(|_| (None, text!("Outcome and reason")));
     let panels = panels
         .into_iter()

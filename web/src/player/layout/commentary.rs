@@ -61,24 +61,24 @@ pub(crate) fn banner(context: &PageContext) -> Html {
     }
     let description = view.scenario.description();
     let title = view.title();
-    let long = title.chars().count() > SHORT_TITLE
+    let is_long = title.chars().count() > SHORT_TITLE
         || description.chars().count() > SHORT_DESCRIPTION
         || description.lines().count() > 2;
-    let open = view.ui.side.expanded.contains(&UNFOLDED);
+    let is_unfolded = view.ui.side.expanded.contains(&UNFOLDED);
     let count = view.notes.len();
-    let label = match (long, open) {
+    let label = match (is_long, is_unfolded) {
         (true, true) => t!("Show less").into(),
         (true, false) => t!("Show more").into(),
         (false, _) => t!("{count:# note|# notes}", count),
     };
-    let clamped = (long && !open).then_some("clamped");
+    let clamped = (is_long && !is_unfolded).then_some("clamped");
     html! {
         <section class={classes!("commentary", "banner", clamped)} aria-label={t!("About this scenario")}>
             <h2 dir="auto">{ title }</h2>
-            <button type="button" class="button bare" hidden={!long && count == 0} aria-expanded={open.to_string()}
-                onclick={context.on(UiAction::Expand(UNFOLDED, !open))}>{ label }</button>
+            <button type="button" class="button bare" hidden={!is_long && count == 0} aria-expanded={is_unfolded.to_string()}
+                onclick={context.on(UiAction::Expand(UNFOLDED, !is_unfolded))}>{ label }</button>
             <p id="scenario-description" dir="auto" hidden={description.is_empty()}>{ description.as_str() }</p>
-            if open { { list(context) } }
+            if is_unfolded { { list(context) } }
         </section>
     }
 }

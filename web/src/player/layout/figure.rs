@@ -20,11 +20,11 @@ pub(super) fn page(app: &App, retry: Callback<MouseEvent>) -> Html {
     let fill = |slot| loader::fill(slot, context);
     let is_complete = app.loading.awaited().next().is_none() && !app.loading.has_failed();
     let figure = view.figure.as_deref();
-    let is_drawn = figure.is_some_and(|own| own.is_current)
+    let is_drawn = figure.is_some_and(|figure_view| figure_view.is_current)
         && is_complete
         && !view.clock.busy
         && !twin::lags(&app.state);
-    let is_used = view.can_undo || figure.is_some_and(|own| own.was_stepped);
+    let is_used = view.can_undo || figure.is_some_and(|figure_view| figure_view.was_stepped);
     let is_stage_hidden = view.ui.mode.hidden.contains(&Part::Stage);
     // The twin is a second run that is shown beside the first. The first run must not appear alone
     // while its twin is loading.

@@ -15,18 +15,18 @@ pub(crate) fn memory_limit(context: &PageContext) -> Html {
             on the command line.",
         now = view.present.now
     );
-    let shown = view.clock.out_of_memory && view.notice.is_none();
+    let is_shown = view.clock.out_of_memory && view.notice.is_none();
     let read_only = !view.ui.mode.offers_editors();
     let act = context.act.clone();
-    let smaller = Callback::from(move |_: MouseEvent| {
+    let open_settings = Callback::from(move |_: MouseEvent| {
         act.emit(UiAction::OpenPanel(Panel::Settings).into());
         act.emit(UiAction::ScrollTo(PageRegion::Panel).into());
     });
     html! {
-        <div class="notices notice" role="status" hidden={!shown}>
+        <div class="notices notice" role="status" hidden={!is_shown}>
             <p>{ message }</p>
             <button type="button" class="button" hidden={view.clock.low_memory} onclick={context.on(Navigation::DropEventLog)}>{ t!("Continue without the event log") }</button>
-            <button type="button" class="button" hidden={read_only} onclick={smaller}>{ t!("Make it smaller") }</button>
+            <button type="button" class="button" hidden={read_only} onclick={open_settings}>{ t!("Make it smaller") }</button>
             <button type="button" class="button" hidden={read_only} onclick={context.on(UiAction::ShowDialog(Some(Dialog::Files)))}>{ t!("Save the scenario") }</button>
         </div>
     }

@@ -23,23 +23,23 @@ pub(crate) fn open_panel(context: &PageContext, is_loading: bool) -> Html {
     if panel == Panel::Overview {
         return pane;
     }
-    let compares = view.comparison.is_some() || panel == Panel::Comparison;
-    let all = [Panel::Lesson]
+    let offers_comparison = view.comparison.is_some() || panel == Panel::Comparison;
+    let candidates = [Panel::Lesson]
         .into_iter()
         .chain(Panel::tabs())
-        .chain(compares.then_some(Panel::Comparison))
+        .chain(offers_comparison.then_some(Panel::Comparison))
         .chain((panel == Panel::Audit).then_some(panel));
     let close = Command::panel(view, Panel::Overview);
     // The audit is a mode of the page, which the user leaves by closing it, so no other tab is
     // offered.
     let is_alone = panel == Panel::Audit && close.enabled;
-    let shown = all.filter(|tab| ui.offers(*tab) && (!is_alone || *tab == panel));
-    let panels: Vec<Panel> = shown.collect();
+    let offered = candidates.filter(|tab| ui.offers(*tab) && (!is_alone || *tab == panel));
+    let panels: Vec<Panel> = offered.collect();
     let tabs: Vec<_> = panels
         .iter()
         .map(|tab| (tab.title(), *tab == panel))
         .collect();
-    let open = panels.iter().position(|tab| *tab == panel).unwrap_or(0);
+    let open_index = panels.iter().position(|tab| *tab == panel).unwrap_or(0);
     let choose = context
         .act
         .reform(move |index: usize| UiAction::OpenPanel(panels[index]).into());
@@ -51,7 +51,7 @@ pub(crate) fn open_panel(context: &PageContext, is_loading: bool) -> Html {
                 if close.enabled { { icon_button("cross", t!("Close the panel"), false, context.on_all(close.actions)) } }
             </div>
             { fill(Slot::AbovePanel, context) }
-            <div class="pane" id="pane" role="tabpanel" aria-labelledby={format!("pane-tab-{open}")} key={panel.title()}>{ pane }</div>
+            <div class="pane" id="pane" role="tabpanel" aria-labelledby={format!("pane-tab-{open_index}")} key={panel.title()}>{ pane }</div>
         </>
     }
 }

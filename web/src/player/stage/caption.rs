@@ -12,13 +12,13 @@ use yew::prelude::*;
 /// "Why?" and "Undo".
 pub(crate) fn caption(context: &PageContext) -> Html {
     let view = &context.view;
-    let shown = choose(view);
-    let bad = shown.is_violation.then_some("bad");
-    let text = annotated(view, &shown.text);
+    let chosen = choose(view);
+    let bad = chosen.is_violation.then_some("bad");
+    let text = annotated(view, &chosen.text);
     let why_button = html! {
-        if shown.offers_reason { <button type="button" class="button bare more" onclick={context.on(UiAction::ShowReason(true))}>{ t!("Why?") }</button> }
+        if chosen.offers_reason { <button type="button" class="button bare more" onclick={context.on(UiAction::ShowReason(true))}>{ t!("Why?") }</button> }
     };
-    let reason = match shown.kind {
+    let reason = match chosen.kind {
         CaptionKind::Narration => None,
         CaptionKind::ReasonAtRest => Some("rest"),
         CaptionKind::ReasonAboveSliders => Some("reason"),
@@ -26,15 +26,15 @@ pub(crate) fn caption(context: &PageContext) -> Html {
     if let Some(class) = reason {
         return html! { <p class={classes!("caption", class, bad)}><span class="says">{ text }</span>{ why_button }</p> };
     }
-    let why = shown.why.unwrap_or_default();
+    let why = chosen.why.unwrap_or_default();
     html! {
         <p class={classes!("caption", bad, view.clock.playing.then_some("playing"))}>
-            <span class="when">{ shown.when.unwrap_or_default() }</span>
+            <span class="when">{ chosen.when.unwrap_or_default() }</span>
             <span class="lines">
-                <span class="says">{ shown.title.map(|title| html! { <b>{ title }{ ": " }</b> }) }{ text }<span class="why" hidden={why.is_empty()}>{ " " }{ annotated(view, &why) }</span></span>
-                <span class="effect" hidden={shown.effect.is_none()}>{ shown.effect.as_deref().map(unbroken_times) }</span>
+                <span class="says">{ chosen.title.map(|title| html! { <b>{ title }{ ": " }</b> }) }{ text }<span class="why" hidden={why.is_empty()}>{ " " }{ annotated(view, &why) }</span></span>
+                <span class="effect" hidden={chosen.effect.is_none()}>{ chosen.effect.as_deref().map(unbroken_times) }</span>
             </span>
-            <button type="button" class="button" hidden={!shown.offers_undo} onclick={context.on(History::Undo)}>{ icon("undo") }{ t!("Undo") }</button>
+            <button type="button" class="button" hidden={!chosen.offers_undo} onclick={context.on(History::Undo)}>{ icon("undo") }{ t!("Undo") }</button>
             { why_button }
         </p>
     }

@@ -64,8 +64,8 @@ impl Entry {
     /// default text size.
     fn width(&self) -> f32 {
         let letter = |letter: char| if letter.is_uppercase() { 8.2 } else { 6.6 };
-        let around = if self.in_flight.is_some() { 48.0 } else { 34.0 };
-        around + self.name.chars().map(letter).sum::<f32>()
+        let icon_and_padding = if self.in_flight.is_some() { 48.0 } else { 34.0 };
+        icon_and_padding + self.name.chars().map(letter).sum::<f32>()
     }
 
     fn is_lit(&self) -> bool {
@@ -100,9 +100,9 @@ fn has_phase(present: &Present, kind: &Kind) -> bool {
 /// Returns an entry for each message type that has been sent or has a phase, in protocol order. A
 /// node's local view lists only the types that the node has seen, without counts.
 fn kinds(view: &View, present: &Present, drawn: Kinds, second: bool) -> Vec<Entry> {
-    let seen = view.kinds_seen().filter(|_| !second);
+    let seen_kinds = view.kinds_seen().filter(|_| !second);
     let has_phases = !second && !view.phases.is_empty();
-    let mut all = Vec::new();
+    let mut entries = Vec::new();
     for (index, kind) in present.kinds.iter().enumerate() {
         let sent = present.stats.sent.get(index).copied().unwrap_or(0);
         let in_phase = has_phases && has_phase(present, kind);
@@ -112,13 +112,14 @@ fn kinds(view: &View, present: &Present, drawn: Kinds, second: bool) -> Vec<Entr
         let on_normal_path = present.spec.normal_path.contains(&kind.name)
             || present.spec.is_programmable() && is_frequent;
         let is_listed = sent > 0 || in_phase && on_normal_path;
-        if !seen.map_or(is_listed, |seen| (seen >> index) & 1 == 1) {
+        // In a local view, a bit mask says which types the node has seen.
+        if !seen_kinds.map_or(is_listed, |seen_kinds| (seen_kinds >> index) & 1 == 1) {
             continue;
         }
         let name = kind.title;
         let story = kind.description;
         let count = present.in_flight_by_kind[index];
-        let description = match seen {
+        let description = match seen_kinds {
             None => t!(
                 "{name}: {story}. In flight: {count}; sent so far: {sent}.",
                 name,
@@ -128,19 +129,19 @@ fn kinds(view: &View, present: &Present, drawn: Kinds, second: bool) -> Vec<Entr
             ),
             Some(_) => t!("{name}: {story}.", name, story),
         };
-        all.push(Entry {
+        entries.push(Entry {
             sign: match drawn {
                 Kinds::Arrows => arrow_icon(index as u8),
                 _ => message_icon(present.spec, index as u8, kind.letter),
             },
             name: t(kind.title),
-            in_flight: Some(if seen.is_none() { count } else { 0 }),
+            in_flight: Some(if seen_kinds.is_none() { count } else { 0 }),
             on_normal_path,
             in_row: !in_phase && drawn != Kinds::Replaced,
             description,
         });
     }
-    all
+    entries
 }
 
 /// Returns the entries of the legend. Message types that a schematic replaces are still listed if
@@ -159,12 +160,17 @@ fn entries(view: &View, present: &Present, second: bool) -> Vec<Entry> {
 /// Returns, for each (rank, width) entry, whether it fits in a row of `width`. Lower ranks get
 /// space first.
 fn fitting(entries: &[(u8, f32)], width: f32) -> Vec<bool> {
-    let mut left = width - MORE_WIDTH;
+    let mut remaining = width - MORE_WIDTH;
     let mut shown = vec![false; entries.len()];
+    // `Entry::rank` returns a number from 0 to 3.
     for rank in 0..4 {
-        for (index, (_, width)) in entries.iter().enumerate().filter(|(_, one)| one.0 == rank) {
-            shown[index] = *width <= left;
-            left -= if shown[index] { *width } else { 0.0 };
+        for (index, (_, width)) in entries
+            .iter()
+            .enumerate()
+            .filter(|(_, entry)| entry.0 == rank)
+        {
+            shown[index] = *width <= remaining;
+            remaining -= if shown[index] { *width } else { 0.0 };
         }
     }
     shown
@@ -184,9 +190,9 @@ fn use_width(element: &NodeRef) -> Option<i32> {
     let element = element.clone();
     let measured = width.clone();
     use_effect(move || {
-        let now = element.cast::<Element>().map(|row| row.client_width());
-        if now > Some(0) {
-            measured.set(now);
+        let current_width = element.cast::<Element>().map(|row| row.client_width());
+        if current_width > Some(0) {
+            measured.set(current_width);
         }
     });
     *width
@@ -201,18 +207,21 @@ fn Legend(LegendProps { context, compared }: &LegendProps) -> Html {
     });
     let open = use_state(|| false);
     let other = compared.and_then(|index| context.view.compared_runs().nth(index));
-    let second = other.is_some();
+    let is_compared = other.is_some();
     let present = other.map_or(&context.view.present, |other| &other.present);
-    let entries = entries(&context.view, present, second);
-    let others = Vec::from_iter(entries.iter().filter(|entry| entry.in_row));
-    let sizes: Vec<_> = others.iter().map(|one| (one.rank(), one.width())).collect();
-    let shown = fitting(&sizes, width);
-    let items = others.iter().zip(shown).filter(|(_, shown)| *shown);
+    let entries = entries(&context.view, present, is_compared);
+    let row_entries = Vec::from_iter(entries.iter().filter(|entry| entry.in_row));
+    let sizes: Vec<_> = row_entries
+        .iter()
+        .map(|one| (one.rank(), one.width()))
+        .collect();
+    let fits = fitting(&sizes, width);
+    let items = row_entries.iter().zip(fits).filter(|(_, fits)| *fits);
     let label = t!("Message types, in protocol order");
     let label = other.map_or(label.into(), |other| format!("{}: {label}", other.title));
     let is_open = *open;
-    let set = Callback::from(move |on| open.set(on));
-    let close = set.clone();
+    let set_open = Callback::from(move |on| open.set(on));
+    let close = set_open.clone();
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
         if is_open && event.key() == "Escape" {
             event.prevent_default();
@@ -220,17 +229,17 @@ fn Legend(LegendProps { context, compared }: &LegendProps) -> Html {
         }
     });
     html! {
-        <div class={classes!("phases", second.then_some("other"))} role="region" aria-label={label} {onkeydown}>
+        <div class={classes!("phases", is_compared.then_some("other"))} role="region" aria-label={label} {onkeydown}>
             { other.map(|other| html! { <b>{ &other.title }</b> }) }
             <div class="row" ref={row}>
                 <ul>{ for items.map(|(entry, _)| item(entry)) }</ul>
                 <button type="button" class="button bare more"  aria-expanded={is_open.to_string()}
-                    aria-label={t!("Legend: all message types and symbols")} title={t!("All message types and symbols")} onclick={set.reform(move |_| !is_open)}>{ t!("Legend") }</button>
+                    aria-label={t!("Legend: all message types and symbols")} title={t!("All message types and symbols")} onclick={set_open.reform(move |_| !is_open)}>{ t!("Legend") }</button>
             </div>
             if is_open {
                 <ul class="all" tabindex="0" aria-label={t!("All message types and symbols")}>
                     { for entries.iter().map(|entry| html! { <li>{ entry.sign.clone() }<span>{ &entry.description }</span></li> }) }
-                    if !second { <Signs ..context.clone() /> }
+                    if !is_compared { <Signs ..context.clone() /> }
                 </ul>
             }
         </div>
@@ -245,12 +254,12 @@ fn Signs(context: &PageContext) -> Html {
 }
 
 fn item(entry: &Entry) -> Html {
-    let lit = entry.is_lit();
+    let is_lit = entry.is_lit();
     html! {
-        <li class={classes!("phase", lit.then_some("lit"))} title={entry.description.clone()}>
+        <li class={classes!("phase", is_lit.then_some("lit"))} title={entry.description.clone()}>
             { entry.sign.clone() }
             <span class="name">{ entry.name }</span>
-            if let Some(count) = entry.in_flight { <span class="count">{ lit.then(|| count.to_string()) }</span> }
+            if let Some(count) = entry.in_flight { <span class="count">{ is_lit.then(|| count.to_string()) }</span> }
         </li>
     }
 }

@@ -19,8 +19,8 @@ pub(crate) fn or_caption(context: &PageContext, caption: Html) -> Html {
         return caption;
     };
     let shown = view.shown_notes();
-    let waits = shown.iter().any(|note| note.pause) && !view.clock.playing;
-    let pauses = view.notes.iter().any(|note| note.pause);
+    let is_waiting = shown.iter().any(|note| note.pause) && !view.clock.playing;
+    let has_pausing_note = view.notes.iter().any(|note| note.pause);
     let label = if view.is_over() {
         t!("Replay")
     } else {
@@ -32,12 +32,12 @@ pub(crate) fn or_caption(context: &PageContext, caption: Html) -> Html {
             <div class="authors-note" role="note" aria-label={t!("Author's note")} hidden={shown.is_empty()}>
                 { icon("note") }
                 <p tabindex="0" dir="auto">{ text(shown) }</p>
-                <button type="button" class="button strong" hidden={!waits} onclick={context.on(Navigation::Toggle)}>{ label }</button>
+                <button type="button" class="button strong" hidden={!is_waiting} onclick={context.on(Navigation::Toggle)}>{ label }</button>
             </div>
             <div class="note-room" aria-hidden="true">
                 { icon("note") }
                 <p>{ longest }</p>
-                <span class="button strong" hidden={!pauses}>{ t!("Continue") }</span>
+                <span class="button strong" hidden={!has_pausing_note}>{ t!("Continue") }</span>
             </div>
         </div>
     }

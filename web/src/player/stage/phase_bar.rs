@@ -46,7 +46,7 @@ fn phase(context: &PageContext, state: &PhaseState) -> Html {
     let view = &context.view;
     let phase = state.phase;
     let kinds = state.kinds(view.present.kinds);
-    let stories: Vec<String> = kinds
+    let descriptions: Vec<String> = kinds
         .clone()
         .map(|(_, kind)| {
             t!(
@@ -58,12 +58,12 @@ fn phase(context: &PageContext, state: &PhaseState) -> Html {
         .collect();
     let onclick = state.start.map(|start| {
         // Seek a little past the phase's start, so that its messages are visibly in flight.
-        let later = view
+        let later_starts = view
             .phases
             .iter()
             .filter_map(|phase| phase.start)
             .filter(|other| *other > start);
-        let length = later
+        let length = later_starts
             .min()
             .unwrap_or(Time::NEVER)
             .since(start)
@@ -81,8 +81,9 @@ fn phase(context: &PageContext, state: &PhaseState) -> Html {
         (state.progress == PhaseProgress::Done).then_some("done"),
         (phase.occurs == Occurs::LeaderChange).then_some("leader-change")
     );
-    let title = stories.join("\n");
+    let title = descriptions.join("\n");
     let current = (state.progress == PhaseProgress::Current).then_some("step");
+    // A phase's first message kind is drawn as a vote if the nodes have a ring for that phase.
     let icon = |index: u8| {
         let board = &view.present.board;
         let first = state.kinds(view.present.kinds).next();

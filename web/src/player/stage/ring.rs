@@ -57,6 +57,7 @@ fn buttons(context: &PageContext) -> Html {
         let width = side(bounds.w);
         let height = side(bounds.h);
         let style = format!("left:{left}px;top:{top}px;width:{width}px;height:{height}px{touch}");
+        // Of the nodes that share a card, only the first gets a button.
         let shared = shared(view, actor.id).filter(|_| shape.card.is_some());
         if shared.is_some_and(|(first, _)| first != actor.id) {
             return None;

@@ -26,7 +26,7 @@ pub(crate) fn transport(context: &PageContext, action_handles: Html) -> Html {
         (t!("Play"), t!("Play (space)"))
     };
     // An embedded page with sliders has the step buttons in the menu instead.
-    let [back, on] = if view.ui.mode.has_sliders {
+    let [back, forward] = if view.ui.mode.has_sliders {
         Default::default()
     } else {
         step_buttons(context)
@@ -38,7 +38,7 @@ pub(crate) fn transport(context: &PageContext, action_handles: Html) -> Html {
                 <button type="button" class="button strong icon play" data-steady="play" aria-label={label} {title} onclick={context.on(Navigation::Toggle)}>
                     { icon(if clock.playing { "pause" } else { "play" }) }
                 </button>
-                { on }
+                { forward }
             </div>
             { scrubber(context, action_handles) }
             <p class="clock">
@@ -55,14 +55,14 @@ pub(crate) fn transport(context: &PageContext, action_handles: Html) -> Html {
 fn step_buttons(context: &PageContext) -> [Html; 2] {
     let unit = context.view.ui.timeline.step_unit;
     let present = &context.view.present;
-    let [back, on] = STEP_UNITS
+    let [back, forward] = STEP_UNITS
         .iter()
         .find(|(which, ..)| *which == unit)
         .map_or([""; 2], |(.., steps)| steps.map(t));
-    let step = |way| context.on(Navigation::Step(unit, way, 1));
+    let step = |direction| context.on(Navigation::Step(unit, direction, 1));
     [
         icon_button("back", back, present.events == 0, step(StepDirection::Back)),
-        icon_button("on", on, present.ended, step(StepDirection::Forward)),
+        icon_button("on", forward, present.ended, step(StepDirection::Forward)),
     ]
 }
 

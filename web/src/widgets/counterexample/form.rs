@@ -79,16 +79,19 @@ pub(crate) fn form(inputs: &SearchForm, is_busy: bool, change: &Callback<SearchF
 fn property(inputs: &SearchForm, change: &Callback<SearchForm>) -> Html {
     let spec = inputs.search.scenario.spec;
     let chosen = inputs.search.property;
-    let any = (
+    let any_option = (
         AttrValue::default(),
         t!("Any that the system claims").into(),
     );
-    let all = inputs.search.scenario.properties();
-    let each = all.clone();
-    let each = each.map(|status| (status.name.into(), spec.property_title(status.name).into()));
-    let options: SelectOptions = std::iter::once(any).chain(each).collect();
+    let properties = inputs.search.scenario.properties();
+    let property_options = properties.clone();
+    let property_options = property_options
+        .map(|status| (status.name.into(), spec.property_title(status.name).into()));
+    let options: SelectOptions = std::iter::once(any_option)
+        .chain(property_options)
+        .collect();
     let change = inputs.on(change, move |inputs, name: String| {
-        inputs.search.property = all.clone().find(|status| status.name == name);
+        inputs.search.property = properties.clone().find(|status| status.name == name);
     });
     html! {
         <Choice id="finder-property" label={t!("Property to violate")} {options} value={chosen.map_or("", |property| property.name)}
@@ -137,15 +140,16 @@ fn remarks(inputs: &SearchForm) -> Html {
     let SearchForm {
         search, tolerated, ..
     } = inputs;
-    let beyond = FaultClass::ALL.iter();
-    let beyond = beyond.filter(|class| search.faults.limit(**class) > tolerated.limit(**class));
-    let beyond: Vec<String> = beyond.map(|class| class.title().into()).collect();
+    let excessive = FaultClass::ALL.iter();
+    let excessive =
+        excessive.filter(|class| search.faults.limit(**class) > tolerated.limit(**class));
+    let excessive: Vec<String> = excessive.map(|class| class.title().into()).collect();
     html! {
         <>
-            if beyond.is_empty() {
+            if excessive.is_empty() {
                 <p class="hint">{ t!("These faults are within what the system claims to tolerate.") }</p>
             } else {
-                <p class="warning">{ t!("Beyond what the system claims to tolerate: {some}. A violation may be expected.", some = list(&beyond)) }</p>
+                <p class="warning">{ t!("Beyond what the system claims to tolerate: {some}. A violation may be expected.", some = list(&excessive)) }</p>
             }
             if !search.keeps_script() {
                 <p class="warning">{ t!("The scenario's own faults exceed this fault model, and are left out.") }</p>

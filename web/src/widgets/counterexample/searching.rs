@@ -144,6 +144,8 @@ impl Searcher {
     /// Sends a signal to the current search. A discarded search is also forgotten.
     fn control(&self, control: CancelSignal) {
         let current = self.current.take();
+        // Signal the search, and keep its handle only after a stop, so that it can still be
+        // discarded.
         self.current.set(
             current
                 .inspect(|signal| signal.set(control))
@@ -172,8 +174,9 @@ impl RunningSearch {
         let rules = registry::system(finding.scenario.spec.name).removable();
         let shrunk = self.shrink(finding).await?;
         self.report.allowance = shrunk.allowance;
+        // Replay the smallest run in slices, to describe its steps.
         let mut replay = Explaining::new(shrunk.best);
-        let mut stop = deadline(SLICE);
+        let mut slice_end = deadline(SLICE);
         while self.control.get() != CancelSignal::Discard {
             if replay.advance() {
                 return Ok(SearchPhase::Found(described(
@@ -181,9 +184,9 @@ impl RunningSearch {
                     FOUND,
                 )));
             }
-            if stop.passed() {
+            if slice_end.passed() {
                 pause().await;
-                stop = deadline(SLICE);
+                slice_end = deadline(SLICE);
             }
         }
         Ok(SearchPhase::NotFound { is_cancelled: true })
@@ -199,6 +202,7 @@ impl RunningSearch {
         let task = shrink_task(&document)?;
         let mut pool = Pool::with_staffing(task, SHRINK_KIND, &document, 0..MAX_JOBS, staffing);
         let mut shrunk = Shrunk::new(finding);
+        // Make the next report due at once, so that the new phase is shown.
         self.last_report = 0.0;
         while !shrunk.is_final && self.report_progress(SearchPhase::Shrinking(shrunk.tries)) {
             if let Some(result) = pool.results().await.unwrap_or_default().last() {
@@ -213,13 +217,16 @@ impl RunningSearch {
     async fn search(&mut self, limit: f64) -> Result<Option<Finding>, Problem> {
         let trials = self.report.trials..MAX_JOBS;
         let mut pool = Pool::start("search", &self.report.search.to_value(), trials)?;
-        let began = Date::now();
-        let before = self.report.seconds;
-        let mut spent = 0.0;
-        while spent < limit && self.report_progress(SearchPhase::Searching(spent / limit)) {
+        let start_ms = Date::now();
+        let earlier_seconds = self.report.seconds;
+        let mut spent_seconds = 0.0;
+        while spent_seconds < limit
+            && self.report_progress(SearchPhase::Searching(spent_seconds / limit))
+        {
             let results = pool.results().await.unwrap_or_default();
-            spent = (Date::now() - began) / 1000.0;
-            (self.report.seconds, self.report.workers) = (before + spent, pool.workers());
+            spent_seconds = (Date::now() - start_ms) / 1000.0;
+            (self.report.seconds, self.report.workers) =
+                (earlier_seconds + spent_seconds, pool.workers());
             for mut result in results {
                 let coverage = serde_json::from_value(result["coverage"].take());
                 self.report.coverage.add(&coverage.unwrap_or_default());

@@ -52,11 +52,11 @@ pub(crate) fn Stored(StoredProps { context, rule }: &StoredProps) -> Html {
             return html! { <p class="editor-blocked" role="alert">{ problem.to_string() }</p> };
         }
     };
-    let some = example.scenario.spec.property_title(rule.property);
+    let property = example.scenario.spec.property_title(rule.property);
     html! {
         <>
             <div class="finder-report">
-                <p class="finder-status">{ t!("A stored counterexample to {some}", some) }</p>
+                <p class="finder-status">{ t!("A stored counterexample to {some}", some = property) }</p>
                 { steps(context, example, None) }
             </div>
             <div class="finder-actions">
@@ -187,9 +187,10 @@ fn Link(props: &LinkProps) -> Html {
     let field = use_node_ref();
     let status = use_state(String::new);
     let example = &props.example.0;
-    let choice = LinkView::at(example.at);
-    let both = window::home().zip(address::link(&example.scenario, None).ok());
-    let value = both.and_then(|(home, run)| share::link(&home, &run, &choice, None).ok());
+    let link_view = LinkView::at(example.at);
+    let home_and_run = window::home().zip(address::link(&example.scenario, None).ok());
+    let value =
+        home_and_run.and_then(|(home, run)| share::link(&home, &run, &link_view, None).ok());
     use_cleared_by(value.clone().unwrap_or_default(), &status);
     let Some(value) = value else {
         return html! { <p class="hint">{ t!("This run has no link here. Open it, and save it as a file.") }</p> };

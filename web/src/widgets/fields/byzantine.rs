@@ -25,13 +25,13 @@ pub(crate) fn byzantine_fields(context: &PageContext) -> Html {
         return Html::default();
     }
 
-    let found = byzantine_nodes(scenario);
+    let traitors = byzantine_nodes(scenario);
 
     html! {
         <>
             <NumberField ..count(context) />
-            { node_toggles(context, &corruptible, &found) }
-            <Choice ..behaviour(context, &found) />
+            { node_toggles(context, &corruptible, &traitors) }
+            <Choice ..behaviour(context, &traitors) />
         </>
     }
 }
@@ -57,12 +57,16 @@ pub(crate) fn count(context: &PageContext) -> NumberProps {
 pub(crate) type ToggleNode = dyn Fn(&Scenario, NodeId) -> Scenario;
 
 /// Renders a switch for each node, which sets whether the node is Byzantine.
-fn node_toggles(context: &PageContext, all: &[NodeId], found: &[(NodeId, &'static str)]) -> Html {
-    let chosen: Vec<NodeId> = found.iter().map(|(node, _)| *node).collect();
+fn node_toggles(
+    context: &PageContext,
+    candidates: &[NodeId],
+    traitors: &[(NodeId, &'static str)],
+) -> Html {
+    let chosen: Vec<NodeId> = traitors.iter().map(|(node, _)| *node).collect();
     switches(
         context,
         t!("Which nodes are Byzantine"),
-        all,
+        candidates,
         &chosen,
         Rc::new(with_traitor_toggled),
     )
@@ -95,15 +99,15 @@ pub(crate) fn switches(
 pub(crate) fn behaviour(context: &PageContext, found: &[(NodeId, &'static str)]) -> ChoiceProps {
     let scenario = &context.view.scenario;
     let behaviour = found.first().map(|(_, behaviour)| *behaviour);
-    let mut all: Vec<(&str, AttrValue, AttrValue)> = behaviour_menu(scenario)
+    let mut entries: Vec<(&str, AttrValue, AttrValue)> = behaviour_menu(scenario)
         .into_iter()
         .map(|(group, behaviour)| (group, behaviour.name.into(), t(behaviour.title).into()))
         .collect();
     if behaviour.is_none() {
-        all.insert(0, ("", "".into(), t!("No Byzantine nodes").into()));
+        entries.insert(0, ("", "".into(), t!("No Byzantine nodes").into()));
     }
-    let groups: Rc<[AttrValue]> = all.iter().map(|(group, ..)| (*group).into()).collect();
-    let options: Rc<[(AttrValue, AttrValue)]> = all
+    let groups: Rc<[AttrValue]> = entries.iter().map(|(group, ..)| (*group).into()).collect();
+    let options: Rc<[(AttrValue, AttrValue)]> = entries
         .into_iter()
         .map(|(_, name, title)| (name, title))
         .collect();

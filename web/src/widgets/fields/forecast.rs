@@ -18,7 +18,7 @@ pub(crate) fn size_warning(context: &PageContext) -> Html {
     }
     let events = rounded(forecast.events);
     let messages = rounded(forecast.in_flight);
-    let then = if fits {
+    let consequence = if fits {
         text!("It takes a while to compute, and the event log keeps only the latest part.")
     } else {
         text!("That is more than this page has memory for: the run will stop early.")
@@ -27,7 +27,7 @@ pub(crate) fn size_warning(context: &PageContext) -> Html {
         "A large run: about {events} events, with up to {messages} messages in flight at once. {then}",
         events,
         messages,
-        then
+        then = consequence
     );
     html! { <p class="lead" role="status">{ text }</p> }
 }
@@ -41,6 +41,7 @@ fn rounded(number: u64) -> String {
         _ => 1e9,
     };
     let value = number as f64 / unit;
+    // The limits are the values that would round up to 10 and to 100.
     let value = match value {
         ..9.95 => decimal(value, 1),
         ..99.5 => format!("{value:.0}"),

@@ -54,12 +54,15 @@ pub(crate) fn fitted(
             // The slider spans the values of its curve, but the number field beside it accepts
             // other values too.
             let slider = field.slider(&context.view.scenario);
-            let of_curve = slider.and_then(|slider| match *slider.values {
+            let curve_range = slider.and_then(|slider| match *slider.values {
                 [first, .., last] => Some([first, last].map(u32::from)),
                 _ => None,
             });
             let figure = context.view.figure.as_deref();
-            if let Some([first, last]) = figure.and_then(|own| own.range(field)).or(of_curve) {
+            if let Some([first, last]) = figure
+                .and_then(|figure_view| figure_view.range(field))
+                .or(curve_range)
+            {
                 props.typed_min = Some(props.min);
                 props.min = props.min.max(first.into()).min(props.value);
                 props.reach = props.max.min(last.into()).max(props.value);
@@ -145,7 +148,7 @@ fn control_of(context: &PageContext, field: Field) -> Option<Control> {
             ..links::bandwidth(context)
         },
         Field::Fifo => return Some(Control::Choice(links::fifo(context))),
-        Field::Script(own) => of_script(context, own)?,
+        Field::Script(script_field) => of_script(context, script_field)?,
     }))
 }
 
@@ -202,6 +205,7 @@ fn mean_latency(context: &PageContext) -> NumberProps {
 /// Returns the mean latency above which a timeout can expire in a run without faults.
 pub(crate) fn timeout_mark(scenario: &Scenario) -> Option<Span> {
     let headroom = headroom(scenario, registry::system(scenario.spec.name).timeouts())?;
+    // The headroom is a factor in thousandths.
     Some(Span(
         latency::mean(&scenario.latency).times(headroom).0 / 1000,
     ))

@@ -123,12 +123,14 @@ impl Setting {
             can_run(changed, self.id)
         };
         let (min, max, reach, _) = &mut self.bounds;
+        // Raise the minimum to the first valid stop.
         if !is_valid(min) {
             *min = stops(*min, *reach)
                 .into_iter()
                 .find(is_valid)
                 .unwrap_or(*min);
         }
+        // Lower the maximum one by one, but not below the present value.
         while !self.logarithmic && *reach > self.value && !is_valid(reach) {
             *reach -= 1.0;
             *max = *reach;
@@ -196,8 +198,13 @@ pub(crate) fn names(spec: &Spec, fields: &[Field]) -> String {
         (t!("seed"), true),
         (t!("quorum"), takes(|takes| takes == ParameterType::Votes)),
     ];
-    let there = names.iter().filter(|(_, there)| *there);
-    capital(&there.map(|(name, _)| *name).collect::<Vec<_>>().join(", "))
+    let present = names.iter().filter(|(_, present)| *present);
+    capital(
+        &present
+            .map(|(name, _)| *name)
+            .collect::<Vec<_>>()
+            .join(", "),
+    )
 }
 
 /// Adapts a setting to be the arrival rate. `open` says whether the workload is open-loop. A
@@ -245,26 +252,26 @@ fn random_seed(context: &PageContext) -> Callback<MouseEvent> {
     })
 }
 
-fn seed_and_end_settings(s: &Scenario) -> [Setting; 2] {
+fn seed_and_end_settings(scenario: &Scenario) -> [Setting; 2] {
     [
         Setting::integer(
             "seed",
             t!("Random seed"),
-            s.seed as f64,
+            scenario.seed as f64,
             0.0,
             MAX_SEED as f64,
             0.0,
-            |s, v| s.seed = v as u64,
+            |scenario, value| scenario.seed = value as u64,
         )
         .hint(t!("Same seed, same run.")),
         Setting::span(
             "until",
             t!("The run ends at"),
-            s.until.ms(),
+            scenario.until.ms(),
             1.0,
             1e9,
             0.0,
-            |s, v| s.until = Time::ZERO + ms(v),
+            |scenario, value| scenario.until = Time::ZERO + ms(value),
         )
         .at("until_ms".into()),
     ]
@@ -397,6 +404,7 @@ pub(crate) fn control(
             {
                 setting.bounds.2 = scenario.servers().into();
             }
+            // A wide range gets a logarithmic slider, unless the number is a share in thousandths.
             if leading && max >= 1000 && !name.ends_with("per_mille") {
                 number(setting.log_scale(SLIDER_COUNT))
             } else {
@@ -471,27 +479,36 @@ fn nodes(context: &PageContext, of: ParameterGroup, parameter: &'static Paramete
         _ => Vec::new(),
     };
     let is_valid = |node: &NodeId| {
-        let mut alone = Scenario::clone(scenario);
-        of.set(&mut alone, name, Some(Value::Nodes(vec![*node])));
-        (alone.spec.check)(&alone.settings, &alone.membership).is_ok()
+        let mut with_only_this_node = Scenario::clone(scenario);
+        of.set(
+            &mut with_only_this_node,
+            name,
+            Some(Value::Nodes(vec![*node])),
+        );
+        (with_only_this_node.spec.check)(
+            &with_only_this_node.settings,
+            &with_only_this_node.membership,
+        )
+        .is_ok()
     };
-    let all = scenario
+    let candidates = scenario
         .membership
         .matching(NodeFilter::Any)
         .filter(is_valid);
-    let all: Vec<NodeId> = all.collect();
+    let candidates: Vec<NodeId> = candidates.collect();
     let toggle = Rc::new(move |scenario: &Scenario, node: NodeId| {
-        let now = chosen(scenario);
+        let selected = chosen(scenario);
         let mut changed = scenario.clone();
-        let others = scenario.membership.matching(NodeFilter::Any);
-        let next: Vec<NodeId> = others
-            .filter(|other| now.contains(other) != (*other == node))
+        let all_nodes = scenario.membership.matching(NodeFilter::Any);
+        // Flip the membership of `node`, and keep the set in the order of the nodes.
+        let toggled: Vec<NodeId> = all_nodes
+            .filter(|other| selected.contains(other) != (*other == node))
             .collect();
         // An empty set means the default, so the last node cannot be deselected unless the default
         // is empty.
         of.set(&mut changed, name, None);
-        if !next.is_empty() {
-            of.set(&mut changed, name, Some(Value::Nodes(next)));
+        if !toggled.is_empty() {
+            of.set(&mut changed, name, Some(Value::Nodes(toggled)));
         } else if !chosen(&changed).is_empty() {
             return scenario.clone();
         }
@@ -500,7 +517,7 @@ fn nodes(context: &PageContext, of: ParameterGroup, parameter: &'static Paramete
     html! {
         <div class="field" id={name} tabindex="-1">
             <span class="label">{ t(parameter.title) }</span>
-            { switches(context, t(parameter.title), &all, &chosen(scenario), toggle) }
+            { switches(context, t(parameter.title), &candidates, &chosen(scenario), toggle) }
             <span class="hint">{ t(parameter.description) }</span>
         </div>
     }
@@ -509,8 +526,8 @@ fn nodes(context: &PageContext, of: ParameterGroup, parameter: &'static Paramete
 /// Returns the value of a setting, or its default if it is unset.
 fn effective_value(scenario: &Scenario, of: ParameterGroup, name: &str) -> Option<Value> {
     let args = of.args(scenario);
-    let set = args.0.get(name).cloned();
-    set.or_else(|| (scenario.spec.derived_default)(name, args, &scenario.membership))
+    let explicit = args.0.get(name).cloned();
+    explicit.or_else(|| (scenario.spec.derived_default)(name, args, &scenario.membership))
 }
 
 /// Returns the setting for a numeric parameter, in the unit that the field shows.
@@ -522,22 +539,31 @@ fn number_setting(
     max: i64,
 ) -> Setting {
     let name = parameter.name;
-    let (parts, unit) = scale(name);
+    let (stored_per_shown, unit) = scale(name);
     // An unset value without a numeric default, such as no limit, leaves the field empty.
     let value = match effective_value(scenario, of, name) {
-        Some(Value::Number(number)) => number as f64 / parts,
+        Some(Value::Number(number)) => number as f64 / stored_per_shown,
         _ => f64::NAN,
     };
-    let follows =
+    let has_derived_default =
         (scenario.spec.derived_default)(name, of.args(scenario), &scenario.membership).is_some();
+    // The slider ends at 50 for a wide range, and at the number of servers for a count whose
+    // default is derived.
     let reach = match max {
         1001.. if !name.ends_with("per_mille") => 50.0,
-        max if follows && !name.ends_with("percent") => max.min(scenario.servers().into()) as f64,
+        max if has_derived_default && !name.ends_with("percent") => {
+            max.min(scenario.servers().into()) as f64
+        }
         max => max as f64,
     };
-    let [lowest, highest, reach] = [min as f64, max as f64, reach].map(|bound| bound / parts);
-    let change = move |s: &mut Scenario, v: f64| {
-        of.set(s, name, Some(Value::Number((v * parts).round() as i64)));
+    let [lowest, highest, reach] =
+        [min as f64, max as f64, reach].map(|bound| bound / stored_per_shown);
+    let change = move |target: &mut Scenario, shown: f64| {
+        of.set(
+            target,
+            name,
+            Some(Value::Number((shown * stored_per_shown).round() as i64)),
+        );
     };
     let setting = Setting::integer(
         name,
@@ -551,7 +577,7 @@ fn number_setting(
     let (min, max, reach, _) = setting.bounds;
     let setting = Setting {
         unit,
-        bounds: (min, max, reach, 1.0 / parts),
+        bounds: (min, max, reach, 1.0 / stored_per_shown),
         ..setting
     };
     setting.at(of.path(name)).hint(t(parameter.description))
@@ -580,8 +606,8 @@ fn duration_setting(
         min,
         MAX_SPAN_MS,
         0.0,
-        move |s, v| {
-            of.set(s, name, Some(Value::Span(ms(v))));
+        move |target, millis| {
+            of.set(target, name, Some(Value::Span(ms(millis))));
         },
     );
     setting.at(of.path(name)).hint(t(parameter.description))
@@ -613,7 +639,7 @@ fn quorum_setting(context: &PageContext, parameter: &'static Parameter) -> Optio
     let count = spec.quorums?;
     let defaults = spec.with(&scenario.settings, parameter.name, None);
     let theory = count(&defaults, &scenario.membership).quorum;
-    let all = f64::from(scenario.servers());
+    let servers = f64::from(scenario.servers());
     let value = f64::from(count(&scenario.settings, &scenario.membership).quorum);
     let is_fixed = context.view.has_fixed_quorum();
     let change =
@@ -623,8 +649,8 @@ fn quorum_setting(context: &PageContext, parameter: &'static Parameter) -> Optio
         t(parameter.title),
         value,
         1.0,
-        all,
-        all.min(64.0),
+        servers,
+        servers.min(64.0),
         change,
     );
     Some(setting.at(parameter.name.into()).hint(t!(

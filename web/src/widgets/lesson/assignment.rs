@@ -54,6 +54,7 @@ pub(crate) fn key_choice(terms: &HandoutOptions, on_change: &Callback<HandoutOpt
             &mut toggled.omits_key,
         )
     };
+    // The box shows the present value, while `toggled` keeps the opposite for the next change.
     let checked = std::mem::replace(choice, !*choice);
     let onchange = on_change.reform(move |_: Event| toggled.clone());
     html! { <label class="withhold"><input type="checkbox" {checked} {onchange} />{ label }</label> }
@@ -116,23 +117,26 @@ fn link(
     let home = window::home().ok_or_else(|| {
         t!("This page is a local file, so a link would not work for others. Open it on a Quorumscope website.")
     })?;
-    let mut pairs = Vec::new();
+    let mut parameters = Vec::new();
     let (fragment, warnings) = match props.own.as_deref() {
         Some(OwnLessons {
             path: Some(path), ..
         }) => {
-            pairs.push(format!("lesson={}", site::url(path)));
+            parameters.push(format!("lesson={}", site::url(path)));
             (String::new(), vec![public_file().into()])
         }
         Some(own) => packed(own, is_withheld)?,
         None => {
-            pairs.extend(props.chapter.is_none().then(|| "course".into()));
+            parameters.extend(props.chapter.is_none().then(|| "course".into()));
             (String::new(), vec![public_chapters().into()])
         }
     };
-    pairs.extend(props.chapter.iter().map(|id| format!("chapter={id}")));
-    pairs.push(keyword);
-    Ok((format!("{home}?{}{fragment}", pairs.join("&")), warnings))
+    parameters.extend(props.chapter.iter().map(|id| format!("chapter={id}")));
+    parameters.push(keyword);
+    Ok((
+        format!("{home}?{}{fragment}", parameters.join("&")),
+        warnings,
+    ))
 }
 
 /// Renders the keyword's field, and the link once a keyword has been typed.

@@ -40,10 +40,12 @@ impl Images {
         let Some(path) = Bundle::image_path(&self.file, source) else {
             return data(source);
         };
+        // An image that the bundle contains is used directly.
         let own = self.own.as_ref()?;
         if let Some(url) = own.bundle.files.get(&path) {
             return data(url);
         }
+        // Otherwise the path must name an image, which is looked for beside the hosted main file.
         Bundle::image_type(&path)?;
         let main = own.path.as_ref()?;
         let folder = &main[..main.rfind('/').map_or(0, |slash| slash + 1)];

@@ -70,8 +70,8 @@ pub(crate) fn Sheet(props: &SheetProps) -> Html {
                     if !solved && props.lesson.is_solution_section(step) {
                         continue;
                     }
-                    let printed = worksheet::evaluate(step, solved).await;
-                    steps.push(question(step, &printed, &props.images, solved));
+                    let evaluated = worksheet::evaluate(step, solved).await;
+                    steps.push(question(step, &evaluated, &props.images, solved));
                 }
                 paper.set(Some(worksheet(&props, steps, solved)));
                 busy.set(false);
@@ -113,10 +113,10 @@ pub(crate) fn RevisionSheet(props: &RevisionProps) -> Html {
             let paper = paper.clone();
             let has_failed = has_failed.clone();
             tasks::spawn(async move {
-                let whole = chapters::fetch_lessons(&props.curriculum, &|_| true).await;
-                has_failed.set(whole.is_none());
-                let Some(whole) = whole else { return };
-                props.curriculum = Shared::new(whole);
+                let completed = chapters::fetch_lessons(&props.curriculum, &|_| true).await;
+                has_failed.set(completed.is_none());
+                let Some(completed) = completed else { return };
+                props.curriculum = Shared::new(completed);
                 for entry in &props.curriculum.lessons {
                     formula::load_for(&entry.lesson).await;
                 }
@@ -199,8 +199,8 @@ fn worksheet(props: &SheetProps, steps: Vec<Html>, solved: bool) -> Html {
 
 /// Renders one step of a worksheet, with its answer if `solved` is true, and otherwise with room to
 /// write.
-fn question(step: &Step, printed: &WorksheetStep, images: &Images, solved: bool) -> Html {
-    let figures = &printed.figures;
+fn question(step: &Step, evaluated: &WorksheetStep, images: &Images, solved: bool) -> Html {
+    let figures = &evaluated.figures;
     let option = |option: &Choice| {
         let mark = if solved && option.correct {
             "☒ "
@@ -212,11 +212,11 @@ fn question(step: &Step, printed: &WorksheetStep, images: &Images, solved: bool)
     let task = match &step.task {
         Task::Choice(options) => options.iter().map(option).collect(),
         Task::Number(number) => {
-            let value = printed.number.filter(|_| solved);
+            let value = evaluated.number.filter(|_| solved);
             let value = value.map_or_else(|| "_".repeat(12), Figures::number);
             html! { <p>{ t!("Answer:") }{ format!(" {value} {}", number.unit) }</p> }
         }
-        Task::Accusation(_) => accusation(printed, solved).unwrap_or_default(),
+        Task::Accusation(_) => accusation(evaluated, solved).unwrap_or_default(),
         _ => Html::default(),
     };
     let picture = |(label, src): &(String, String)| {
@@ -226,14 +226,14 @@ fn question(step: &Step, printed: &WorksheetStep, images: &Images, solved: bool)
         <li>
             <h2>{ step_title(step) }</h2>
             { prose(&step.question, figures, images) }
-            <div class="runs">{ for printed.pictures.iter().map(picture) }</div>
+            <div class="runs">{ for evaluated.pictures.iter().map(picture) }</div>
             { task }
             if solved || matches!(step.task, Task::Read) {
-                <div class="why">{ prose(&step.explanation, &printed.explanation_figures, images) }</div>
+                <div class="why">{ prose(&step.explanation, &evaluated.explanation_figures, images) }</div>
             } else {
                 <div class={classes!("room", step.task.name())}></div>
             }
-            if let Some(error) = printed.error.clone() {
+            if let Some(error) = evaluated.error.clone() {
                 <p><b>{ t!("This step has an error. Please tell its author.") }</b>{ " " }{ error }</p>
             }
         </li>
@@ -241,8 +241,8 @@ fn question(step: &Step, printed: &WorksheetStep, images: &Images, solved: bool)
 }
 
 /// Renders an accusation's logs, with a check box for each server and one for accusing nobody.
-fn accusation(printed: &WorksheetStep, solved: bool) -> Option<Html> {
-    let (scenario, ruling) = printed.case.as_ref()?;
+fn accusation(evaluated: &WorksheetStep, solved: bool) -> Option<Html> {
+    let (scenario, ruling) = evaluated.case.as_ref()?;
     let option = |accused: &[NodeId]| {
         let is_right = match accused {
             [node] => ruling.culprits.contains(node),

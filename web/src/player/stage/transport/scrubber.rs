@@ -61,7 +61,7 @@ pub(super) fn scrubber(context: &PageContext, action_handles: Html) -> Html {
         html! { <rect {class} {style} y="16" height="4" rx="2" /> }
     };
     let (from, to) = view.ui.timeline.loop_range;
-    let off = from.is_none() && to.is_none();
+    let has_no_loop = from.is_none() && to.is_none();
     let from = from.map_or(0.0, part);
     let to = to.map_or(1.0, part);
     html! {
@@ -69,7 +69,7 @@ pub(super) fn scrubber(context: &PageContext, action_handles: Html) -> Html {
             <svg aria-hidden="true">
                 { span("track", 0.0, 1.0) }
                 { span("gone", 0.0, now) }
-                <rect class="round" hidden={off} style={format!("x:{};width:calc({:.5} * (100% - 16px))", x(from), to - from)} y="5" height="26" rx="3" />
+                <rect class="round" hidden={has_no_loop} style={format!("x:{};width:calc({:.5} * (100% - 16px))", x(from), to - from)} y="5" height="26" rx="3" />
             </svg>
             if view.ui.allows(Fact::OtherNodes) { <Ticks ticks={view.ticks.clone()} timeline={view.timeline.clone()} {is_short} /> }
             <input type="range" min="0" max={RESOLUTION.to_string()} step="1" aria-label={t!("Instant")} aria-valuetext={view.present.now.to_string()}
@@ -103,34 +103,38 @@ fn Ticks(
     } else {
         "10v16"
     };
-    let flags = ticks
+    let flag_count = ticks
         .iter()
         .filter(|(_, kind)| *kind == TickKind::Round)
         .count();
     let mut next_flag = 0.0;
     let mut compressed = String::new();
     let position = |at| (timeline.fraction(at) * RESOLUTION).round() as u32;
-    let mut all = Vec::new();
+    // Each compressed lull gets a line along the track, and a marker at its middle.
+    let mut markers = Vec::new();
     for lull in timeline.breaks() {
         compressed += &format!("M{} 18H{}", position(lull.from), position(lull.to));
-        all.push((Time(lull.from.0.midpoint(lull.to.0)), TickKind::Skip));
+        markers.push((Time(lull.from.0.midpoint(lull.to.0)), TickKind::Skip));
     }
-    all.extend(ticks.iter());
+    markers.extend(ticks.iter());
     if *is_short {
-        all = spaced(&all, timeline, SHORT_GAP);
+        markers = spaced(&markers, timeline, SHORT_GAP);
     }
-    for (at, kind) in all {
-        let part = timeline.fraction(at);
+    for (at, kind) in markers {
+        let fraction = timeline.fraction(at);
         if kind == TickKind::Response {
             responses += &format!("M{} {stroke}", position(at));
         } else {
+            // A flag that is too close to the previous flag is left out.
             match kind {
-                TickKind::Round if part < next_flag => continue,
-                TickKind::Round if flags > MAX_FLAGS => next_flag = part + 1.0 / MAX_FLAGS as f64,
-                TickKind::Round => next_flag = part + MIN_GAP,
+                TickKind::Round if fraction < next_flag => continue,
+                TickKind::Round if flag_count > MAX_FLAGS => {
+                    next_flag = fraction + 1.0 / MAX_FLAGS as f64;
+                }
+                TickKind::Round => next_flag = fraction + MIN_GAP,
                 _ => {}
             }
-            let style = format!("transform:translateX({})", x(part));
+            let style = format!("transform:translateX({})", x(fraction));
             others.push(
                 html! { <path class={classes!("tick", kind.class())} {style} d={tick_shape(kind)} /> },
             );
