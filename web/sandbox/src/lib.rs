@@ -79,8 +79,11 @@ struct BrowserInstance {
 
 impl BrowserInstance {
     fn function(&mut self, name: &'static str) -> &Export {
-        let known = self.functions.iter().position(|(known, _)| *known == name);
-        let index = known.unwrap_or_else(|| {
+        let cached = self
+            .functions
+            .iter()
+            .position(|(cached, _)| *cached == name);
+        let index = cached.unwrap_or_else(|| {
             let function = property(&self.exports, name).unchecked_into();
             self.functions.push((name, function));
             self.functions.len() - 1
@@ -91,15 +94,18 @@ impl BrowserInstance {
     /// Returns a view of `length` bytes of the instance's memory, or a trap if the range is out of
     /// bounds. The view is valid only until the memory grows.
     fn view(&self, address: u32, length: usize) -> Result<Uint8Array, Trap> {
-        let all = Uint8Array::new(&self.memory.buffer());
+        let memory = Uint8Array::new(&self.memory.buffer());
         let end = address.checked_add(length as u32);
-        let end = end.filter(|end| *end <= all.length()).ok_or(Trap::Other)?;
-        Ok(all.subarray(address, end))
+        let end = end
+            .filter(|end| *end <= memory.length())
+            .ok_or(Trap::Other)?;
+        Ok(memory.subarray(address, end))
     }
 }
 
 impl Instance for BrowserInstance {
     fn call(&mut self, export: &'static str, args: &[i32]) -> Result<i32, Trap> {
+        // Every export is called with five arguments, so the missing ones are padded with zeros.
         let [a, b, c, d, e] = std::array::from_fn(|at| args.get(at).copied().unwrap_or(0));
         let result = self.function(export).call(0, a, b, c, d, e);
         result.map_err(|error| {

@@ -80,9 +80,9 @@ impl Writing {
     ///
     /// Fails if the format cannot represent the run.
     pub fn go_on(&mut self, ms: f64) -> Result<bool, JsValue> {
-        let end = js_sys::Date::now() + ms;
+        let deadline_ms = js_sys::Date::now() + ms;
         let mut text = String::new();
-        while !self.done && js_sys::Date::now() <= end {
+        while !self.done && js_sys::Date::now() <= deadline_ms {
             let piece = self.run.go_on(self.steps_per_chunk);
             match piece.map_err(|problem| refusal(&problem))? {
                 Piece::More(more) => text += &more,
@@ -93,6 +93,7 @@ impl Writing {
                 }
             }
         }
+        // Move this slice's text out of wasm memory.
         if !text.is_empty() {
             let piece = Blob::new_with_str_sequence(&Array::of1(&text.into()))?;
             self.chunks.push(&piece);

@@ -29,6 +29,7 @@ pub fn read(text: &str, present: &str) -> String {
                 "first_difference": verdict.event,
             })),
         }}),
+        // A damaged link or a list of several errors says more than the first error alone.
         Err(message) => json!({ "Err": {
             "message": translated(|| source::link_in(text).err().map(|problem| problem.to_string()).or_else(|| several_errors(text))).unwrap_or(message),
             "link": source::link_in(text).ok().flatten(),
@@ -40,6 +41,6 @@ pub fn read(text: &str, present: &str) -> String {
 
 /// Returns the errors of a scenario file in one text, if the file has more than one.
 fn several_errors(text: &str) -> Option<String> {
-    let all = Vec::from_iter(source::errors(text).iter().map(ToString::to_string));
-    (all.len() > 1).then(|| all.join("; "))
+    let errors = Vec::from_iter(source::errors(text).iter().map(ToString::to_string));
+    (errors.len() > 1).then(|| errors.join("; "))
 }

@@ -47,7 +47,7 @@ impl Jobs {
 
 impl Jobs {
     fn continue_job(&mut self, number: f64, ms: f64) -> Option<String> {
-        let end = js_sys::Date::now() + ms;
+        let deadline_ms = js_sys::Date::now() + ms;
         let start = || (self.task)(number as u64);
         let job = self.current.get_or_insert_with(start);
         loop {
@@ -55,7 +55,7 @@ impl Jobs {
                 self.current = None;
                 return Some(result.to_string());
             }
-            if js_sys::Date::now() >= end {
+            if js_sys::Date::now() >= deadline_ms {
                 return None;
             }
         }
