@@ -59,21 +59,21 @@ fn panel(page: &str, has_run: bool) -> String {
     )
 }
 
-/// Renders the lesson's title, and a dot for each page. `open` is the current page, and the
-/// introduction is page 0.
-fn head(lesson: &Lesson, number: usize, open: usize) -> String {
+/// Renders the lesson's title, and a dot for each page. For `current_page`, the introduction is
+/// page 0.
+fn head(lesson: &Lesson, number: usize, current_page: usize) -> String {
     let steps = (1..=lesson.steps.len()).map(|step| step.to_string());
-    let signs = ["i".into()].into_iter().chain(steps).chain(["✓".into()]);
-    let dot = |(page, sign): (usize, String)| {
-        let current = if page == open {
+    let labels = ["i".into()].into_iter().chain(steps).chain(["✓".into()]);
+    let dot = |(page, label): (usize, String)| {
+        let current = if page == current_page {
             r#" aria-current="step""#
         } else {
             ""
         };
-        format!(r#"<li><button class="dot"{current}>{sign}</button></li>"#)
+        format!(r#"<li><button class="dot"{current}>{label}</button></li>"#)
     };
     let title = encode_text(&lesson.title);
-    let dots = signs.enumerate().map(dot).collect::<String>();
+    let dots = labels.enumerate().map(dot).collect::<String>();
     let back = r#"<span class="button icon bare" inert></span>"#;
     format!(
         r#"<header class="chapter">{back}<h2 id="chapter">{number} · {title}</h2><ol class="dots" inert aria-hidden="true">{dots}</ol></header>"#

@@ -71,8 +71,8 @@ fn write_gallery(catalogues: &Path, translations: &[String], stills: &Path) -> R
     };
     thread::scope(|scope| {
         // The pseudo-locale has no pages.
-        let real = translations.iter().filter(|code| !code.starts_with("en-"));
-        let threads = Vec::from_iter(real.map(|code| {
+        let real_languages = translations.iter().filter(|code| !code.starts_with("en-"));
+        let threads = Vec::from_iter(real_languages.map(|code| {
             let thread = thread::Builder::new().stack_size(STACK);
             thread.spawn_scoped(scope, || translated(code))
         }));
@@ -84,8 +84,8 @@ fn write_gallery(catalogues: &Path, translations: &[String], stills: &Path) -> R
 }
 
 fn load_catalogues(folder: &Path, language: &str) -> Result<()> {
-    for end in CATALOGUES {
-        load(folder, language, &format!("{language}{end}"))?;
+    for suffix in CATALOGUES {
+        load(folder, language, &format!("{language}{suffix}"))?;
     }
     Ok(())
 }
@@ -94,8 +94,11 @@ fn load_catalogues(folder: &Path, language: &str) -> Result<()> {
 fn load_other_catalogues(folder: &Path, language: &str) -> Result<()> {
     for entry in fs::read_dir(folder)? {
         let name = entry?.file_name().to_string_lossy().into_owned();
-        let end = name.strip_prefix(language).unwrap_or_default();
-        if end.starts_with('-') && end.ends_with(".words.bin") && !CATALOGUES.contains(&end) {
+        let suffix = name.strip_prefix(language).unwrap_or_default();
+        if suffix.starts_with('-')
+            && suffix.ends_with(".words.bin")
+            && !CATALOGUES.contains(&suffix)
+        {
             load(folder, language, &name)?;
         }
     }

@@ -57,8 +57,8 @@ const fn only_if(holds: bool, text: &str) -> &str {
 }
 
 /// Renders the inert progress bar, with a dot for each of the `steps`.
-fn bar(steps: usize, open: usize) -> String {
-    let dot = |index: usize| match index.cmp(&open) {
+fn bar(steps: usize, current: usize) -> String {
+    let dot = |index: usize| match index.cmp(&current) {
         Ordering::Less => r#"<li><button class="past"></button></li>"#,
         Ordering::Equal => r#"<li><button aria-current="step"></button></li>"#,
         Ordering::Greater => "<li><button></button></li>",
@@ -76,6 +76,7 @@ fn stage(step: &Step, screen: &Screen, scenarios: &[Scenario], start: Time) -> S
     for index in [0].into_iter().chain(step.beside()) {
         let (cards, mut rows) = rows(screen, &scenarios[index], start);
         let all = || cards.iter().flatten();
+        // Show a key to the votes if the first run has both a traitor and votes.
         if index == 0 && all().any(|card| card.is_traitor) && all().any(|card| card.votes.is_some())
         {
             let keys = [
@@ -116,7 +117,9 @@ fn rows(screen: &Screen, scenario: &Scenario, start: Time) -> ([Vec<Card>; 2], S
     let reader = session.reader();
     let present = session.present(Span::ZERO);
     let cards = reader.with_world(|world| plain::cards(world, &present, &screen.details, false));
-    let message = |recipient: &str, bit: usize, client: usize| {
+    // Each recipient has a button for each of two clients' requests, of which the second starts
+    // hidden. Showing the second sets the recipient's bit in the choice.
+    let message = |recipient: &str, recipient_bit: usize, client: usize| {
         let request = reader.with_world(|world| PlainRequest::of_client(client, world, &present));
         let label = t!(
             "{recipient} gets: {content}",
@@ -126,7 +129,7 @@ fn rows(screen: &Screen, scenario: &Scenario, start: Time) -> ([Vec<Card>; 2], S
         let look = look(&request);
         let label = escaped(&label);
         let name = escaped(&request.name);
-        let choice = client << bit;
+        let choice = client << recipient_bit;
         let hidden = only_if(client > 0, "hidden");
         format!(
             r#"<button class="tell {look}" aria-label="{label}" data-choice="{choice}" {hidden}>{name}</button>"#
@@ -134,12 +137,13 @@ fn rows(screen: &Screen, scenario: &Scenario, start: Time) -> ([Vec<Card>; 2], S
     };
     let is_narrow = cards.iter().any(|row| row.len() > MAX_WIDE_CARDS);
     let item = |node_card: &Card| {
-        let bit = screen
+        let recipient_bit = screen
             .addressed(scenario)
             .iter()
             .position(|node| *node == node_card.node);
-        let messages =
-            bit.map(|bit| message(&node_card.name, bit, 0) + &message(&node_card.name, bit, 1));
+        let messages = recipient_bit.map(|recipient_bit| {
+            message(&node_card.name, recipient_bit, 0) + &message(&node_card.name, recipient_bit, 1)
+        });
         tag(
             "li",
             "",
@@ -200,20 +204,28 @@ fn votes(votes: &Votes, is_narrow: bool) -> String {
     )
 }
 
-/// Renders the buttons below the stage. `is_told` says whether the visitor chooses the traitor's
-/// messages.
-fn controls(screen: &Screen, is_told: bool) -> String {
+/// Renders the buttons below the stage. `chooses_messages` says whether the visitor chooses the
+/// traitor's messages.
+fn controls(screen: &Screen, chooses_messages: bool) -> String {
     let mut rows = screen.rows(0);
     let strong = only_if(rows.is_empty(), "strong");
     let has_rows = rows.len() > 1;
+    // A screen without choices of its own gets a single button.
     if rows.is_empty() {
         let prompt = match screen.prompt.as_str() {
-            "" if is_told => t!("Tap a message to change it."),
+            "" if chooses_messages => t!("Tap a message to change it."),
             prompt => prompt,
         };
         rows.push((
             prompt,
-            vec![(if is_told { t!("Send") } else { t!("Play") }, 0)],
+            vec![(
+                if chooses_messages {
+                    t!("Send")
+                } else {
+                    t!("Play")
+                },
+                0,
+            )],
         ));
     }
     let button = |&(label, choice): &(&str, usize)| {

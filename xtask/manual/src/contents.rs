@@ -49,10 +49,12 @@ impl Contents {
                 Event::Start(Tag::TableRow) => links_in_row = Some(0),
                 Event::End(TagEnd::TableRow) => links_in_row = None,
                 Event::Start(Tag::Link { dest_url, .. }) => {
-                    let Some(before) = links_in_row else { continue };
-                    links_in_row = Some(before + 1);
+                    let Some(earlier_links) = links_in_row else {
+                        continue;
+                    };
+                    links_in_row = Some(earlier_links + 1);
                     let page = resolve(index, &dest_url);
-                    match before {
+                    match earlier_links {
                         0 => self.add(shell, label(&text[range]), &page, depth)?,
                         _ if depth > 0 => self.add(shell, label(&text[range]), &page, depth + 1)?,
                         _ => {}
@@ -67,9 +69,10 @@ impl Contents {
     /// Lists a page. If the page is a folder's index, the pages that it links to are listed below
     /// it.
     fn add(&mut self, shell: &Shell, title: &str, page: &RelativePath, depth: usize) -> Result<()> {
-        let found = self.unlisted.iter().position(|unlisted| unlisted == page);
-        let found = found.with_context(|| format!("{page} is listed twice, or is no page"))?;
-        let place = place(&self.unlisted.remove(found)).context("a page has no place")?;
+        let position = self.unlisted.iter().position(|unlisted| unlisted == page);
+        let position =
+            position.with_context(|| format!("{page} is listed twice, or is no page"))?;
+        let place = place(&self.unlisted.remove(position)).context("a page has no place")?;
         writeln!(self.summary, "{}- [{title}]({place})", "  ".repeat(depth))?;
         match page.file_name() {
             Some("README.md") => self.add_index(shell, page, depth + 1),

@@ -28,21 +28,22 @@ pub(crate) fn link(shell: &Shell, program: &Path, site: &str, text: &str) -> Res
             Event::Start(Tag::Link { .. }) => in_link = true,
             Event::End(TagEnd::Link) => in_link = false,
             Event::Code(code) if !in_link && is_query(&code) => {
-                let new = format!("[{}](<{site}{code}> \"{TITLE}\")", &text[range.clone()]);
-                edits.push((range, new));
+                let replacement = format!("[{}](<{site}{code}> \"{TITLE}\")", &text[range.clone()]);
+                edits.push((range, replacement));
             }
             // A block in a list or a quotation is indented, and gets no link.
             Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(language)))
                 if text[..range.start].ends_with('\n') =>
             {
+                // Consume the block's text, up to the event that ends the block.
                 let parts = events.by_ref().map_while(|(event, _)| match event {
                     Event::Text(part) => Some(part.to_string()),
                     _ => None,
                 });
                 let body: String = parts.collect();
                 for (what, address) in addresses(shell, program, &language, &body)? {
-                    let new = format!("\n\n[Open {what}](<{site}{address}> \"{TITLE}\")\n");
-                    edits.push((range.end..range.end, new));
+                    let replacement = format!("\n\n[Open {what}](<{site}{address}> \"{TITLE}\")\n");
+                    edits.push((range.end..range.end, replacement));
                 }
             }
             _ => {}

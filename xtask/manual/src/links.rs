@@ -43,29 +43,32 @@ pub(crate) fn resolve(from: &RelativePath, target: &str) -> RelativePathBuf {
 /// Adapts the links and pictures of a page. A link to a chapter or to the primer opens it on the
 /// site. A link to any other file outside the manual becomes plain text.
 pub(crate) fn adapt(shell: &Shell, file: &RelativePath, text: &str) -> Result<String> {
-    let here = place(file).context("not a page of the manual")?;
-    let folder = here.parent().unwrap_or(&here);
+    let page_place = place(file).context("not a page of the manual")?;
+    let folder = page_place.parent().unwrap_or(&page_place);
     let mut edits = Vec::new();
     for (event, range) in events(text) {
         let Event::Start(Tag::Link { dest_url, .. } | Tag::Image { dest_url, .. }) = event else {
             continue;
         };
         let (path, anchor) = dest_url.split_at(dest_url.find('#').unwrap_or(dest_url.len()));
+        // Leave links within the page and absolute addresses as they are.
         if path.is_empty() || path.contains(':') {
             continue;
         }
         let target = resolve(file, path);
         let source = &text[range.clone()];
         let address = match place(&target) {
-            Some(there) => Some(format!("{}{anchor}", folder.relative(there))),
-            None if target == "primer/index.md" => Some(format!("{}primer/{anchor}", site(&here))),
-            None => course_query(shell, &target)?.map(|query| site(&here) + &query),
+            Some(target_place) => Some(format!("{}{anchor}", folder.relative(target_place))),
+            None if target == "primer/index.md" => {
+                Some(format!("{}primer/{anchor}", site(&page_place)))
+            }
+            None => course_query(shell, &target)?.map(|query| site(&page_place) + &query),
         };
-        let new = match address {
+        let replacement = match address {
             Some(address) => source.replace(&format!("]({dest_url}"), &format!("]({address}")),
             None => label(source).into(),
         };
-        edits.push((range, new));
+        edits.push((range, replacement));
     }
     Ok(edited(text, edits))
 }

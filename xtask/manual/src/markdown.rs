@@ -15,6 +15,7 @@ pub(crate) fn events(text: &str) -> impl Iterator<Item = (Event<'_>, Range<usize
 pub(crate) fn edited(text: &str, mut edits: Vec<Edit>) -> String {
     edits.sort_by_key(|(range, _)| range.start);
     let mut text = text.to_owned();
+    // Apply the edits from the end, so that the earlier ranges stay valid.
     for (range, new) in edits.into_iter().rev() {
         text.replace_range(range, &new);
     }

@@ -32,13 +32,13 @@ pub(crate) fn unzip(file: &Path, folder: &Path) -> Result<()> {
 }
 
 /// Collects the relative paths of all files below a folder, except dotfiles.
-fn list(folder: &Path, before: &str, names: &mut Vec<String>) -> Result<()> {
+fn list(folder: &Path, prefix: &str, names: &mut Vec<String>) -> Result<()> {
     for entry in fs::read_dir(folder)?.flatten() {
         let name = entry.file_name().to_string_lossy().into_owned();
         if name.starts_with('.') {
             continue;
         }
-        let path = format!("{before}{name}");
+        let path = format!("{prefix}{name}");
         if entry.path().is_dir() {
             list(&entry.path(), &format!("{path}/"), names)?;
         } else {

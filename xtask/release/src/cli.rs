@@ -76,6 +76,7 @@ pub(crate) fn release(build: &Build) -> Result<()> {
     shell.change_dir(scratch.path());
     let packed = shell.create_dir("packed")?;
     let unpacked = shell.create_dir("a user's folder")?;
+    // Gather the program, the licences and the README.
     let folder = packed.join(&name);
     let program = format!("quorumscope{EXE_SUFFIX}");
     shell.write_file(folder.join(site::LICENCES), licences::of_cli(&target)?)?;
@@ -84,6 +85,7 @@ pub(crate) fn release(build: &Build) -> Result<()> {
         shell.copy_file(project::root().join(file), &folder)?;
     }
     shell.copy_file(build.program()?, folder.join(&program))?;
+    // Pack the archive, and unpack it again for the test.
     let is_zip = target.contains("-windows-");
     let file = scratch
         .path()
@@ -130,10 +132,10 @@ fn test(shell: &Shell, program: &Path) -> Result<()> {
     );
     ensure!(!goldens.is_empty(), "there are no trace hashes to compare");
     for (preset, hash) in &goldens {
-        let found = trace_hash(shell, program, &format!("--preset={preset}"))?;
+        let actual = trace_hash(shell, program, &format!("--preset={preset}"))?;
         ensure!(
-            found == *hash,
-            "{preset} has the trace hash {found}, not {hash}"
+            actual == *hash,
+            "{preset} has the trace hash {actual}, not {hash}"
         );
     }
     println!("{} presets have their trace hashes", goldens.len());

@@ -63,12 +63,12 @@ fn check_leaks(modules: &Needs, functions: &Functions) -> Result<()> {
     let common = linked(common, modules, functions);
     for system in visits::further_systems(modules) {
         let prefix = format!("quorumscope_{system}::");
-        let own = common.iter().filter(|(name, _)| name.contains(&prefix));
-        let size: usize = own.clone().map(|(_, size)| size).sum();
+        let leaked = common.iter().filter(|(name, _)| name.contains(&prefix));
+        let size: usize = leaked.clone().map(|(_, size)| size).sum();
         ensure!(
             size <= MAX_LEAK,
             "every visitor downloads {size} bytes of {system}; see docs/maintainers/loading.md: {:#?}",
-            Vec::from_iter(own)
+            Vec::from_iter(leaked)
         );
     }
     Ok(())
@@ -112,6 +112,7 @@ fn path_of(symbol: &str) -> String {
 
 /// Returns the path and size of each function that a module defines.
 fn functions_of(wasm: &[u8]) -> Result<Vec<(String, usize)>> {
+    // The sizes are indexed by function. Imported functions come first, and have no size.
     let mut sizes = Vec::new();
     let mut functions = Vec::new();
     for payload in Parser::new(0).parse_all(wasm) {

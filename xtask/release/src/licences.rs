@@ -84,8 +84,8 @@ fn linked(packages: &[&str], target: &str) -> Result<Crates> {
     ])
     .read()?;
     let names = tree.lines().filter_map(|line| line.split(" (").next());
-    let others = names.filter(|name| !name.is_empty() && !name.starts_with("quorumscope"));
-    Ok(others.map(String::from).collect())
+    let third_party = names.filter(|name| !name.is_empty() && !name.starts_with("quorumscope"));
+    Ok(third_party.map(String::from).collect())
 }
 
 /// Regenerates the notices.
@@ -112,8 +112,8 @@ pub(crate) fn update() -> Result<()> {
     .arg(&report)
     .run()?;
     let mut text = INTRODUCTION.to_owned();
-    for own in ["LICENSE-MIT", "LICENSE-APACHE"] {
-        text += &section("* Quorumscope\n", &shell.read_file(own)?);
+    for licence_file in ["LICENSE-MIT", "LICENSE-APACHE"] {
+        text += &section("* Quorumscope\n", &shell.read_file(licence_file)?);
     }
     text += &sections(&serde_json::from_str(&shell.read_file(report)?)?, &crates);
     check(&text, &crates)?;
@@ -139,6 +139,7 @@ fn sections(report: &Value, crates: &Crates) -> String {
                 continue;
             }
             let mut entry = format!("* {name}\n");
+            // The crate has no licence file, so name its authors and its repository.
             if licence["source_path"].is_null() {
                 let mut origin = list(&package["authors"]);
                 origin.push(package["repository"].clone());
@@ -152,10 +153,10 @@ fn sections(report: &Value, crates: &Crates) -> String {
             users.entry(text.trim().into()).or_default().insert(entry);
         }
     }
-    let all = users
+    let formatted = users
         .into_iter()
         .map(|(text, users)| section(&String::from_iter(users), &text));
-    String::from_iter(BTreeSet::from_iter(all))
+    String::from_iter(BTreeSet::from_iter(formatted))
 }
 
 fn section(users: &str, text: &str) -> String {

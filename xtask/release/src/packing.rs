@@ -70,6 +70,7 @@ impl File {
     fn joint_cost(&self, other: &Self) -> usize {
         let visits = self.needed.union_count(&other.needed);
         let requests = visits - self.cached.union_count(&other.cached);
+        // Each visit pays once for every byte, and a measured visit pays `MEASURED_FACTOR` times.
         let weight = visits + (MEASURED_FACTOR - 1) * self.measured.union_count(&other.measured);
         (self.size + other.size) * weight + REQUEST_COST * requests
     }
@@ -94,6 +95,7 @@ pub(crate) fn pack(chunks: &[Chunk<'_>], loads: &[Load<'_>]) -> Vec<Vec<usize>> 
         files.sort_by_key(|file| Reverse(file.size));
         for index in (0..count).rev() {
             let file = files.remove(index);
+            // `checked_sub` rules out the joins that would raise the cost.
             let savings = files.iter_mut().filter_map(|other| {
                 let saving = (file.cost + other.cost).checked_sub(file.joint_cost(other))?;
                 Some((saving, other))

@@ -34,7 +34,7 @@ pub(crate) fn build(purpose: Purpose) -> Result<()> {
     let _ = fs::remove_dir_all(&parts);
     fs::create_dir_all(&parts)?;
     let built = module::page(Variant::Split, Profile::Release)?;
-    let (packed, others) = rayon::join(
+    let (packed, other_parts) = rayon::join(
         || pack(&built.page),
         || {
             let profile = match purpose {
@@ -48,7 +48,8 @@ pub(crate) fn build(purpose: Purpose) -> Result<()> {
         },
     );
     let shell = project::shell()?;
-    for file in shell.read_dir(others.and(packed)?)? {
+    // Fail if either branch has failed, and otherwise copy the packed files.
+    for file in shell.read_dir(other_parts.and(packed)?)? {
         shell.copy_file(file, &parts)?;
     }
     let glue = parts.join(visits::GLUE);
@@ -81,13 +82,14 @@ fn pack(page: &PathBuf) -> Result<PathBuf> {
     let folder = split::scratch().join("packed");
     let configuration = binaryen::CONFIGURATION.map(|name| project::root().join(name));
     let inputs = [page, &std::env::current_exe()?];
-    let done = split::scratch().join(site::digest_of(configuration.iter().chain(inputs))?);
-    if !done.exists() {
+    // An empty file, named after the digest of all inputs, marks a finished split.
+    let marker = split::scratch().join(site::digest_of(configuration.iter().chain(inputs))?);
+    if !marker.exists() {
         println!("splitting the page into parts, and packing them");
         shell.remove_path(split::scratch())?;
         shell.create_dir(&folder)?;
         split::split(page, &folder)?;
-        fs::write(done, "")?;
+        fs::write(marker, "")?;
     }
     Ok(folder)
 }

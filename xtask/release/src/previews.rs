@@ -29,13 +29,13 @@ pub(crate) fn write(site: &Path, url: Option<&str>) -> Result<()> {
     let mut sections = String::new();
     for system in boot::systems()? {
         let is_own = |preset: &&Value| system["presets"].get(text(preset, "name")).is_some();
-        let own = Vec::from_iter(presets.iter().filter(is_own));
+        let system_presets = Vec::from_iter(presets.iter().filter(is_own));
         let picture = format!("manual/pictures/system-{}.webp", text(&system, "name"));
-        for preset in &own {
+        for preset in &system_presets {
             let file = folder.join(text(preset, "name")).join("index.html");
             shell.write_file(file, page(preset, url))?;
         }
-        sections += &section(text(&system, "title"), &picture, &own);
+        sections += &section(text(&system, "title"), &picture, &system_presets);
     }
     let index = index(presets.len(), &sections, url);
     Ok(shell.write_file(folder.join("index.html"), index)?)
@@ -62,15 +62,15 @@ fn escaped(text: &str) -> String {
     html_escape::encode_double_quoted_attribute(text).into_owned()
 }
 
-/// Returns the HTML head of a preview page. `here` is the page's path from the site's root.
-fn head(title: &str, story: &str, here: &str, url: Option<&str>) -> String {
+/// Returns the HTML head of a preview page. `page_path` is the page's path from the site's root.
+fn head(title: &str, story: &str, page_path: &str, url: Option<&str>) -> String {
     let title = escaped(title);
     let story = escaped(story);
-    let own = url.map_or(String::new(), |url| {
+    let address_tags = url.map_or(String::new(), |url| {
         let current = sitemap::unversioned(url);
-        format!("<meta property=\"og:url\" content=\"{url}{here}\"><link rel=\"canonical\" href=\"{current}{here}\">\n")
+        format!("<meta property=\"og:url\" content=\"{url}{page_path}\"><link rel=\"canonical\" href=\"{current}{page_path}\">\n")
     });
-    let root = "../".repeat(here.matches('/').count());
+    let root = "../".repeat(page_path.matches('/').count());
     let picture = picture_tags(url.unwrap_or(&root));
     format!(
         "<!doctype html>\n<html lang=\"en\">\n<meta charset=\"utf-8\">\
@@ -78,7 +78,7 @@ fn head(title: &str, story: &str, here: &str, url: Option<&str>) -> String {
          <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n<title>{title} · Quorumscope</title>\n\
          <meta name=\"description\" content=\"{story}\">\n<meta property=\"og:type\" content=\"website\">\
          <meta property=\"og:site_name\" content=\"Quorumscope\">\n<meta property=\"og:title\" content=\"{title}\">\n\
-         <meta property=\"og:description\" content=\"{story}\">\n{picture}{own}\
+         <meta property=\"og:description\" content=\"{story}\">\n{picture}{address_tags}\
          <link rel=\"icon\" href=\"{root}icon.svg\"><style>{STYLE}</style>\n"
     )
 }

@@ -13,6 +13,8 @@ pub(crate) fn install(name: &str, version: &str, flags: &[&str]) -> Result<PathB
     let tools = project::root().join(".tools/programs");
     let prefix = tools.join(name);
     let file = format!("bin/{name}{EXE_SUFFIX}");
+    // Look for this version on the `PATH`, and in the folders that Cargo and micromamba install
+    // into.
     let find = || {
         [name.into(), tools.join(&file), prefix.join(&file)]
             .into_iter()

@@ -62,6 +62,7 @@ impl Part {
         module::bind(built, Glue::Global(&global), name, &scratch, profile)?;
         let wasm = scratch.join(format!("{name}_bg.wasm"));
         let wasm = fs::read(&wasm).with_context(|| wasm.display().to_string())?;
+        // A release gets the strongest compression, and a draft the fastest.
         let level = if profile == Profile::Release { 10 } else { 1 };
         Ok(Self {
             glue: read(&scratch.join(format!("{name}.js")))?,
@@ -85,6 +86,7 @@ fn packed(id: &str, bytes: &[u8], level: u8) -> String {
 
 /// Replaces the page's references to resources with their inlined contents.
 fn assemble(source: &str, parts: &Parts) -> Result<String> {
+    // Inline the style sheets, and drop the lines that refer to other files.
     let mut html = String::new();
     for line in source.lines() {
         match site::asset(line) {
@@ -102,8 +104,9 @@ fn assemble(source: &str, parts: &Parts) -> Result<String> {
     let home = parts.home.as_deref();
     let mut html = boot::inline(&html, Source::Single { home })?;
     let scripts = [&parts.page.glue, &parts.worker.glue, &parts.licences];
-    let closed = scripts.iter().any(|text| text.contains("</script"));
-    ensure!(!closed, "a script would end where it should not");
+    let ends_early = scripts.iter().any(|text| text.contains("</script"));
+    ensure!(!ends_early, "a script would end where it should not");
+    // Insert the packed resources at the end of the body.
     let end = html.rfind("</body>").context("the page has no end")?;
     let words = parts
         .words

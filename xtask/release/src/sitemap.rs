@@ -42,12 +42,12 @@ pub(crate) fn unversioned(url: &str) -> &str {
 /// Returns the tags for the head of the primer in one language: its preview picture, its canonical
 /// address and its translations.
 fn primer_tags(url: &str, language: &str, languages: &[String]) -> String {
-    let own = primer::path(language);
+    let page_path = primer::path(language);
     let folder = primer::FOLDER;
     let current = unversioned(url);
     let mut tags = format!(
         "<meta property=\"og:image\" content=\"{url}{folder}/preview.png\"><meta name=\"twitter:card\" content=\"summary_large_image\">\n\
-         <meta property=\"og:url\" content=\"{url}{own}\"><link rel=\"canonical\" href=\"{current}{own}\">\n"
+         <meta property=\"og:url\" content=\"{url}{page_path}\"><link rel=\"canonical\" href=\"{current}{page_path}\">\n"
     );
     for other in languages {
         let path = primer::path(other);

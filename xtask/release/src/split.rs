@@ -40,13 +40,17 @@ pub(crate) fn split(built: &Path, folder: &Path) -> Result<()> {
     let split = transform(options).map_err(|error| anyhow!("the page did not split: {error:#}"))?;
     let modules: Needs = split.prefetch_map.into_iter().collect();
     fs::write(scratch.join(MODULES), serde_json::to_string(&modules)?)?;
-    let (first, needs) = rayon::join(
+    // Finish the main module and the parts in parallel.
+    let (main_module, needs) = rayon::join(
         || module::bind(&main, Glue::Module, PAGE, folder, Profile::Release),
         || write_parts(&modules, &scratch, folder),
     );
-    let needs = first.and(needs)?;
-    let first = folder.join(format!("{PAGE}_bg.wasm"));
-    fs::write(&first, table::without_null_segments(&fs::read(&first)?)?)?;
+    let needs = main_module.and(needs)?;
+    let main_module = folder.join(format!("{PAGE}_bg.wasm"));
+    fs::write(
+        &main_module,
+        table::without_null_segments(&fs::read(&main_module)?)?,
+    )?;
     fs::write(folder.join(LOADER), loader_script(&needs))?;
     fs::write(scratch.join(NEEDS), serde_json::to_string(&needs)?)?;
     Ok(())
@@ -55,19 +59,20 @@ pub(crate) fn split(built: &Path, folder: &Path) -> Result<()> {
 /// Merges and optimises the splitter's modules, writes them to `folder`, and returns the files that
 /// each part needs. `modules` lists the file stems in `scratch`, by part.
 fn write_parts(modules: &Needs, scratch: &Path, folder: &Path) -> Result<Needs> {
-    let mut users: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
+    let mut parts_by_stem: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
     for (part, stems) in modules {
         for stem in stems {
-            users.entry(stem).or_default().insert(part);
+            parts_by_stem.entry(stem).or_default().insert(part);
         }
     }
-    let mut own = BTreeMap::new();
+    // Separate each part's own module from the shared chunks.
+    let mut own_modules = BTreeMap::new();
     let mut shared = Vec::new();
     let mut chunks = Vec::new();
-    for (stem, parts) in users {
+    for (stem, parts) in parts_by_stem {
         let wasm = fs::read(scratch.join(format!("{stem}.wasm")))?;
         if let Some(part) = stem.strip_prefix("split_") {
-            own.insert(part, wasm);
+            own_modules.insert(part, wasm);
         } else {
             let size = merge::content_size(&wasm)?;
             chunks.push(Chunk { size, parts });
@@ -83,10 +88,12 @@ fn write_parts(modules: &Needs, scratch: &Path, folder: &Path) -> Result<Needs> 
         files.push(folder.join(&name));
         fs::write(folder.join(name), wasm)
     };
+    // Every part gets its own file, which is an empty module if the splitter has made none.
     for part in modules.keys().map(String::as_str) {
-        let wasm = merge::merge(own.get(part))?;
+        let wasm = merge::merge(own_modules.get(part))?;
         write(format!("split_{part}.wasm"), wasm, [part].into())?;
     }
+    // Merge each group of shared chunks into one file.
     let groups = packing::pack(&chunks, &visits::loads(modules));
     for (number, group) in groups.iter().enumerate() {
         let wasm = merge::merge(group.iter().map(|index| &shared[*index]))?;

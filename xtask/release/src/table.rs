@@ -10,6 +10,7 @@ use wasmparser::{ElementItems, Operator, Parser, Payload};
 
 /// Returns the wasm module without the element segments that are empty or all null.
 pub(crate) fn without_null_segments(wasm: &[u8]) -> Result<Vec<u8>> {
+    // Filter the element section, and copy every other section as it is.
     let mut module = Module::new();
     for payload in Parser::new(0).parse_all(wasm) {
         let payload = payload?;

@@ -170,8 +170,8 @@ pub(crate) fn record(needs: &Needs) -> Result<()> {
 /// Returns the names of the systems other than the default system. Each name is also the name of
 /// that system's first part.
 pub(crate) fn further_systems(needs: &Needs) -> impl Iterator<Item = &str> {
-    let others = needs.keys().filter(|part| *part != PRESETS);
-    others.filter_map(|part| part.strip_prefix("whole_"))
+    let other_parts = needs.keys().filter(|part| *part != PRESETS);
+    other_parts.filter_map(|part| part.strip_prefix("whole_"))
 }
 
 /// Replaces the name of each part by its files, and keeps every other name.

@@ -125,10 +125,10 @@ fn oldest_rust(toolchain: Option<&str>) -> Result<()> {
         .run()?;
     }
     let toolchain = toolchain.unwrap_or(oldest);
-    let found = cmd!(shell, "rustup run {toolchain} rustc --version").read()?;
+    let installed = cmd!(shell, "rustup run {toolchain} rustc --version").read()?;
     ensure!(
-        found.starts_with(&format!("rustc {oldest}.")),
-        "{found} is not Rust {oldest}"
+        installed.starts_with(&format!("rustc {oldest}.")),
+        "{installed} is not Rust {oldest}"
     );
     let check = || cmd!(shell, "rustup run {toolchain} cargo check --locked");
     check()
@@ -158,6 +158,7 @@ fn soak(program: &Path, plan: &str, sample: &Sample) -> Result<()> {
     let end = Instant::now() + Duration::from_millis(sample.scale(SOAK_MILLISECONDS));
     let mut from = sample.seed;
     let batch = sample.scale(BATCH);
+    // Run at least one batch, however short the time is.
     while from == sample.seed || Instant::now() < end {
         let arguments = format!("soak {plan} --from {from} --seeds {batch}");
         run_batch(program, &arguments).with_context(|| format!("`cargo xtask {arguments}`"))?;

@@ -48,6 +48,7 @@ fn rows(needs: &Needs, size_of: impl Fn(&str) -> Option<usize> + Sync) -> Vec<Ro
         .keys()
         .map(|part| row(format!("part: {part}"), visits::load_of(part, needs), None));
     let mut rows: Vec<Row> = measured.chain(parts).collect();
+    // Measure each file once. A row's sum is `None` if any of its files is missing.
     let files: BTreeSet<String> = rows.iter().flat_map(|row| row.files.clone()).collect();
     let sizes: BTreeMap<_, _> = files.par_iter().map(|file| (file, size_of(file))).collect();
     for row in &mut rows {
@@ -72,6 +73,7 @@ pub(crate) fn print(rows: &[Row]) {
 
 /// Fails if a visit exceeds its limit or lacks a file.
 pub(crate) fn check(rows: &[Row]) -> Result<()> {
+    // A row without a limit fails only if its size is unknown.
     let fails = |row: &&Row| row.size.is_none_or(|size| size > row.limit.unwrap_or(size));
     let heavy: Vec<&str> = rows.iter().filter(fails).map(|row| &*row.name).collect();
     ensure!(
