@@ -43,6 +43,7 @@ fn cached(
     let mut misses = Vec::new();
     for file in files {
         let entry = cache.join(site::digest_of(configuration.iter().chain([file]))?);
+        // A hit renews the entry's modification time, which counts as its last use.
         if fs::copy(&entry, file).is_ok() {
             fs::File::options()
                 .write(true)
@@ -59,6 +60,7 @@ fn cached(
         fs::copy(file, &partial)?;
         fs::rename(partial, entry)?;
     }
+    // Delete the entries that have not been used for a while.
     for entry in fs::read_dir(cache)?.flatten() {
         let used = entry.metadata().and_then(|metadata| metadata.modified());
         if used.is_ok_and(|time| time + LIFETIME < SystemTime::now()) {

@@ -64,6 +64,7 @@ pub fn inline(html: &str, source: Source<'_>) -> Result<String> {
     build["defaultSystem"] = default_system()?.into();
     build["stillPresets"] = serde_json::from_str(&read("generated/still-presets.json")?)?;
     build["views"] = serde_json::from_str(&read("generated/views.json")?)?;
+    // Escape `<`, so that no text in the JSON can end its script element.
     let build = build.to_string().replace('<', "\\u003c");
     let loader = join(entry, &read)?;
     ensure!(!loader.contains("</script"), "the loader ends its element");

@@ -111,8 +111,8 @@ impl Browser {
 
 /// Installs Debian packages, but only for root: these tools never raise their own privileges.
 fn apt_install(shell: &Shell, packages: &[&str]) -> Result<()> {
-    let root = cmd!(shell, "id -u").quiet().read()? == "0";
-    ensure!(root, "only root can install packages");
+    let is_root = cmd!(shell, "id -u").quiet().read()? == "0";
+    ensure!(is_root, "only root can install packages");
     let install = [&["install", "-y"][..], packages].concat();
     for words in [&["update"][..], &install] {
         cmd!(shell, "apt-get --quiet {words...}")

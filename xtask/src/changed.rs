@@ -21,13 +21,13 @@ pub(crate) const NAME: &str = "changed";
 pub(crate) fn test(commit: &str, keep_going: bool) -> Result<()> {
     let shell = project::shell()?;
     // With `--no-renames`, a moved file counts as a change of both its paths.
-    let known = cmd!(shell, "git diff --name-only --no-renames -z {commit} --").read();
-    let known = known.with_context(|| format!("cannot compare with {commit}"))?;
-    let new = cmd!(shell, "git ls-files --others --exclude-standard -z").read()?;
+    let tracked = cmd!(shell, "git diff --name-only --no-renames -z {commit} --").read();
+    let tracked = tracked.with_context(|| format!("cannot compare with {commit}"))?;
+    let untracked = cmd!(shell, "git ls-files --others --exclude-standard -z").read()?;
     let paths = Vec::from_iter(
-        known
+        tracked
             .split_terminator('\0')
-            .chain(new.split_terminator('\0')),
+            .chain(untracked.split_terminator('\0')),
     );
     ensure!(
         !paths.is_empty(),
@@ -65,28 +65,28 @@ pub(crate) fn test_paths(paths: &[&str], keep_going: bool) -> Result<()> {
 /// Returns the targets and the filters for each call of `cargo test`, in the order in which to run
 /// them.
 fn rust_selections(plan: &Plan) -> Vec<(String, String)> {
-    let mut all = Vec::new();
+    let mut selections = Vec::new();
     for program in plan
         .systems
         .iter()
         .chain(plan.programs.difference(&plan.systems))
     {
-        all.push((format!("--test {program}"), String::new()));
+        selections.push((format!("--test {program}"), String::new()));
     }
     if !plan.modules.is_empty() && !plan.programs.contains("it") {
         let filters = plan.modules.iter().map(|module| format!("{module}:: "));
-        all.push(("--test it".into(), filters.collect()));
+        selections.push(("--test it".into(), filters.collect()));
     }
     if !plan.libraries.is_empty() {
         // Unit tests are nearer to the change than the test programs that span systems, so they go
         // first and fail sooner.
         let selection = unit_tests::selection(&plan.libraries);
-        all.insert(plan.systems.len(), (selection, String::new()));
+        selections.insert(plan.systems.len(), (selection, String::new()));
     }
     for tool in &plan.tools {
-        all.push((format!("--package {tool} --profile dev"), String::new()));
+        selections.push((format!("--package {tool} --profile dev"), String::new()));
     }
-    all
+    selections
 }
 
 /// Runs the quick tests and those of the gate, with every preset and seed of the changed systems.

@@ -54,9 +54,11 @@ fn running_step() -> String {
 /// Calls `run`, and appends its wall and CPU time to the step's file.
 fn record<T>(step: &str, part: &str, run: impl FnOnce() -> Result<T>) -> Result<T> {
     let start = Instant::now();
-    let before = cpu::seconds();
+    let cpu_before = cpu::seconds();
     let result = run();
-    let cpu = cpu::seconds().zip(before).map(|(now, before)| now - before);
+    let cpu = cpu::seconds()
+        .zip(cpu_before)
+        .map(|(now, cpu_before)| now - cpu_before);
     append(step, part, start.elapsed().as_secs_f64(), cpu)?;
     result
 }

@@ -95,6 +95,7 @@ fn bind(wasm: &Path, name: &str, parts: &Path) -> Result<()> {
     let modified = |file: &Path| fs::metadata(file)?.modified();
     let built = modified(wasm)?;
     let bound = parts.join(format!("{name}_bg.wasm"));
+    // The bindings carry the modification time of the module that they were made from.
     if modified(&bound).ok() != Some(built) {
         module::bind(wasm, Glue::Module, name, parts, Profile::Draft)?;
         fs::File::options()

@@ -15,8 +15,9 @@ type Section = BTreeMap<String, Vec<String>>;
 
 fn section(name: &str) -> Result<Section> {
     let text = project::shell()?.read_file(FILE)?;
-    let mut all: BTreeMap<String, Section> = serde_json::from_str(&text).context(FILE)?;
-    all.remove(name)
+    let mut sections: BTreeMap<String, Section> = serde_json::from_str(&text).context(FILE)?;
+    sections
+        .remove(name)
         .with_context(|| format!("{FILE} lacks {name}"))
 }
 
@@ -48,6 +49,7 @@ fn selections(section: &Section) -> Vec<Selection> {
         let titles = files.entry(parts.next().unwrap_or_default()).or_default();
         titles.push(parts.next().map(String::from));
     }
+    // An entry without a title makes the collected list `None`, and so selects the whole file.
     let select = |(stem, titles)| Selection {
         file: format!("{stem}.test.mjs"),
         titles: Option::from_iter(titles).unwrap_or_default(),

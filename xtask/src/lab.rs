@@ -51,10 +51,10 @@ pub fn build(folder: &Path) -> Result<()> {
     let (mut files, licences) = engine()?;
     let shell = project::shell()?;
     let editor = folder.join(EDITOR);
-    let bundled = cmd!(shell, "node xtask/src/bundle.mjs {editor}").read()?;
+    let editor_licences = cmd!(shell, "node xtask/src/bundle.mjs {editor}").read()?;
     let (land, notice) = land()?;
-    let all = format!("{licences}\n{bundled}\n\n{notice}\n");
-    files.extend([land, (LICENCES.into(), all.into())]);
+    let all_notices = format!("{licences}\n{editor_licences}\n\n{notice}\n");
+    files.extend([land, (LICENCES.into(), all_notices.into())]);
     // A package of lessons without a lab drops `LICENCES`, so the typeface has a notice of its own.
     let (font, font_notice) = typeface::read()?;
     files.extend([font, (typeface::LICENCE.into(), font_notice.into())]);

@@ -32,8 +32,9 @@ pub fn seal(html: &str) -> Result<String> {
 pub fn with_origin(html: &str, url: &str) -> String {
     let origin = Vec::from_iter(url.split('/').take(3)).join("/");
     let bare = "-src 'self'";
-    let named = format!("-src 'self' {origin}");
-    html.replace(&named, bare).replace(bare, &named)
+    let with_site = format!("-src 'self' {origin}");
+    // Remove the origin first, so that a second call does not add it twice.
+    html.replace(&with_site, bare).replace(bare, &with_site)
 }
 
 /// Returns the policy for a page, with the hash of each of the page's inline scripts.

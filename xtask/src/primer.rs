@@ -61,12 +61,12 @@ struct Edition {
 
 impl Edition {
     fn of(code: &str, stills: &[File]) -> Result<Self> {
-        let own = (stills.iter()).find(|(name, _)| *name == format!("{code}{STILLS}"));
-        let own = own.map(|(_, bytes)| serde_json::from_slice(bytes));
+        let language_stills = (stills.iter()).find(|(name, _)| *name == format!("{code}{STILLS}"));
+        let language_stills = language_stills.map(|(_, bytes)| serde_json::from_slice(bytes));
         Ok(Self {
             code: code.into(),
             words: words::of_language(code)?,
-            stills: own.transpose()?.unwrap_or_default(),
+            stills: language_stills.transpose()?.unwrap_or_default(),
         })
     }
 

@@ -44,18 +44,20 @@ pub enum Asset<'a> {
 /// Writes the site to `output`, with the build outputs from `parts`.
 pub fn write(parts: &Path, needs: &Needs, output: &Path) -> Result<()> {
     let source = source()?;
-    let mut hashed = feature_styles()?;
+    let mut hashed_files = feature_styles()?;
     for entry in fs::read_dir(parts)? {
-        hashed.push(read(&entry?.path())?);
+        hashed_files.push(read(&entry?.path())?);
     }
     // `xtask/course` lists the lessons in this file, which is inlined for the loader instead of
     // being published.
-    let list = hashed
+    let chapter_list = hashed_files
         .extract_if(.., |file| file.0 == "chapters.json")
         .next();
-    let lessons = list.map_or(Ok(Value::Null), |file| serde_json::from_slice(&file.1))?;
-    let stills = hashed.extract_if(.., |(name, _)| name.ends_with(primer::STILLS));
+    let lessons = chapter_list.map_or(Ok(Value::Null), |file| serde_json::from_slice(&file.1))?;
+    let stills = hashed_files.extract_if(.., |(name, _)| name.ends_with(primer::STILLS));
     let stills = Vec::from_iter(stills);
+    // Gather the files that keep their names: the primer, the script for host pages and the copied
+    // assets.
     let mut files = primer::files(&stills)?;
     files.push(embed_script()?);
     for asset in source.lines().filter_map(asset) {
@@ -64,22 +66,25 @@ pub fn write(parts: &Path, needs: &Needs, output: &Path) -> Result<()> {
             Asset::Style(_) | Asset::Program => {}
         }
     }
-    hashed.sort();
-    let folder = digest(&hashed);
+    // Name the folder after its contents, and build the page that refers to it.
+    hashed_files.sort();
+    let folder = digest(&hashed_files);
     files.push((
         "index.html".into(),
         policy::seal(&page(&source, &folder, needs, &lessons)?)?.into(),
     ));
     files.extend(
-        hashed
+        hashed_files
             .into_iter()
             .map(|(name, bytes)| (format!("{folder}/{name}"), bytes)),
     );
     files.sort();
+    // The service worker lists all other files, so it is completed last.
     let worker = files.iter().position(|(name, _)| name == "sw.js");
     let (_, worker) = files.swap_remove(worker.context("index.html copies no sw.js")?);
     let worker = service_worker(&String::from_utf8(worker)?, &files, needs)?;
     files.push(("sw.js".into(), worker.into()));
+    // Replace the old site.
     let _ = fs::remove_dir_all(output);
     fs::create_dir_all(output.join(folder))?;
     for language in primer::languages()? {
@@ -213,6 +218,7 @@ fn digest(files: &[File]) -> String {
     let mut digest = Sha256::new();
     for (name, bytes) in files {
         digest.update(name);
+        // The length keeps the boundaries between the files unambiguous.
         digest.update((bytes.len() as u64).to_be_bytes());
         digest.update(bytes);
     }

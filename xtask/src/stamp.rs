@@ -86,14 +86,14 @@ fn newest(files: &[PathBuf]) -> Option<SystemTime> {
 /// Returns the latest modification time in a file or directory tree, ignoring its tests. Deleted
 /// files count too, because deleting a file modifies its folder.
 fn modified(file: &Path) -> Option<SystemTime> {
-    let own = fs::metadata(file).and_then(|data| data.modified()).ok();
-    let below = fs::read_dir(file)
+    let own_time = fs::metadata(file).and_then(|data| data.modified()).ok();
+    let children = fs::read_dir(file)
         .into_iter()
         .flatten()
         .flatten()
         .map(|entry| entry.path())
         .filter(|path| !path.ends_with("tests") && !path.ends_with("tests.rs"));
-    own.max(newest(&below.collect::<Vec<_>>()))
+    own_time.max(newest(&children.collect::<Vec<_>>()))
 }
 
 #[cfg(test)]

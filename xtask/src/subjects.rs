@@ -69,8 +69,9 @@ pub(crate) fn test_system(name: &str) -> Result<()> {
 /// Returns the files in `tests/browser/` that test a feature.
 pub(crate) fn browser_files(feature: &str) -> Result<Vec<String>> {
     let text = project::shell()?.read_file(FEATURE_TESTS)?;
-    let all: BTreeMap<String, Vec<String>> = serde_json::from_str(&text).context(FEATURE_TESTS)?;
-    let stems = all.get(feature).filter(|stems| !stems.is_empty());
+    let by_feature: BTreeMap<String, Vec<String>> =
+        serde_json::from_str(&text).context(FEATURE_TESTS)?;
+    let stems = by_feature.get(feature).filter(|stems| !stems.is_empty());
     let stems = stems.with_context(|| format!("{FEATURE_TESTS} lists no test of {feature}"))?;
     Ok(stems
         .iter()

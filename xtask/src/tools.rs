@@ -38,6 +38,8 @@ pub fn npm_packages() -> Result<()> {
         let data = fs::metadata(project::root().join(file));
         data.and_then(|data| data.modified()).ok()
     };
+    // npm writes this hidden lock file at each installation. A missing file gives `None`, which
+    // compares as older.
     if mtime("node_modules/.package-lock.json") >= mtime("package-lock.json") {
         return Ok(());
     }

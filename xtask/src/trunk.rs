@@ -109,8 +109,10 @@ fn shell() -> Result<Shell> {
 }
 
 fn path() -> Result<OsString> {
-    let own = ["bin", "conda/bin"].map(|bin| project::root().join(TOOLS).join(bin));
+    let project_folders = ["bin", "conda/bin"].map(|bin| project::root().join(TOOLS).join(bin));
     let inherited = env::var_os("PATH").unwrap_or_default();
-    let all = own.into_iter().chain(env::split_paths(&inherited));
-    Ok(env::join_paths(all)?)
+    let folders = project_folders
+        .into_iter()
+        .chain(env::split_paths(&inherited));
+    Ok(env::join_paths(folders)?)
 }

@@ -34,14 +34,14 @@ impl Watch {
 
     /// Rebuilds after each change, for ever. If a build fails, the previous one stays served.
     pub(crate) fn rebuild_on_change(&self, builder: &Builder) {
-        let mut tried = *self.served();
+        let mut last_attempt = *self.served();
         loop {
             thread::sleep(POLL);
             let changed = stamp::last_change();
-            if changed == tried {
+            if changed == last_attempt {
                 continue;
             }
-            tried = changed;
+            last_attempt = changed;
             match builder.build(false) {
                 Ok(()) => *self.served() = changed,
                 Err(error) => eprintln!("xtask: {error:#}\nstill serving the previous build"),

@@ -37,8 +37,8 @@ pub fn update() -> Result<()> {
     let mut texts = source::texts()?;
     texts.sort_by(|a, b| a.english.cmp(&b.english));
     for (code, file) in files()? {
-        let old = translated(&file)?;
-        let mut new = Catalog::new(CatalogMetadata {
+        let old_translations = translated(&file)?;
+        let mut new_catalog = Catalog::new(CatalogMetadata {
             project_id_version: "Quorumscope".into(),
             mime_version: "1.0".into(),
             content_type: "text/plain; charset=UTF-8".into(),
@@ -48,7 +48,7 @@ pub fn update() -> Result<()> {
         });
         let mut untranslated = 0;
         for text in &texts {
-            let known = old.get(&text.english);
+            let known = old_translations.get(&text.english);
             untranslated += usize::from(known.is_none());
             let (context, english) = split(&text.english);
             let mut message = Message::build_singular();
@@ -60,13 +60,14 @@ pub fn update() -> Result<()> {
                 .with_msgid(english.into())
                 .with_msgstr(known.cloned().unwrap_or_default())
                 .done();
-            new.append_or_update(message);
+            new_catalog.append_or_update(message);
         }
-        po_file::write_to_file(&new, &file)?;
+        po_file::write_to_file(&new_catalog, &file)?;
         println!(
             "{code}: {} texts, {untranslated} not translated",
             texts.len()
         );
+        // Report the translations that do not match their English text.
         let errors = translated(&file)?
             .into_iter()
             .filter_map(|(english, translation)| mismatch(&code, &english, &translation));
@@ -77,9 +78,9 @@ pub fn update() -> Result<()> {
 
 /// Returns the English texts that the catalogues translate, sorted.
 pub fn identifiers() -> Result<Vec<String>> {
-    let mut all = Vec::from_iter(source::texts()?.into_iter().map(|text| text.english));
-    all.sort();
-    Ok(all)
+    let mut texts = Vec::from_iter(source::texts()?.into_iter().map(|text| text.english));
+    texts.sort();
+    Ok(texts)
 }
 
 /// Compiles the catalogues of all languages, and returns them by file name.
@@ -99,9 +100,9 @@ pub fn catalogues() -> Result<Vec<(String, Vec<u8>)>> {
     let mut parts: BTreeSet<&str> = texts.iter().map(|text| text.part.as_str()).collect();
     // The primer is translated when it is built.
     parts.remove(primer::FOLDER);
-    let mut all = vec![("en.titles.json".into(), boot::titles(&BTreeMap::new())?)];
+    let mut outputs = vec![("en.titles.json".into(), boot::titles(&BTreeMap::new())?)];
     for (code, translations) in languages {
-        all.push((format!("{code}.titles.json"), boot::titles(&translations)?));
+        outputs.push((format!("{code}.titles.json"), boot::titles(&translations)?));
         for part in &parts {
             let in_part = texts.iter().filter(|text| text.part == *part);
             let in_part = in_part.map(|text| text.english.as_str());
@@ -113,10 +114,10 @@ pub fn catalogues() -> Result<Vec<(String, Vec<u8>)>> {
                 part => format!("{code}-{part}"),
             };
             let bytes = catalogue(&pairs).map_err(|error| anyhow!("{name}: {error}"))?;
-            all.push((format!("{name}.words.bin"), bytes));
+            outputs.push((format!("{name}.words.bin"), bytes));
         }
     }
-    Ok(all)
+    Ok(outputs)
 }
 
 /// Splits a text into its message context, if it has one, and the text itself.
@@ -168,15 +169,15 @@ pub(crate) fn files() -> Result<Vec<(String, PathBuf)>> {
 /// Fails if a language lacks a text. Only a release requires this.
 pub fn check_complete() -> Result<()> {
     let texts = source::texts()?;
-    let mut all = Vec::new();
+    let mut problems = Vec::new();
     for (code, file) in files()? {
-        all.extend(missing(&code, &texts, &translated(&file)?));
+        problems.extend(missing(&code, &texts, &translated(&file)?));
     }
     ensure!(
-        all.is_empty(),
+        problems.is_empty(),
         "missing translations: {}; `cargo xtask words` adds them to languages/ to be filled in\n{}",
-        all.len(),
-        all[..all.len().min(20)].join("\n")
+        problems.len(),
+        problems[..problems.len().min(20)].join("\n")
     );
     Ok(())
 }
@@ -207,9 +208,9 @@ fn mismatch(code: &str, english: &str, translation: &str) -> Option<String> {
         .find(|name| !actual.iter().any(|other| other.eq_ignore_ascii_case(name)));
     let unbalanced = ["{}", "[]"].iter().any(|pair| {
         let mut chars = pair.chars();
-        let from = chars.next().unwrap_or_default();
-        let to = chars.next().unwrap_or_default();
-        translation.matches(from).count() != translation.matches(to).count()
+        let opening = chars.next().unwrap_or_default();
+        let closing = chars.next().unwrap_or_default();
+        translation.matches(opening).count() != translation.matches(closing).count()
     });
     let problem = match (unknown, missing) {
         (Some(name), _) => format!("names {{{name}}}, which the English does not"),
@@ -239,10 +240,10 @@ fn fixed_parts(text: &str) -> BTreeSet<&str> {
 /// translation may omit.
 fn fields(template: &str) -> Vec<String> {
     let parts = template.split('{').skip(1);
-    let named = parts
+    let placeholders = parts
         .filter_map(|part| part.split_once('}'))
         .map(|(field, _)| field);
-    let named = named.filter(|field| !field.contains(':') || field.contains('#'));
+    let placeholders = placeholders.filter(|field| !field.contains(':') || field.contains('#'));
     let name = |field: &str| {
         field
             .split([':', '|'])
@@ -250,7 +251,7 @@ fn fields(template: &str) -> Vec<String> {
             .unwrap_or_default()
             .to_owned()
     };
-    let names = named.map(name).filter(|name| !name.is_empty());
+    let names = placeholders.map(name).filter(|name| !name.is_empty());
     names
         .filter(|name| {
             name.bytes()

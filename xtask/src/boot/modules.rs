@@ -28,6 +28,7 @@ pub(crate) fn code_lines(source: &str) -> impl Iterator<Item = &str> {
         if in_comment || code.starts_with("/*") {
             let end = code.split_once("*/");
             in_comment = end.is_none();
+            // Skip the line if the comment does not end on it.
             code = end?.1.trim_start();
         }
         (!code.is_empty() && !code.starts_with("//")).then_some(code)

@@ -70,11 +70,13 @@ impl Selection {
 
 /// Returns Node's argument that selects the test with exactly this title.
 fn selector(title: &str) -> String {
-    let escape = |sign| r"\^$.*+?()[]{}|/".contains(sign).then_some('\\');
-    let signs = title.chars().flat_map(|sign| [escape(sign), Some(sign)]);
+    let escape = |character| r"\^$.*+?()[]{}|/".contains(character).then_some('\\');
+    let characters = title
+        .chars()
+        .flat_map(|character| [escape(character), Some(character)]);
     format!(
         "--test-name-pattern=^{}$",
-        String::from_iter(signs.flatten())
+        String::from_iter(characters.flatten())
     )
 }
 

@@ -134,8 +134,9 @@ impl Plan {
 
     /// Adds the tests of the system or the feature to which `path` belongs.
     fn add_subject(&mut self, path: &str) -> Result<()> {
-        let among = |all: Vec<String>, parent| {
-            all.into_iter()
+        let among = |names: Vec<String>, parent| {
+            names
+                .into_iter()
                 .find(|name| Some(&**name) == name_in(parent, path))
         };
         if let Some(system) = among(subjects::systems(), "core/systems/") {

@@ -30,6 +30,7 @@ pub(super) fn with_descendants<T>(run: impl FnOnce() -> T) -> T {
     let _ = nix::sys::prctl::set_child_subreaper(true);
     let result = run();
     let end = Instant::now() + Duration::from_secs(1);
+    // `waitpid` fails once no child is left, which ends the loop early.
     while Instant::now() < end
         && let Ok(status) = waitpid(None, Some(WaitPidFlag::WNOHANG))
     {

@@ -28,6 +28,7 @@ pub(super) fn cost_tables(records: &str) -> String {
     let mut rows: Vec<_> = records.lines().filter_map(Row::parse).collect();
     rows.sort_by(|one, other| other.wall.total_cmp(&one.wall));
     let (steps, parts): (Vec<_>, Vec<_>) = rows.iter().partition(|row| row.part == WHOLE);
+    // The first table lists the long parts, and is left out if there are none.
     let mut text = String::new();
     for row in parts.iter().filter(|row| row.wall > LONG) {
         let times = cells(&[Some(row.wall), row.cpu]);
@@ -37,12 +38,14 @@ pub(super) fn cost_tables(records: &str) -> String {
         text = format!("   wall s    CPU s  step           part\n{text}\n");
     }
     text += "   wall s    CPU s  compile      run  step\n";
+    // The second table splits each step's CPU time: whatever the compiler has not used counts as
+    // running.
     for whole in steps {
         let builds = parts
             .iter()
             .filter(|row| row.step == whole.step && row.part.starts_with(COMPILE));
         let run = builds.fold(whole.cpu, |rest, build| Some(rest? - build.cpu?));
-        let compile = whole.cpu.zip(run).map(|(all, run)| all - run);
+        let compile = whole.cpu.zip(run).map(|(total, run)| total - run);
         let times = cells(&[Some(whole.wall), whole.cpu, compile, run]);
         text += &format!("{times}  {}\n", whole.step);
     }

@@ -56,14 +56,14 @@ fn in_registry(text: &str, name: &Name) -> Result<String> {
     let text = replace_once(text, "pub use {\n", &export)?;
     // The last system stays last: a page without the JavaScript engine leaves it out.
     let end = text.rfind(",\n        }").context("no list of systems")?;
-    let last = text[..end].rfind('\n').context("no list of systems")?;
-    let (before, after) = text.split_at(last);
+    let last_line_start = text[..end].rfind('\n').context("no list of systems")?;
+    let (before, after) = text.split_at(last_line_start);
     Ok(format!("{before}\n            {name},{after}"))
 }
 
 fn in_sources(text: &str, name: &Name) -> Result<String> {
-    let last = text.rfind("\n| [").context("no table of systems")?;
-    let (before, after) = text.split_at(last);
+    let last_row_start = text.rfind("\n| [").context("no table of systems")?;
+    let (before, after) = text.split_at(last_row_start);
     let link = format!("[{}](../systems/{name}.md)", name.title());
     Ok(format!(
         "{before}\n| {link} | unchecked | RFC 862; Birrell & Nelson |{after}"
@@ -97,12 +97,14 @@ fn in_directions(text: &str, name: &Name) -> Result<String> {
 }
 
 /// Puts a line in its alphabetical place among the entries of a list.
-fn insert_sorted(text: &str, new: &str, is_entry: fn(&str) -> bool) -> Result<String> {
+fn insert_sorted(text: &str, new_line: &str, is_entry: fn(&str) -> bool) -> Result<String> {
     let mut lines = Vec::from_iter(text.lines());
-    let first = lines.iter().position(|line| is_entry(line));
-    let first = first.context("no list of systems")?;
-    let previous = lines.iter().rposition(|line| is_entry(line) && *line < new);
-    lines.insert(previous.map_or(first, |index| index + 1), new);
+    let first_entry = lines.iter().position(|line| is_entry(line));
+    let first_entry = first_entry.context("no list of systems")?;
+    let previous = lines
+        .iter()
+        .rposition(|line| is_entry(line) && *line < new_line);
+    lines.insert(previous.map_or(first_entry, |index| index + 1), new_line);
     Ok(lines.join("\n") + "\n")
 }
 

@@ -27,7 +27,7 @@ pub fn add(site: &Path, parts: &Path, url: Option<&str>) -> Result<()> {
     let shell = project::shell()?;
     let stills = shell.create_temp_dir()?;
     project::course_tool(&[parts, stills.path()])?;
-    let own = project::root().join("lessons").join(FOLDER);
+    let instructor_figures = project::root().join("lessons").join(FOLDER);
     let languages = languages()?;
     let style = style(&["style.css", "gallery.css"])?;
     for code in &languages {
@@ -44,8 +44,8 @@ pub fn add(site: &Path, parts: &Path, url: Option<&str>) -> Result<()> {
         gallery.link_from_primer(site)?;
     }
     // Copy an instructor's own `figures/` folder too, so that its pictures keep their addresses.
-    if own.is_dir() {
-        crate::lessons::copy(&own, &site.join(FOLDER))?;
+    if instructor_figures.is_dir() {
+        crate::lessons::copy(&instructor_figures, &site.join(FOLDER))?;
     }
     insert_once(&site.join("index.html"), LINK, "</head>")
 }
@@ -184,6 +184,7 @@ impl Gallery<'_> {
         let [name, title, sentence, link] = fields.map(|key| escape(field(figure, key)));
         let forms = forms(figure);
         let picture = picture(figure, &title);
+        // Make the addresses in the line absolute, since a reader copies it to another site.
         let line = field(figure, "line")
             .replace("](./", &format!("]({}{}", self.url, self.folder()))
             .replace(

@@ -65,10 +65,10 @@ pub(super) fn document(
 /// the file's translations.
 pub(super) fn header(edition: &Edition, languages: &[String], folder: &str, file: &str) -> String {
     let root = edition.root();
-    let own = edition.say("Primer");
+    let label_text = edition.say("Primer");
     let mut places = match folder {
-        FOLDER => format!("<a href=\"./\" aria-current=\"page\">{own}</a>"),
-        _ => format!("<a href=\"{root}{}\">{own}</a>", path(&edition.code)),
+        FOLDER => format!("<a href=\"./\" aria-current=\"page\">{label_text}</a>"),
+        _ => format!("<a href=\"{root}{}\">{label_text}</a>", path(&edition.code)),
     };
     for (label, link) in [
         ("Explore", "../"),
@@ -78,8 +78,11 @@ pub(super) fn header(edition: &Edition, languages: &[String], folder: &str, file
         places += &edition.link(label, link);
     }
     if folder != FOLDER {
-        let own = edition.say("Figures");
-        let _ = write!(places, "<a href=\"./\" aria-current=\"true\">{own}</a>");
+        let label_text = edition.say("Figures");
+        let _ = write!(
+            places,
+            "<a href=\"./\" aria-current=\"true\">{label_text}</a>"
+        );
     }
     let mut editions = String::new();
     for code in languages {
@@ -118,6 +121,8 @@ fn main(blocks: &[PrimerLine<'_>], edition: &Edition) -> String {
     let is_heading =
         |block: &PrimerLine<'_>| is_idea(block) || matches!(block, PrimerLine::Part(_));
     let mut html = String::new();
+    // Each group is a heading with the blocks below it. Within a group, consecutive rows form one
+    // table.
     for group in blocks.chunk_by(|_, next| !is_heading(next)) {
         let own_anchor = match group[0] {
             PrimerLine::Idea { anchor, .. } => anchor,
@@ -224,6 +229,7 @@ fn figure(link: &str, edition: &Edition) -> String {
         .split('&')
         .find_map(|pair| pair.strip_prefix("figure="));
     let settings = escape(settings.unwrap_or_default());
+    // A figure with two runs sets its own height.
     let height = if query.contains("&twin=") {
         " height=\"480\""
     } else {

@@ -102,13 +102,13 @@ struct Found {
 fn found(default_system: &str) -> Result<Vec<Found>> {
     let root = project::root();
     let mut files = Vec::new();
-    let mut all = Vec::new();
+    let mut by_file = Vec::new();
     let mut add = |file: String, source: &str, texts: Vec<String>| {
         let parts = texts
             .iter()
             .map(|english| part(&file, source, english, default_system));
         let texts = texts.iter().cloned().zip(parts).collect();
-        all.push(Found { file, texts });
+        by_file.push(Found { file, texts });
     };
     for folder in FOLDERS {
         list(&root.join(folder), &mut files)?;
@@ -122,6 +122,7 @@ fn found(default_system: &str) -> Result<Vec<Found>> {
             source_texts(&source, file.starts_with("core"))
         };
         let texts = texts.map_err(|error| anyhow!("{file}: {error}"))?;
+        // A build script marks a system's folder, whose presets have texts too.
         if let Some(system) = file.strip_suffix("/build.rs") {
             for preset in presets::read(&root.join(system).join("presets"))? {
                 add(relative(&preset.path)?, "", preset.texts);
@@ -132,7 +133,7 @@ fn found(default_system: &str) -> Result<Vec<Found>> {
     for topic in glossary::read(&root.join(GLOSSARY))? {
         add(relative(&topic.path)?, "", topic.texts().collect());
     }
-    Ok(all)
+    Ok(by_file)
 }
 
 fn relative(path: &Path) -> Result<String> {
@@ -143,11 +144,11 @@ fn relative(path: &Path) -> Result<String> {
 /// Returns all translatable texts, without duplicates.
 pub(super) fn texts() -> Result<Vec<Text>> {
     let mut texts = Vec::<Text>::new();
-    let mut known = BTreeMap::new();
+    let mut index_by_text = BTreeMap::new();
     let default_system = crate::boot::default_system()?;
     for Found { file, texts: found } in found(&default_system)? {
         for (english, part) in found {
-            let index = *known.entry(english.clone()).or_insert(texts.len());
+            let index = *index_by_text.entry(english.clone()).or_insert(texts.len());
             match texts.get_mut(index) {
                 // A text that two catalogues share moves to the main one.
                 Some(text) if text.part != part => text.part.clear(),
@@ -160,13 +161,15 @@ pub(super) fn texts() -> Result<Vec<Text>> {
             }
         }
     }
+    // Add the primer's texts. The names of its ideas go with the glossary, because the search lists
+    // them.
     for primer::PrimerText { english, is_listed } in primer::texts()? {
         let part = if is_listed {
             "glossary"
         } else {
             primer::FOLDER
         };
-        let index = *known.entry(english.clone()).or_insert(texts.len());
+        let index = *index_by_text.entry(english.clone()).or_insert(texts.len());
         match texts.get_mut(index) {
             Some(text) if is_listed && text.part != part => text.part.clear(),
             Some(_) => {}
@@ -268,8 +271,8 @@ fn source_texts(source: &str, implicit: bool) -> Result<Vec<String>, String> {
 /// file.
 fn extract(stream: TokenStream, parent: &str, implicit: bool, texts: &mut Vec<String>) {
     let implicit = implicit && !IGNORED_CALLS.contains(&parent.trim_end_matches('!'));
-    let mut before = String::new();
-    let mut first = true;
+    let mut previous_name = String::new();
+    let mut is_first_token = true;
     // The last identifier that was read. For a literal in a struct, this is the name of its field.
     let mut field = String::new();
     let mut tokens = stream.into_iter().peekable();
@@ -279,37 +282,39 @@ fn extract(stream: TokenStream, parent: &str, implicit: bool, texts: &mut Vec<St
             TokenTree::Punct(punct) if punct.as_char() == '#' => {
                 while !matches!(tokens.next(), None | Some(TokenTree::Group(_))) {}
             }
-            TokenTree::Punct(punct) if punct.as_char() == '!' => before.push('!'),
-            TokenTree::Punct(_) => before.clear(),
-            TokenTree::Ident(name) if before == "mod" && name == "tests" => {
+            TokenTree::Punct(punct) if punct.as_char() == '!' => previous_name.push('!'),
+            TokenTree::Punct(_) => previous_name.clear(),
+            TokenTree::Ident(name) if previous_name == "mod" && name == "tests" => {
                 while !matches!(tokens.next(), None | Some(TokenTree::Group(_))) {}
             }
-            TokenTree::Ident(name) => (before, field) = (name.to_string(), name.to_string()),
+            TokenTree::Ident(name) => (previous_name, field) = (name.to_string(), name.to_string()),
             TokenTree::Group(group) => {
                 // A nested list inherits the enclosing display type.
-                let inner = if before.is_empty() && DISPLAY_TYPES.contains(&parent) {
+                let inner = if previous_name.is_empty() && DISPLAY_TYPES.contains(&parent) {
                     parent
                 } else {
-                    &before
+                    &previous_name
                 };
                 // A system's aliases are identifiers.
                 extract(group.stream(), inner, implicit && field != "aliases", texts);
-                before.clear();
+                previous_name.clear();
             }
             TokenTree::Literal(literal) => {
                 let mut text = string(TokenTree::Literal(literal));
-                let marked = first && MARKERS.contains(&parent);
-                if marked && tokens.next_if(|next| next.to_string() == "|").is_some() {
+                let is_marked = is_first_token && MARKERS.contains(&parent);
+                // In `t!("context" | "text")`, the first literal is the message's context.
+                if is_marked && tokens.next_if(|next| next.to_string() == "|").is_some() {
                     text.push(CONTEXT_END);
                     text.extend(tokens.next().map(string));
                 }
-                let named = implicit && DISPLAY_TYPES.contains(&parent) && !text.is_empty();
-                if marked || named || (implicit && is_prose(&text)) {
+                let is_display_name =
+                    implicit && DISPLAY_TYPES.contains(&parent) && !text.is_empty();
+                if is_marked || is_display_name || (implicit && is_prose(&text)) {
                     texts.push(text);
                 }
             }
         }
-        first = false;
+        is_first_token = false;
     }
 }
 
@@ -324,19 +329,19 @@ fn string(token: TokenTree) -> String {
 fn is_prose(text: &str) -> bool {
     let mut letters = text.chars();
     let text = text.trim_start();
-    let document = text.starts_with('{')
+    let is_json = text.starts_with('{')
         && !text[1..].starts_with(|next: char| next.is_ascii_alphabetic() || next == '?');
-    let capital = letters
+    let starts_with_capital = letters
         .next()
         .is_some_and(|letter| letter.is_ascii_uppercase());
-    let word = capital
+    let is_capitalised_word = starts_with_capital
         && letters
             .next()
             .is_some_and(|letter| letter.is_ascii_lowercase());
     let words = text
         .split_whitespace()
         .filter(|word| word.contains(|letter: char| letter.is_ascii_alphabetic()));
-    !document && (word || words.count() > 1)
+    !is_json && (is_capitalised_word || words.count() > 1)
 }
 
 #[cfg(test)]

@@ -41,8 +41,8 @@ fn package(file: &Path) -> (&Path, String) {
 /// with a slash.
 fn paths_read(root: &Path, source: &str, code: &str) -> Vec<String> {
     let file = root.join(source);
-    let mut all = Vec::new();
-    strings(code.parse().unwrap(), &mut String::new(), &mut all);
+    let mut literals = Vec::new();
+    strings(code.parse().unwrap(), &mut String::new(), &mut literals);
     let resolved = |(name, text): (String, String)| {
         // The path ends where a placeholder of `format!` begins.
         let text = text.split('{').next()?.trim_start_matches('/');
@@ -57,10 +57,11 @@ fn paths_read(root: &Path, source: &str, code: &str) -> Vec<String> {
         let existing = |base: &Path| base.join(text).canonicalize().ok();
         let found = bases.into_iter().find_map(existing)?;
         let path = found.strip_prefix(root).ok()?.to_str()?.replace('\\', "/");
-        let end = if found.is_dir() { "/" } else { "" };
-        (!file.starts_with(&found)).then(|| path + end)
+        let slash = if found.is_dir() { "/" } else { "" };
+        // Leave out the file itself, and the folders that contain it.
+        (!file.starts_with(&found)).then(|| path + slash)
     };
-    all.into_iter().filter_map(resolved).collect()
+    literals.into_iter().filter_map(resolved).collect()
 }
 
 /// Returns whether a plan runs the tests of a source file.
@@ -69,6 +70,7 @@ fn runs(plan: &Plan, root: &Path, source: &str) -> bool {
     let in_program = source
         .rsplit_once("tests/")
         .filter(|_| !source.contains("/src/"));
+    // A source outside a test program holds unit tests, which run with their package.
     let Some(program) = in_program.and_then(|(_, rest)| name_in("", rest)) else {
         let is_quick = !source.starts_with("xtask/") && !source.starts_with("web/src/");
         return plan.libraries.contains(&package)
