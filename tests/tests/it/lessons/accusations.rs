@@ -71,9 +71,9 @@ fn exactly_the_systems_with_an_audit_take_an_accusation() {
     for system in systems::ALL {
         let step = task(&format!("protocol: {}", system.spec.name), "witnesses: [1]");
         if audit::is_offered(system.spec) {
-            assert_eq!(ruling(&step, None).witnesses, [NodeId(1)])
+            assert_eq!(ruling(&step, None).witnesses, [NodeId(1)]);
         } else {
-            assert_only(&checked(&step), "7 error", "the setting \"audit\"")
+            assert_only(&checked(&step), "7 error", "the setting \"audit\"");
         }
     }
 }
