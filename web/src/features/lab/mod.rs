@@ -1,5 +1,5 @@
-//! The lab, in which the user writes the servers' program in JavaScript and runs it as the system
-//! `own`.
+//! The lab of the system `own`, in which the user writes the servers' program in JavaScript and
+//! runs it.
 //!
 //! The lab has an editor, a list of files, the run's errors and violations, and a console. It keeps
 //! two copies of the program: the one that is running on the stage, and the *draft* in the editor.
