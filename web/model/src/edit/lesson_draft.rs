@@ -30,6 +30,8 @@ pub struct LessonDraft {
 }
 
 /// How a lesson is handed out.
+///
+/// Browsers store these fields with each draft, so their serialized names must never change.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HandoutOptions {
     /// The keyword that makes the lesson an assignment. May be empty.
@@ -37,6 +39,7 @@ pub struct HandoutOptions {
     /// Whether the answer key is included even though there is a keyword.
     pub is_practice: bool,
     /// Whether the answer key is left out even though there is no keyword.
+    #[serde(rename = "withholds")]
     pub omits_key: bool,
 }
 
@@ -304,6 +307,25 @@ mod tests {
             Some(draft)
         );
         assert_eq!(LessonDraft::restored(&json!([1]), &Value::Null), None);
+    }
+
+    #[test]
+    fn a_draft_from_version_0_23_keeps_its_handout_options() {
+        let stored = json!({
+            "main": "week3.md",
+            "files": { "week3.md": "# Week 3" },
+            "open": "week3.md",
+            "modified": true,
+            "terms": { "keyword": "ds27", "is_practice": true, "withholds": true },
+        });
+        let draft = LessonDraft::restored(&stored, &Value::Null).unwrap();
+        let options = HandoutOptions {
+            keyword: "ds27".into(),
+            is_practice: true,
+            omits_key: true,
+        };
+        assert_eq!(draft.terms, options);
+        assert_eq!(draft.texts(), stored);
     }
 
     #[test]
