@@ -54,7 +54,8 @@ fn policy(html: &str) -> String {
         "style-src 'self' 'unsafe-inline'",
         "img-src 'self' data: blob:",
         "media-src blob:",
-        // This also allows the typeface, which the loader fetches and adds from its bytes.
+        // This directive also allows the typeface, which the loader fetches and adds from its
+        // bytes.
         "connect-src 'self'",
         "worker-src 'self' blob:",
         // The preview in the share dialog.

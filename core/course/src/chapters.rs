@@ -1,6 +1,7 @@
 //! The names, titles and summaries of the built-in chapters.
 //!
-//! These are available without the chapters' full text, which is in [`library`](super::library).
+//! These data are available without the chapters' full text, which is in
+//! [`library`](super::library).
 
 #[rustfmt::skip]
 mod listed;

@@ -33,10 +33,12 @@ pub fn is_lesson(id: &str) -> bool {
 /// Builds the file of an outline, the tour, a chapter or a lab, in the current language.
 #[must_use]
 pub fn write(id: &str) -> Option<Vec<u8>> {
-    match OUTLINES.contains(&id) {
-        _ if id == TOUR => postcard::to_vec(&tour()?).ok(),
-        true => postcard::to_vec(&outline(id)?).ok(),
-        false => postcard::to_vec(&library::chapter(id)?).ok(),
+    if id == TOUR {
+        postcard::to_vec(&tour()?).ok()
+    } else if OUTLINES.contains(&id) {
+        postcard::to_vec(&outline(id)?).ok()
+    } else {
+        postcard::to_vec(&library::chapter(id)?).ok()
     }
 }
 

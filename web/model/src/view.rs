@@ -278,8 +278,8 @@ impl View {
 
     /// Returns whether the quorum stays a fixed number, even if that is the system's own size.
     ///
-    /// It does in a frame whose author has set the quorum, so that the control of n never moves the
-    /// control of the quorum.
+    /// The quorum is fixed in a frame whose author has set the quorum, so that the control of n
+    /// never moves the control of the quorum.
     #[must_use]
     pub fn has_fixed_quorum(&self) -> bool {
         let authors = self.ui.side.original.as_ref().unwrap_or(&self.scenario);

@@ -224,10 +224,8 @@ pub(super) fn draw_expanded(
         (&slot.nodes, card)
     });
     let mut status = Status::of(present, nodes, view);
-    let (width, mut height) = (
-        f32::from(*width),
-        height_steps(&card.rows).pop().unwrap_or(HEADER),
-    );
+    let width = f32::from(*width);
+    let mut height = height_steps(&card.rows).pop().unwrap_or(HEADER);
     if !status.sent_values.is_empty() {
         height += TELLS_HEIGHT;
     }

@@ -1,6 +1,6 @@
 //! Defines `quorumscopeActivity()`, which tells a test whether the page is idle.
 //!
-//! Its promise resolves once Yew has run all queued updates and renders, to one of:
+//! The returned promise resolves once Yew has run all queued updates and renders, to one of:
 //!
 //! - `"updating"`: the DOM or the address lags behind the state, or a run is being computed;
 //! - `"loading"`: only a download or another short task is pending;

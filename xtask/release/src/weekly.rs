@@ -1,8 +1,8 @@
 //! `cargo xtask weekly`: runs the checks that take too long for every push, or that can start to
 //! fail without any change to the code.
 //!
-//! These include soak tests with random scenarios, long property tests, mutation tests of the labs,
-//! and checks of the dependencies and of the oldest supported Rust.
+//! These checks include soak tests with random scenarios, long property tests, mutation tests of
+//! the labs, and checks of the dependencies and of the oldest supported Rust.
 
 use crate::{cli, programs};
 use anyhow::{Context, Result, bail, ensure};

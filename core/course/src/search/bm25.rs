@@ -48,7 +48,7 @@ impl Index {
         for (document, fields) in documents.iter().enumerate() {
             for (field, stems) in fields.iter().enumerate() {
                 let (weight, discount) = FIELDS[field];
-                // This is the length normalisation of BM25F: an occurrence counts for less in a
+                // BM25F normalises by length: an occurrence counts for less in a
                 // field that is longer than the mean.
                 let weight_per_occurrence =
                     weight / (1.0 - discount + discount * stems.len() as f32 / mean_lengths[field]);

@@ -317,13 +317,13 @@ impl FaultAssumptions {
         // If standard Byzantine quorums would tolerate these faults, blame the quorum size.
         // Otherwise, blame the number of faults.
         let standard = Quorums::byzantine(self.quorums.n);
-        let template = match standard.safe_with(self.unreliable()) {
-            _ if may_be_disjoint => {
-                "Two quorums of {quorum} out of {n} need not intersect: correct {many} may execute different \
-                    requests."
-            }
-            true => self.small_overlap_template(),
-            false => self.too_many_faults_template(),
+        let template = if may_be_disjoint {
+            "Two quorums of {quorum} out of {n} need not intersect: correct {many} may execute different \
+                requests."
+        } else if standard.safe_with(self.unreliable()) {
+            self.small_overlap_template()
+        } else {
+            self.too_many_faults_template()
         };
         Some(self.render(template))
     }

@@ -28,8 +28,8 @@ fn light_load(scenario: &Scenario) -> Option<Span> {
             && matches!(effect(action), None | Some(FaultEffect::Loss))
     });
     let servers = u64::from(scenario.servers());
-    // This is the time to send some bytes to every server. The factor 8000 turns bytes per kbit/s
-    // into microseconds.
+    // `multicast` gives the time to send some bytes to every server. The factor 8000 turns bytes
+    // per kbit/s into microseconds.
     let multicast = |bytes: u64| match scenario.bandwidth_kbit() {
         Some(rate) => Span(bytes.saturating_mul(servers * 8000) / u64::from(rate)).min(Span::MAX),
         None => Span::ZERO,

@@ -119,7 +119,7 @@ impl Dice {
     /// Returns the nodes from `first` to `end - 1`, in random order.
     pub fn shuffled(&mut self, first: u16, end: u16) -> Vec<u16> {
         let mut nodes = Vec::from_iter(first..end);
-        // This is a Fisher-Yates shuffle.
+        // The loop is a Fisher-Yates shuffle.
         for last in 1..nodes.len() {
             nodes.swap(last, self.below(last as u16 + 1).into());
         }

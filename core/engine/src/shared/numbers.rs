@@ -2,8 +2,8 @@
 
 /// A bitset of numbers from 0, stored only from the first word that has a gap.
 ///
-/// It allocates nothing while numbers arrive in order, which matters because a node keeps one per
-/// peer.
+/// The set allocates nothing while numbers arrive in order, which matters because a node keeps one
+/// per peer.
 #[derive(Clone, Debug, Default)]
 pub struct SequenceSet {
     /// How many full words precede the first one with a gap.

@@ -188,23 +188,27 @@ fn phases(run: &Recording, since: Time) -> Vec<Candidate> {
             });
         let is_jump =
             pass.is_some_and(|current| passes.any(|(_, other, _)| other.jumps_to(current)));
-        // The match is on whether the caption is one that the system declares. Any other caption
-        // describes a deviation.
-        let rank = match briefs.iter().any(|brief| brief.caption == topic.1) {
-            _ if is_rival && !std::mem::replace(&mut has_rival, true) => Rank::Deviation,
-            _ if accepted.iter().any(|(other, ..)| *other == topic) => continue,
-            true if is_jump => continue,
+        // A caption that the system does not declare describes a deviation.
+        let is_declared = briefs.iter().any(|brief| brief.caption == topic.1);
+        let rank = if is_rival && !has_rival {
+            has_rival = true;
+            Rank::Deviation
+        } else if accepted.iter().any(|(other, ..)| *other == topic) {
+            continue;
+        } else if !is_declared {
             // Other slots only repeat an attack, or show its traitors alone.
-            false
-                if *attacked_slot.get_or_insert(stretch.label.sequence)
-                    != stretch.label.sequence =>
-            {
+            let slot = stretch.label.sequence;
+            if *attacked_slot.get_or_insert(slot) != slot {
                 continue;
             }
-            false => Rank::Deviation,
+            Rank::Deviation
+        } else if is_jump {
+            continue;
+        } else if is_request(stretch) && has_faults {
             // A client's request says nothing about a fault, but may be all that there is to tell.
-            true if is_request(stretch) && has_faults => Rank::Event,
-            true => Rank::Phase,
+            Rank::Event
+        } else {
+            Rank::Phase
         };
         accepted.push((topic, pass, (rank, step)));
     }

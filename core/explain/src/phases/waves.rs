@@ -59,9 +59,9 @@ impl Wave {
 
     /// Returns whether this wave has enough traffic to take the lead from `other`.
     ///
-    /// It has if most of the `correct` servers have sent it, or if it outnumbers what is left of
-    /// `other`. Only the first condition can end an exchange among all nodes, or begin a leader
-    /// change.
+    /// The wave takes the lead if most of the `correct` servers have sent it, or if it outnumbers
+    /// what is left of `other`. Only the first condition can end an exchange among all nodes, or
+    /// begin a leader change.
     fn overtakes(&self, other: &Self, correct: usize) -> bool {
         let senders = other.correct_senders.len() as u64;
         let is_among_all = other.round.is_some() && senders > 1 && other.copies >= 2 * senders;

@@ -35,7 +35,8 @@ pub(super) fn path_of(scenario: &Scenario, name: &str) -> Option<String> {
 
 /// A URL parameter that does not map to a single value of the scenario document.
 ///
-/// These are applied after the other fields and in this order, as the last can remove actions.
+/// These parameters are applied after the other fields and in this order, as the last can remove
+/// actions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum LinkParameter {
     Latency,

@@ -17,8 +17,9 @@ const MOST: usize = 10;
 
 /// Returns the first few warnings about a scenario file.
 ///
-/// They concern a text that `#` cuts short, a seed that is not read as a number, a value without
-/// effect, a half-empty latency table, or a node number that looks like another node's name.
+/// The warnings concern a text that `#` cuts short, a seed that is not read as a number, a value
+/// without effect, a half-empty latency table, or a node number that looks like another node's
+/// name.
 #[must_use]
 pub fn warnings(text: &str) -> Vec<SourceError> {
     let mut found = yaml_warnings(text);

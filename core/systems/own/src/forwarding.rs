@@ -14,7 +14,7 @@ use std::rc::Rc;
 
 /// The requests of clients that a server has received, by client and `msg_id`.
 ///
-/// They outlive a restart, because a program may keep them on its disk.
+/// The requests outlive a restart, because a program may keep them on its disk.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Received(PersistentMap<(u32, u64), Rc<str>>);
 

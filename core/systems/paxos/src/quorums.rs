@@ -45,21 +45,24 @@ impl Quorums {
         let accept = self.accept;
         let n = self.acceptors;
         let symmetric_bound = Bound::quorum("acceptors", prepare, n);
-        let sentence = match self.intersect() {
-            _ if prepare == accept => return symmetric_bound,
-            true => t!(
+        if prepare == accept {
+            return symmetric_bound;
+        }
+        let sentence = if self.intersect() {
+            t!(
                 "Quorums of {prepare} and {accept} out of {n} intersect, and tolerate {most:# crash|# crashes}.",
                 prepare,
                 accept,
                 n,
                 most = n.saturating_sub(self.larger())
-            ),
-            false => t!(
+            )
+        } else {
+            t!(
                 "Quorums of {prepare} and {accept} out of {n} need not intersect.",
                 prepare,
                 accept,
                 n
-            ),
+            )
         };
         Bound {
             holds: self.intersect(),

@@ -44,7 +44,8 @@ use std::rc::Rc;
 #[inline(always)]
 #[must_use]
 pub(super) const fn primary(view: u32, n: u32) -> NodeId {
-    // This runs for every PREPARE. Most runs end within n views, and so can skip the division.
+    // This function runs for every PREPARE. Most runs end within n views, and so can skip the
+    // division.
     let index = if view < n { view } else { view % n };
     NodeId(index as u16)
 }

@@ -156,10 +156,12 @@ fn headline(run: &Run<'_>) -> Headline {
 /// still serves them, they are only at risk.
 fn lost_label(run: &Run<'_>, count: usize, complete: bool) -> String {
     let is_split = acting_primaries(run).count() > 1 && !run.world.ended();
-    match complete {
-        _ if is_split && count > 0 => t!("{count:write|writes} at risk", count),
-        true => t!("{count:lost write|lost writes}", count),
-        false => t!("{count:recent lost write|recent lost writes}", count),
+    if is_split && count > 0 {
+        t!("{count:write|writes} at risk", count)
+    } else if complete {
+        t!("{count:lost write|lost writes}", count)
+    } else {
+        t!("{count:recent lost write|recent lost writes}", count)
     }
 }
 

@@ -9,10 +9,11 @@ use quorumscope_tidy::{Source, sources};
 /// The names that really form a pair, and so may share one `let` or one parameter.
 const PAIRS: [[&str; 2]; 3] = [["x", "y"], ["dx", "dy"], ["width", "height"]];
 
-/// A comment that begins with one of these words makes its reader search for the subject.
-const PRONOUNS: [&str; 8] = [
-    "It", "Its", "They", "Their", "That", "These", "Those", "One",
-];
+/// A paragraph that begins with one of these words makes its reader search for the subject.
+const PRONOUNS: [&str; 4] = ["It", "Its", "They", "Their"];
+
+/// These words point back to earlier text, so only a later paragraph of a comment may begin with one.
+const BACK_REFERENCES: [&str; 4] = ["That", "These", "Those", "One"];
 
 fn all_sources() -> Vec<Source> {
     let mut all = sources(&["core", "cli", "web", "xtask", "tests"]);
@@ -31,6 +32,13 @@ fn is_sign(token: &TokenTree, sign: char) -> bool {
 fn parentheses(token: &TokenTree) -> Option<&Group> {
     match token {
         TokenTree::Group(group) if group.delimiter() == Delimiter::Parenthesis => Some(group),
+        _ => None,
+    }
+}
+
+fn braces(token: &TokenTree) -> Option<&Group> {
+    match token {
+        TokenTree::Group(group) if group.delimiter() == Delimiter::Brace => Some(group),
         _ => None,
     }
 }
@@ -61,6 +69,24 @@ fn has_tuple_parameter(signature: &[TokenTree]) -> bool {
         .any(|pair| is_packed_tuple(&pair[0]) && is_sign(&pair[1], ':'))
 }
 
+/// Returns whether the arms of a `match` include one whose whole pattern is `true` or `false`.
+///
+/// Clippy's `match_bool` overlooks such a `match` when it has more than two arms.
+fn has_arm_on_a_bool(arms: &Group) -> bool {
+    let tokens = Vec::from_iter(arms.stream());
+    (0..tokens.len()).any(|index| {
+        // An arm follows a comma or a block. After any other token, the bool ends a guard.
+        let begins_arm = tokens[..index]
+            .last()
+            .is_none_or(|before| is_sign(before, ',') || braces(before).is_some());
+        let is_bool = is_word(&tokens[index], "true") || is_word(&tokens[index], "false");
+        let ends_pattern = tokens
+            .get(index + 1)
+            .is_some_and(|after| is_sign(after, '=') || is_word(after, "if"));
+        begins_arm && is_bool && ends_pattern
+    })
+}
+
 /// Describes the fault, if any, of the code that begins with these tokens.
 fn fault_at(tokens: &[TokenTree]) -> Option<String> {
     match tokens {
@@ -87,6 +113,9 @@ fn fault_at(tokens: &[TokenTree]) -> Option<String> {
         {
             Some("name the variable `it` for what it holds".into())
         }
+        [block, ..] if braces(block).is_some_and(has_arm_on_a_bool) => {
+            Some("test a bool with `if`, and not with `match`".into())
+        }
         _ => None,
     }
 }
@@ -104,23 +133,26 @@ fn faults_in_code(stream: TokenStream) -> Vec<String> {
     faults
 }
 
-/// Returns the first line of each comment that begins with a pronoun.
+/// Returns the first line of each comment, or paragraph of a comment, that begins with a pronoun.
 fn comments_without_a_subject(text: &str) -> Vec<&str> {
     let mut found = Vec::new();
-    let mut is_within_comment = false;
+    let mut previous = "";
     for line in text.lines().map(str::trim_start) {
-        let is_comment = line.starts_with("//");
+        let begins_comment = !previous.starts_with("//");
+        let begins_paragraph = begins_comment || matches!(previous, "//" | "///" | "//!");
         let first_word = line.split(' ').nth(1).unwrap_or_default();
-        if is_comment && !is_within_comment && PRONOUNS.contains(&first_word) {
+        let lacks_subject = (begins_paragraph && PRONOUNS.contains(&first_word))
+            || (begins_comment && BACK_REFERENCES.contains(&first_word));
+        if line.starts_with("//") && lacks_subject {
             found.push(line);
         }
-        is_within_comment = is_comment;
+        previous = line;
     }
     found
 }
 
 #[test]
-fn values_have_their_own_statements_parameters_and_names() {
+fn the_code_has_no_packed_tuple_no_name_it_and_no_match_on_a_bool() {
     let mut faults = Vec::new();
     for source in all_sources() {
         let found = faults_in_code(source.text.parse().unwrap());
@@ -150,6 +182,13 @@ fn the_rules_tell_the_habits_from_ordinary_code() {
         ("fn send(to: u8, (link, at): (&str, u64)) {}", true),
         ("html! { { rows.map(|it| row(it)) } }", true),
         ("rows.fold(0, |sum, it| sum + it)", true),
+        ("match a { _ if b => {} true => 1, _ => 2 }", true),
+        ("match a { false if b => 1, _ => 2 }", true),
+        (
+            "match a { Some(b) if b == true => false, _ => true }",
+            false,
+        ),
+        ("match (a, b) { (true, false) => 1, _ => 2 }", false),
         ("let (x, y) = (1, 2);", false),
         ("let (low, high) = (0..9).partition(is_low);", false),
         ("let (Some(a), Some(b)) = (a, b) else { return };", false),
@@ -164,4 +203,6 @@ fn the_rules_tell_the_habits_from_ordinary_code() {
     }
     let comments = "/// Its size.\nfn size() {\n    // The log grows.\n    // It never shrinks.\n}";
     assert_eq!(comments_without_a_subject(comments), ["/// Its size."]);
+    let paragraphs = "//! Logs.\n//!\n//! They grow.\n//!\n//! These logs never shrink.";
+    assert_eq!(comments_without_a_subject(paragraphs), ["//! They grow."]);
 }

@@ -27,7 +27,7 @@ pub enum SourceState {
     Unchecked,
     /// The source is newer, and has an error.
     Invalid,
-    /// Both describe the same scenario.
+    /// The source and the form describe the same scenario.
     Current,
 }
 

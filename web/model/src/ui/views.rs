@@ -230,7 +230,7 @@ declare_views! {
 pub(crate) enum BottomRequirement {
     /// The page has its region below the stage.
     BottomRegion,
-    /// This is the full page and it shows the stage. In a frame, the host page chooses the parts.
+    /// The full page is open and shows the stage. In a frame, the host page chooses the parts.
     StageOnFullPage,
     /// The window has room for two views side by side.
     WideWindow,
@@ -262,7 +262,7 @@ pub(crate) enum BottomRequirement {
 /// every action. With one type, the player would have to download the code of all conditions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum SideRequirement {
-    /// This is the full page, and the address does not hide the settings.
+    /// The full page is open, and the address does not hide the settings.
     SettingsOnFullPage,
     /// A lesson is open.
     InCourse,

@@ -38,8 +38,8 @@ impl View {
 
     /// Returns the preset of the run's topic, if its title and task stand above the stage.
     ///
-    /// They stand there in the one-column layout, where the side panel would put them below the
-    /// first screen.
+    /// The title and task stand there in the one-column layout, where the side panel would put them
+    /// below the first screen.
     #[must_use]
     pub fn topic_above_stage(&self) -> Option<&'static Preset> {
         let ui = &self.ui;

@@ -249,11 +249,15 @@ fn draw_points(scene: &mut Scene, shape: &Curves, x_max: f64, scale: Scale, fram
         scene.disc(point, radius, Some(colour), None);
         let half_width = super::text_width(&text) / 2.0;
         // A label keeps clear of the marker's line, of the axis and of the curve's name.
-        let shift = match dot.is_marked || point.x - half_width < frame.left {
-            _ if point.x + half_width > frame.right => -half_width - 4.0,
-            true if point.x + 2.0 * half_width + 6.0 > frame.right => -half_width - 6.0,
-            true => half_width + 6.0,
-            false => 0.0,
+        let stands_aside = dot.is_marked || point.x - half_width < frame.left;
+        let shift = if point.x + half_width > frame.right {
+            -half_width - 4.0
+        } else if !stands_aside {
+            0.0
+        } else if point.x + 2.0 * half_width + 6.0 > frame.right {
+            -half_width - 6.0
+        } else {
+            half_width + 6.0
         };
         // The label stands above its dot, or below it near the top of the chart.
         let label_y = if point.y < frame.top + 30.0 {

@@ -274,11 +274,15 @@ impl Names<'_> {
             (!after.starts_with(|letter: char| letter.is_ascii_alphanumeric())).then_some(after)
         })?;
         let name = &rest[..rest.len() - after.len()];
-        let phrase = match *first_request.get_or_insert(name) == name {
-            _ if is_job && membership.clients() == 1 => t!("the job"),
-            _ if is_job => t!("a job"),
-            true => t!("a request"),
-            false => t!("another request"),
+        let is_first = *first_request.get_or_insert(name) == name;
+        let phrase = if is_job && membership.clients() == 1 {
+            t!("the job")
+        } else if is_job {
+            t!("a job")
+        } else if is_first {
+            t!("a request")
+        } else {
+            t!("another request")
         };
         Some((phrase.into(), start, after))
     }

@@ -1,7 +1,7 @@
 //! The tools around the stage with which the user changes a run.
 //!
-//! They are the context menu, the handles that move the script's actions along the timeline, the
-//! button that heals a partition, and the comparison with the run before the last change.
+//! The tools are the context menu, the handles that move the script's actions along the timeline,
+//! the button that heals a partition, and the comparison with the run before the last change.
 
 mod last_change;
 mod menu;

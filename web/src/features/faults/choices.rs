@@ -173,10 +173,12 @@ fn messages(view: &View, fault: &Fault) -> Vec<SelectOption> {
         .map(|flight| {
             let label = view.message_label(&flight.transit);
             let at = decimal(flight.arrives_at.ms(), 1);
-            let title = match flight.waits {
-                _ if flight.arrives_at == Time::NEVER => t!("{letter}, held back", letter = label),
-                true => t!("{letter}, delivered {at} ms", letter = label, at),
-                false => t!("{letter}, arrives {at} ms", letter = label, at),
+            let title = if flight.arrives_at == Time::NEVER {
+                t!("{letter}, held back", letter = label)
+            } else if flight.waits {
+                t!("{letter}, delivered {at} ms", letter = label, at)
+            } else {
+                t!("{letter}, arrives {at} ms", letter = label, at)
             };
             one(&flight.transit, title)
         })

@@ -1,8 +1,8 @@
 //! The debriefing that follows the player's answer to a case.
 //!
-//! It gives the ruling on the answer. If the case has a *lookalike*, another run that the logs
-//! cannot tell from the real one, both runs are shown. The truth about the traitors is revealed
-//! last, when the player asks for it.
+//! The debriefing gives the ruling on the answer. If the case has a *lookalike*, another run that
+//! the logs cannot tell from the real one, both runs are shown. The truth about the traitors is
+//! revealed last, when the player asks for it.
 
 use super::Answer;
 use crate::browser::icons::icon;

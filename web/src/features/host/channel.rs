@@ -84,7 +84,7 @@ impl Channel {
     /// Posts a JavaScript value, tagged with this frame's name.
     pub(crate) fn send(&self, message: &JsValue, origin: &str) {
         if let Some(instance) = &self.instance {
-            // This fails for strings, whose protocols have no such field.
+            // Setting the field fails for strings, whose protocols have no such field.
             let _: Result<bool, JsValue> =
                 Reflect::set(message, &"instance".into(), &(&**instance).into());
         }

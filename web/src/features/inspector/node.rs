@@ -233,10 +233,12 @@ fn role_name(context: &PageContext, node: NodeId, leads: bool) -> String {
     let present = &context.view.present;
     let role = context.view.present.membership.role(node);
     let words = present.spec.words;
-    let word = match leads {
-        _ if !role.serves => None,
-        true => words.leads,
-        false => words.follows,
+    let word = if !role.serves {
+        None
+    } else if leads {
+        words.leads
+    } else {
+        words.follows
     };
     t(word.unwrap_or_else(|| role.noun())).into()
 }

@@ -1,7 +1,7 @@
 //! Collects the instructor's own lessons, against which the checker marks.
 //!
-//! They come from the lesson that is open on the page, from the lesson editor's draft, and from
-//! files added to the dialog.
+//! The lessons come from the lesson that is open on the page, from the lesson editor's draft, and
+//! from files added to the dialog.
 
 use super::sources::Problem;
 use quorumscope_course::curriculum::{Bundle, Curriculum};

@@ -31,8 +31,8 @@ impl Programs {
     pub(super) async fn test(&mut self, slicer: &mut TimeSlicer<'_>) -> Option<()> {
         let (keys, programs): (Vec<_>, Vec<_>) =
             std::mem::take(&mut self.untested).into_iter().unzip();
-        // This fails if there is no program. The marking itself tests any program that has no
-        // report.
+        // Creating the tests fails if there is no program. The marking itself tests any program
+        // that has no report.
         let Ok(mut tests) = LabTests::with_verdicts(&programs) else {
             return Some(());
         };

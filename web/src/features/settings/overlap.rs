@@ -160,14 +160,16 @@ fn Overlap(props: &OverlapProps) -> Html {
 fn question(run: QuorumPair) -> String {
     let quorum = run.votes.quorum;
     let plain = 2 * run.votes.f + 1;
-    match run.byzantine > 0 && quorum != plain {
-        _ if !run.holds() => t!("Why is a quorum of {quorum} too small?", quorum),
-        true => t!(
+    if !run.holds() {
+        t!("Why is a quorum of {quorum} too small?", quorum)
+    } else if run.byzantine > 0 && quorum != plain {
+        t!(
             "Why a quorum of {quorum}, and not 2f + 1 = {plain}?",
             quorum,
             plain
-        ),
-        false => t!("Why a quorum of {quorum}?", quorum),
+        )
+    } else {
+        t!("Why a quorum of {quorum}?", quorum)
     }
 }
 

@@ -1,7 +1,7 @@
 //! Renders the title, the description and the list of notes that a scenario's author has written.
 //!
-//! They appear as a card in the side panel if that stands beside the stage, and otherwise as a
-//! banner above the stage.
+//! These texts appear as a card in the side panel if that stands beside the stage, and otherwise as
+//! a banner above the stage.
 
 use crate::browser::icons::icon;
 use crate::widgets::PageContext;

@@ -29,14 +29,12 @@ pub(super) fn page(app: &App, retry: Callback<MouseEvent>) -> Html {
     // The twin is a second run that is shown beside the first. The first run must not appear alone
     // while its twin is loading.
     let is_twin = twin::takes_stage(&app.state);
-    let picture = match is_stage_hidden {
-        _ if is_twin => html! { <div class="twins">{ fill(Slot::SecondStage) }</div> },
-        true => {
-            html! { <section class="deck"><div class="body" id="deck">{ fill(Slot::Bottom) }</div>{ view.ui.tools.menu.map(|_| fill(Slot::Overlay)) }</section> }
-        }
-        false => {
-            html! { <div class="stages">{ ring::ring(context, &app.canvas, fill(Slot::Overlay)) }</div> }
-        }
+    let picture = if is_twin {
+        html! { <div class="twins">{ fill(Slot::SecondStage) }</div> }
+    } else if is_stage_hidden {
+        html! { <section class="deck"><div class="body" id="deck">{ fill(Slot::Bottom) }</div>{ view.ui.tools.menu.map(|_| fill(Slot::Overlay)) }</section> }
+    } else {
+        html! { <div class="stages">{ ring::ring(context, &app.canvas, fill(Slot::Overlay)) }</div> }
     };
     html! {
         <div class="page">

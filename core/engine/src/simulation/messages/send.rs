@@ -63,10 +63,12 @@ impl Run {
         let copies = others(sender.0, &range);
         let recipients = Recipients::Role { role, copies };
         let envelope = self.wrap(bodies, sender, body, &recipients, 0, cause);
-        let in_flight = match fault_free {
-            _ if self.sends_singly => self.fan_out_singly(bodies, sender.0, body, range.clone()),
-            true => self.schedule_unaffected(sender.0, envelope, range.clone()),
-            false => self.fan_out(bodies, sender.0, body, range.clone()),
+        let in_flight = if self.sends_singly {
+            self.fan_out_singly(bodies, sender.0, body, range.clone())
+        } else if fault_free {
+            self.schedule_unaffected(sender.0, envelope, range.clone())
+        } else {
+            self.fan_out(bodies, sender.0, body, range.clone())
         };
         self.state.links.count_all(sender.0, range);
         self.add_copies(bodies, envelope, in_flight);

@@ -1,7 +1,7 @@
 //! Closed forms for the hit ratio and the share of stale hits.
 //!
-//! They assume Poisson arrivals of GETs and PUTs. With a TTL of T and a request rate L for a key,
-//! the hit ratio is LT/(1 + LT). LRU eviction uses Che's approximation (Che, Tung & Wang,
+//! The formulas assume Poisson arrivals of GETs and PUTs. With a TTL of T and a request rate L for
+//! a key, the hit ratio is LT/(1 + LT). LRU eviction uses Che's approximation (Che, Tung & Wang,
 //! Hierarchical web caching systems, IEEE JSAC 2002).
 
 use crate::EDGES;

@@ -111,8 +111,8 @@ fn commit(past: &dyn World, holder: NodeId, digest: u64) -> Option<Commit> {
 
 /// Returns a QC from each branch, such that no correct replica votes in both.
 ///
-/// These are either two QCs of one view, or the QC that locked the earlier block and the first QC
-/// that abandoned it.
+/// The certificates are either two QCs of one view, or the QC that locked the earlier block and the
+/// first QC that abandoned it.
 fn conflicting<'a>(early: &'a Commit, late: &'a Commit) -> Option<[&'a Qc; 2]> {
     let is_since_early = |qc: &&Qc| qc.view() >= early.view;
     // Find the oldest QC of the late branch that is no older than the early commit.

@@ -29,16 +29,14 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     let mut nodes = (0..run.membership().total()).map(NodeId);
     let has_paused = nodes.any(|node| NodeCondition::of(run.world, node) == NodeCondition::Paused);
     let is_final = run.world.ended() && run.now() < run.world.scenario().until && !has_paused;
-    let template = match is_final {
-        _ if waiting.is_empty() => {
-            text!("The critical section was entered {count:once|# times}, and no node waits")
-        }
-        true => text!(
+    let template = if waiting.is_empty() {
+        text!("The critical section was entered {count:once|# times}, and no node waits")
+    } else if is_final {
+        text!(
             "The critical section was entered {count:once|# times}. {Who} {who:waits|wait} forever"
-        ),
-        false => text!(
-            "The critical section was entered {count:once|# times}. {Who} still {who:waits|wait}"
-        ),
+        )
+    } else {
+        text!("The critical section was entered {count:once|# times}. {Who} still {who:waits|wait}")
     };
     Some(say(template, &fields).text)
 }

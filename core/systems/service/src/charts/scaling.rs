@@ -96,10 +96,13 @@ fn describe(points: &[(f64, f64)], size_count: usize) -> String {
         most = format!("{best_rate:.0}"),
         servers
     );
-    let beyond_peak = match last.1 < 0.9 * best_rate {
-        _ if *servers == last.0 => return text,
-        true => t!("Beyond that, more servers lower it."),
-        false => t!("Beyond that, more servers add no throughput."),
+    if *servers == last.0 {
+        return text;
+    }
+    let beyond_peak = if last.1 < 0.9 * best_rate {
+        t!("Beyond that, more servers lower it.")
+    } else {
+        t!("Beyond that, more servers add no throughput.")
     };
     format!("{text} {beyond_peak}")
 }

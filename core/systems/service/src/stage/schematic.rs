@@ -129,10 +129,12 @@ fn avoided(run: &Run<'_>, state: &Service) -> Vec<u16> {
 }
 
 fn request_hue(run: &Run<'_>, op: Op, is_repeated: bool) -> Hue {
-    match is_repeated {
-        _ if is_abandoned(run, op) => ROUTINE,
-        true => RETRY,
-        false => FIRST,
+    if is_abandoned(run, op) {
+        ROUTINE
+    } else if is_repeated {
+        RETRY
+    } else {
+        FIRST
     }
 }
 
