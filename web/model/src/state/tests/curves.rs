@@ -161,6 +161,26 @@ fn a_curve_has_the_points_that_need_more_time_than_the_open_run() {
 }
 
 #[test]
+fn beside_two_bars_of_means_a_run_without_added_faults_has_its_own_bar() {
+    let preset = presets::find("availability").unwrap().scenario();
+    let slider = demo::curve::slider(&preset, 0);
+    let mut runs = Vec::new();
+    for _ in 0..slider.seeds {
+        runs.extend([slider.with(&preset, 1), slider.with(&preset, 2)]);
+    }
+    // The run on the stage is the first seed's second run.
+    let mut gains = vec![0.0; runs.len()];
+    gains[1] = 1.0;
+    let plot = (demo::curve::SWEEPS[0].plot)(&runs[1], &runs, &gains);
+    let ChartShape::Bars(bars) = plot.shape else {
+        panic!("another chart");
+    };
+    let names = Vec::from_iter(bars.rows.iter().map(|(head, _)| head.name.as_str()));
+    assert_eq!(names, ["Servers: 1", "Servers: 2", "Servers: 2 (this run)"]);
+    assert_eq!(bars.rows[2].1, [1.0]);
+}
+
+#[test]
 fn the_chart_follows_the_setting_that_a_remedy_raises() {
     let delegation = demos().find(|demo| demo.name == "delegation").unwrap();
     let mut page = Page::of_demo(delegation);

@@ -191,7 +191,8 @@ impl SliderResults<'_> {
         }
     }
 
-    /// Builds a bar for each of the two values, and a third for a present run that is neither.
+    /// Builds a bar for each of the two values. The run on the stage gets a third bar if it has
+    /// added faults, or if the first two bars are means of several runs.
     fn bars(&self) -> Bars {
         let present_value = self.slider.value(self.scenario);
         let bar = |name: String, gain: f64| {
@@ -203,15 +204,22 @@ impl SliderResults<'_> {
             };
             (head, vec![gain])
         };
+        let has_own_bar = self.has_added_faults || self.slider.seeds > 1;
         let mut rows = Vec::from_iter(self.measured().into_iter().map(|(value, gain)| {
             let label = self.label(value);
-            if Some(value) == present_value && !self.has_added_faults {
+            if Some(value) == present_value && !has_own_bar {
                 return bar(t!("{label} (this run)", label), gain);
             }
             bar(label, gain)
         }));
-        let present_gain = self.present.filter(|gain| gain.is_finite());
-        rows.extend(present_gain.map(|gain| bar(t!("With the fault (this run)").into(), gain)));
+        if let Some(gain) = self.present.filter(|gain| gain.is_finite()) {
+            if self.has_added_faults {
+                rows.push(bar(t!("With the fault (this run)").into(), gain));
+            } else if let Some(value) = present_value {
+                let label = self.label(value);
+                rows.push(bar(t!("{label} (this run)", label), gain));
+            }
+        }
         Bars {
             axis: self.gain(),
             keys: vec![Key {
