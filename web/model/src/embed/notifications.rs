@@ -253,6 +253,7 @@ fn payload(topic: Topic, event: &Event, view: &View) -> Option<Value> {
         }) => {
             let stage = view.present.spec.stages.get(usize::from(*stage))?;
             data["stage"] = stage.name.into();
+            // Host pages know a final stage, whose value can no longer change, as `firm`.
             data["firm"] = stage.is_final.into();
             data["round"] = label.view.into();
             data["sequence"] = label.sequence.into();
