@@ -12,6 +12,7 @@ const RELEASED: &str = concat!(
     include_str!("../../../tests/compat/9aa1dd59-cli.txt"),
     include_str!("../../../tests/compat/c1307391-cli.txt"),
     include_str!("../../../tests/compat/f119f348-cli.txt"),
+    include_str!("../../../tests/compat/0e90cf55-cli.txt"),
 );
 
 /// Returns every spelling of an argument: its position or its flags, with `=` if it takes a value.
