@@ -223,6 +223,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow tier"]
     fn inputs_are_both_accepted_and_rejected_without_failures() {
         let tally = fuzz(&Seeds::new(""), 0, sample::count(sample::MIXED, 4_000), 1).unwrap();
         assert!(

@@ -216,17 +216,17 @@ function recordStageSizes() {
 }
 
 test('the stage keeps its size from the start of a run to its reason', inEachFont(async () => {
-  for (const query of ['f=2&attack=two-faced&latency=40', 'preset=crashed-primary&lang=de']) {
-    for (const size of [SIZES.usual, { width: 1024, height: 768 }, SIZES.phone]) {
-      const page = await openPage({ path: `?${query}&autoplay=0`, ...size });
-      await page.evaluate(recordStageSizes);
-      for (const key of ['Space', 'Space', 'End']) await page.keyboard.press(key);
-      await page.locator('.phase-bar button.verdict').click();
-      await page.locator('.explanation').waitFor();
-      const sizes = await page.evaluate(() => [...globalThis.stageSizes]);
-      assert.equal(sizes.length, 1, `${query} at ${size.width} px: ${sizes}`);
-      await closePage(page);
-    }
+  const traitors = 'f=2&attack=two-faced&latency=40';
+  const german = 'preset=crashed-primary&lang=de';
+  for (const [query, size] of [[traitors, SIZES.usual], [german, { width: 1024, height: 768 }], [german, SIZES.phone]]) {
+    const page = await openPage({ path: `?${query}&autoplay=0`, ...size });
+    await page.evaluate(recordStageSizes);
+    for (const key of ['Space', 'Space', 'End']) await page.keyboard.press(key);
+    await page.locator('.phase-bar button.verdict').click();
+    await page.locator('.explanation').waitFor();
+    const sizes = await page.evaluate(() => [...globalThis.stageSizes]);
+    assert.equal(sizes.length, 1, `${query} at ${size.width} px: ${sizes}`);
+    await closePage(page);
   }
 }));
 

@@ -274,6 +274,7 @@ fn assert_succeeds(mut scenario: Scenario) {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn every_default_scenario_succeeds_with_every_guarantee() {
     for spec in systems::known() {
         assert_succeeds(Scenario::of(spec));

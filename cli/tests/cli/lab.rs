@@ -73,6 +73,7 @@ fn the_failing_run_is_shrunk_and_can_be_replayed() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn one_of_several_labs_is_chosen_by_number_or_name() {
     let text = lesson(&["echo", "unique-ids"]);
     let root = folder("lab-steps", &[("a.md", &text), ("a.js", ECHO)]);

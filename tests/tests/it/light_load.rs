@@ -24,6 +24,7 @@ fn assert_served(seeds: Range<u64>) {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn a_light_load_is_served_despite_a_tolerated_fault() {
     assert_served(0..24);
 }

@@ -48,6 +48,7 @@ fn listing(lesson: &Lesson) -> String {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn each_outline_knows_all_goals_that_progress_can_name() {
     let outlines = prebuilt::OUTLINES.map(outline);
     let mut retired = 0;

@@ -83,7 +83,8 @@ fn only_what_was_set_is_marked_and_counted() {
     let flag = "the code has no step of what is marked";
     let last = &format!("{flag} | the code has no keyword");
     for name in ["4", "always-breaking", "4, always-breaking"] {
-        let book = check_codes("only", &codes, &["--gradebook", "--only", name]);
+        let flags = ["--gradebook", "--replace-grades", "--only", name];
+        let book = check_codes("only", &codes, &flags);
         assert_eq!(book.column("Total"), ["3", "2", "2", "0"]);
         assert_eq!(book.column("Flags"), ["", "", "", last]);
         assert!(!book.out.contains("Echo") && book.status == 0, "{name}");
@@ -91,7 +92,8 @@ fn only_what_was_set_is_marked_and_counted() {
     }
     let book = check_lab("only", &codes, &["--gradebook"]);
     assert!(book.out.is_empty() && book.errors.contains("Nobody can be graded"));
-    let book = check_lab("only", &codes, &["--gradebook", "--only", "quick,4,labs"]);
+    let flags = ["--gradebook", "--replace-grades", "--only", "quick,4,labs"];
+    let book = check_lab("only", &codes, &flags);
     assert_eq!(book.column("Total"), ["3", "2", "2", "0"]);
     assert_eq!(book.column("Quick (out of 1)"), [""; 4]);
     assert_eq!(book.status, 1, "the lab is tested");
@@ -127,6 +129,7 @@ fn a_program_of_an_earlier_version_that_fails_now_is_no_silent_zero() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn a_program_of_version_0_23_that_sorts_compares_and_hashes_keeps_its_mark() {
     let program = "const node = require('quorumscope'), assert = require('assert');
         const { createHash } = require('crypto');

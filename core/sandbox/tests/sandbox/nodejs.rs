@@ -68,6 +68,7 @@ fn well_known_cases_have_the_results_of_node() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn random_values_and_texts_compare_as_in_node() {
     let lines = assert_prints_as_node("comparisons.mjs", include_str!("comparisons.mjs"));
     for result in [

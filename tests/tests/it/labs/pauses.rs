@@ -28,6 +28,7 @@ fn assert_has_pause_with_timers_first(run: &Scenario) {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn a_lab_pauses_a_program_only_if_its_lesson_asks() {
     for (fields, passes) in [
         ("", true),

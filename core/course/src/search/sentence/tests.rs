@@ -296,6 +296,7 @@ fn a_section_is_found_by_its_prose_but_not_by_its_addresses() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn the_terms_of_each_section_are_defined_first_and_have_that_section_in_sight() {
     /// The terms that the primer defines, but that its figures do not show.
     const UNSHOWN: [&str; 4] = ["site", "heterogeneous-computing", "idempotence", "liveness"];

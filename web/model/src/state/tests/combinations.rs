@@ -47,6 +47,7 @@ impl Page {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn every_traitor_made_by_hand_lies_and_stays_when_f_rises() {
     let mut count = 0;
     for system in systems::LISTED.iter().map(|listed| listed.name) {

@@ -95,6 +95,7 @@ fn a_demo_changes_the_controls_and_not_the_run() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn a_demo_makes_its_point_within_twenty_seconds() {
     let mut lines = Vec::new();
     let mut faults = Vec::new();

@@ -86,6 +86,7 @@ fn a_reload_plays_a_slower_network_at_the_same_speed() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn moving_back_restores_the_run() {
     let script = json!({ "script": [{ "do": "partition", "groups": [[0, 1, 4], [2, 3]] }] });
     let mut links = vec![

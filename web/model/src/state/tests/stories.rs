@@ -383,6 +383,7 @@ fn a_node_that_has_caught_up_is_no_longer_stale() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn after_a_visitors_fault_a_slow_device_plays_on_once_it_knows_the_story() {
     let now = |page: &Page| page.state.track.session.now();
     // Count the frames of waiting before the fault, and at the fault.

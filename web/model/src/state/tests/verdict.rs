@@ -101,6 +101,7 @@ fn a_green_verdict_names_a_property_that_holds_in_few_letters() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn the_green_verdict_of_every_opening_names_what_its_run_is_about() {
     for spec in systems::known() {
         let mut page = Page::open("?autoplay=0");

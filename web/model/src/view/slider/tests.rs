@@ -300,6 +300,7 @@ fn means(run: &Scenario) -> Vec<(&'static str, f64)> {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn every_main_setting_moves_its_run_in_the_stated_direction() {
     let path = concat!(
         env!("CARGO_MANIFEST_DIR"),

@@ -33,6 +33,7 @@ fn a_fallback_is_no_failure_and_a_failure_is_not_green() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn a_tested_run_is_played_whether_it_fails_or_passes() {
     let mut page = at("available-or-reliable", 7);
     let is_faulty = |page: &Page| {

@@ -391,6 +391,7 @@ fn only_a_quorum_of_three_among_four_passes_both_tests() {
 }
 
 #[test]
+#[ignore = "slow tier"]
 fn pbft_agrees_within_the_bound_at_any_latency_and_not_beyond() {
     let untouched = RestingFigure::of("pbft-sandbox");
     let told = arrows(&untouched).into_iter().map(|arrow| arrow.transit);
