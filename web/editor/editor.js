@@ -1,4 +1,4 @@
-// The lab's CodeMirror editor. `web/src/components/lab/editor.rs` drives it.
+// The lab's CodeMirror editor. `web/src/features/lab/editor.rs` drives it.
 
 import { acceptCompletion, autocompletion, closeBrackets, closeBracketsKeymap } from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';

@@ -1,6 +1,6 @@
 //! Wraps the browser's APIs: canvas, theme, icons, files, languages, lazy loading and the window.
 //!
-//! These modules may import `scene`, but no component.
+//! These modules may import `quorumscope_scene`, but no component.
 
 pub(crate) mod app;
 pub(crate) mod archive;

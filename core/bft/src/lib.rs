@@ -20,5 +20,5 @@ pub mod spec;
 pub mod stage;
 pub mod store;
 
-/// The `Extras::family` of pBFT and its successors.
+/// The `System::family` of pBFT and its successors.
 pub const FAMILY: &str = "byzantine-replication";

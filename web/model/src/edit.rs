@@ -1,7 +1,7 @@
 //! Scenario editing: forms generated from fault definitions, and the side panel's fields.
 //!
-//! These modules compute a new scenario or a script entry; the page applies it. They may depend
-//! only on the core, `ui`, `text` and `run`.
+//! These modules compute a new scenario or a script entry; the page applies it. Of this crate,
+//! they may import only the modules that `lib.rs` lists before `edit`.
 
 pub mod annotations;
 pub mod applicable;

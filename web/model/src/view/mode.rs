@@ -71,7 +71,7 @@ pub struct Mode {
     pub hidden: Rc<[Part]>,
     /// Whether the run is read-only.
     pub locked: bool,
-    /// How far the run on the stage hides its faults. Only [`Ui::visibility`] reads this field.
+    /// How far the run on the stage hides its faults. Only `Ui::visibility` reads this field.
     pub(crate) concealment: Concealment,
     /// Whether the page was opened by its bare address, and not in a frame.
     pub is_bare: bool,

@@ -43,7 +43,7 @@ pub enum Field {
 }
 
 impl Field {
-    /// Returns the field with this name in [`Opening::settings`], if the system has it.
+    /// Returns the field with this name in `Opening::settings`, if the system has it.
     #[must_use]
     pub fn named(spec: &Spec, name: &str) -> Option<Self> {
         let mut all = Self::all(spec).into_iter();
@@ -211,7 +211,7 @@ impl Field {
         }
     }
 
-    /// Returns the field's name in [`Opening::settings`].
+    /// Returns the field's name in `Opening::settings`.
     #[must_use]
     pub fn name(self, spec: &Spec) -> &'static str {
         match self {
