@@ -167,7 +167,12 @@ test('two weeks with equal file names are both marked, and equal ids are refused
   assert.deepEqual(await page.locator('.student .total').allInnerTexts(), ['3', '3', '1', '–']);
   await button(page, 'Student B').click();
   assert.equal(await page.getByRole('cell', { name: '(4) All are answered', exact: true }).count(), 2);
-  await equalsCommand(page, 'gradebook.csv', 'responses.csv', [join(folder, 'later/responses.csv'), '--lesson', join(folder, 'later/week3.md'), '--gradebook']);
+  const bothWeeks = [join(folder, 'later/responses.csv'), '--lesson', join(folder, 'later/week3.md'), '--gradebook'];
+  await page.getByText('an import could overwrite an earlier mark').waitFor();
+  await equalsCommand(page, 'gradebook.csv', 'responses.csv', bothWeeks);
+  await page.getByLabel('Import students with missing work').check();
+  await page.getByText('These students have an empty cell').waitFor();
+  await equalsCommand(page, 'gradebook.csv', 'responses.csv', [...bothWeeks, '--replace-grades']);
   await choose(page, ['class/forged.md']);
   await status(page, 'week3.md and forged.md are different lessons with the same id');
 });

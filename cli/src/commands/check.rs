@@ -52,7 +52,7 @@ pub(crate) struct Args {
     /// Keep a student in the gradebook even if a step fails that was made with another version of Quorumscope. That step earns no point. By default, such a student is left out
     #[arg(long, requires = "gradebook", conflicts_with = "csv")]
     import_other_versions: bool,
-    /// Replace the grades that a Moodle grading worksheet already contains. By default, students who already have a grade are left out
+    /// Include students whose row can overwrite an earlier grade: in a Moodle grading worksheet, those who already have a grade, and in the other formats, those who have no work in one of the marked lessons. By default, these students are left out
     #[arg(long, requires = "gradebook", conflicts_with = "csv")]
     replace_grades: bool,
     /// Write the students' programs to this new or empty folder
@@ -213,6 +213,11 @@ impl Args {
         }
         if lms == Lms::MoodleWorksheet && book.has_existing_grades() && !self.replace_grades {
             style::warn("to replace the grades that the worksheet has, add --replace-grades");
+        }
+        if lms != Lms::MoodleWorksheet && book.has_missing_work() && !self.replace_grades {
+            style::warn(
+                "to import the other marks of students with missing work, mark one lesson at a time with --only; if there are no earlier marks, add --replace-grades",
+            );
         }
     }
 }

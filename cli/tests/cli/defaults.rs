@@ -252,7 +252,8 @@ fn no_gradebook_is_written_whose_totals_would_be_wrong() {
             "{flags}"
         );
     }
-    assert!(printed(&root, "check a.txt --gradebook --only raft").contains("1,A,1,1,\r\n2,B,0,0,"));
+    let book = printed(&root, "check a.txt --gradebook --only raft");
+    assert!(book.ends_with("Flags\r\n1,A,1,1,\r\n"), "{book}");
 }
 
 #[test]

@@ -55,7 +55,7 @@ fn each_week_has_its_own_best_code_and_its_own_column() {
     let second = export("two", "", &[("s102", 2), ("s101", 1)]);
     let marked = |flags: &[&str]| mark("weeks", [&first, &second], flags);
     assert_eq!(
-        marked(&["--gradebook"]).out,
+        marked(&["--gradebook", "--replace-grades"]).out,
         "ID number,name,\"Quorums, again [one] (out of 2)\",\"Quorums, again [two] (out of 2)\",Total,Flags\r\n\
          s101,s101,2,1,3,\r\ns102,s102,0,2,2,\r\n\
          s103,s103,1,,1,\"no work was handed in for Quorums, again\"\r\n"
@@ -69,6 +69,23 @@ fn each_week_has_its_own_best_code_and_its_own_column() {
             .out
             .contains("3 of 4  1.csv, row 2 & 2.csv, row 3")
     );
+}
+
+#[test]
+fn a_week_without_work_overwrites_no_earlier_mark() {
+    let first = export("one", "", &[("s101", 2), ("s103", 1)]);
+    let second = export("two", "", &[("s101", 1)]);
+    let marked = |flags: &[&str]| mark("missing-week", [&first, &second], flags);
+    for lms in ["moodle", "canvas", "brightspace"] {
+        for lessons in ["one,two", "two"] {
+            let book = marked(&["--gradebook", "--lms", lms, "--only", lessons]);
+            assert!(book.out.contains("s101"), "{lms} {lessons}");
+            assert!(!book.out.contains("s103"), "{lms} {lessons}");
+            assert_says(&book, 0, "an earlier mark for that lesson: s103");
+        }
+    }
+    let first_week = marked(&["--gradebook", "--only", "one"]);
+    assert_eq!(first_week.column("Total"), ["2", "1"]);
 }
 
 #[test]

@@ -63,7 +63,7 @@ pub struct Gradebook {
     pub shared_runs: Vec<SharedRun>,
     /// Whether a student with a step that was made by another version is imported.
     imports_other_versions: bool,
-    /// Whether the grades that a worksheet already has are replaced.
+    /// Whether the import may replace a worksheet's grades, or the marks of lessons without work.
     replaces_grades: bool,
     /// Whether the input has the worksheets of more than one Moodle assignment.
     has_several_assignments: bool,

@@ -191,7 +191,11 @@ impl Component for Checker {
                 self.id_column = Some(column);
                 self.start(ctx);
             }
-            Message::Choose(lms) => self.lms = Some(lms),
+            Message::Choose(lms) => {
+                self.lms = Some(lms);
+                // Each format overwrites different grades, so the instructor must agree again.
+                self.choices.replaces_grades = false;
+            }
             Message::ToggleOtherVersions => self.choices.imports_other_versions ^= true,
             Message::ToggleReplaceGrades => self.choices.replaces_grades ^= true,
             Message::Drag(is_over) => {

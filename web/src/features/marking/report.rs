@@ -36,7 +36,8 @@ pub(super) struct MarkingReport {
 pub(super) struct Choices {
     /// Whether to import students who have a step that was made by another version.
     pub(super) imports_other_versions: bool,
-    /// Whether to import students who already have a grade in the worksheet.
+    /// Whether to import students who already have a grade in the worksheet or, in the other
+    /// formats, have no work in one of the marked lessons.
     pub(super) replaces_grades: bool,
 }
 
@@ -123,7 +124,8 @@ impl Choices {
     fn within(self, book: &Gradebook) -> Self {
         Self {
             imports_other_versions: self.imports_other_versions && book.has_other_versions(),
-            replaces_grades: self.replaces_grades && book.has_worksheet(),
+            replaces_grades: self.replaces_grades
+                && (book.has_worksheet() || book.has_missing_work()),
         }
     }
 }

@@ -105,6 +105,13 @@ fn import_notes(checker: &Checker, report: &MarkingReport, link: &Scope<Checker>
         return html! { <p class="warning bad">{ error }</p> };
     }
     let notes = import.book.import_notes(lms);
+    let replace_label: Option<&str> = if lms == Lms::MoodleWorksheet {
+        let label = t!("Replace the grades that the worksheet already has");
+        import.book.has_existing_grades().then_some(label)
+    } else {
+        let label = t!("Import students with missing work, even if that overwrites earlier marks");
+        import.book.has_missing_work().then_some(label)
+    };
     html! {
         <>
             if !notes.is_empty() {
@@ -112,10 +119,10 @@ fn import_notes(checker: &Checker, report: &MarkingReport, link: &Scope<Checker>
                     { for notes.into_iter().map(|note| html! { <p class="checker-note">{ note }</p> }) }
                 </div>
             }
-            if lms == Lms::MoodleWorksheet && import.book.has_existing_grades() {
+            if let Some(label) = replace_label {
                 <label class="checker-choice">
                     <input type="checkbox" checked={checker.choices.replaces_grades} onchange={link.callback(|_| Message::ToggleReplaceGrades)} />
-                    { t!("Replace the grades that the worksheet already has") }
+                    { label }
                 </label>
             }
             if report.book.has_other_versions() {

@@ -1,9 +1,9 @@
 //! Decides which students get a row in the file that an LMS imports, and explains who is left out.
 //!
 //! An import overwrites grades, and an empty cell can erase an earlier mark. A student therefore
-//! gets a row only if they have points and the format can identify them.
-//! [`Gradebook::import_notes`] tells the instructor about everyone else. This module also writes
-//! the rows of Brightspace's format.
+//! gets a row only if the format can identify them, and they have points for every column that the
+//! format writes. [`Gradebook::import_notes`] tells the instructor about everyone else. This module
+//! also writes the rows of Brightspace's format.
 
 use super::lms_words::{END_OF_LINE, ORG_DEFINED_ID, USERNAME};
 use super::sheets::{column, joined};
@@ -37,20 +37,8 @@ impl Gradebook {
                 some = names
             ));
         }
-        let lacks_lesson = |student: &Student| {
-            let mut flags = student.flags.iter();
-            self.has_points(student) && flags.any(|flag| matches!(flag, Flag::NoWork(_)))
-        };
-        if let Some(names) = self
-            .names(lacks_lesson)
-            .filter(|_| lms != Lms::MoodleWorksheet)
-        {
-            notes.push(t!(
-                "These students have an empty cell for a lesson without work, and its import can erase an earlier mark: {some}.",
-                some = names
-            ));
-        }
         notes.extend(self.review_notes());
+        notes.extend(self.missing_work_notes(lms));
         let fits = self.fits(lms);
         if let Some(names) = self.names(|student| self.has_points(student) && !fits(student)) {
             notes.push(t!(
@@ -111,15 +99,69 @@ impl Gradebook {
         let edit_note = self.names(|student| student.flags.iter().any(is_changed)).map(|names| {
 t!("The lesson has changed since these students answered. Mark them with the earlier file, or have them answer again: {some}.", some = names)
 });
-        let other_work = self
-            .names(|student| self.has_points(student) && student.flags.contains(&Flag::OtherWork));
-        let other_work = other_work.map(|names| {
-            t!(
+        version_note.into_iter().chain(edit_note)
+    }
+
+    /// Returns whether some student has a readable code, but no work in one of the marked lessons.
+    #[must_use]
+    pub fn has_missing_work(&self) -> bool {
+        self.students.iter().any(|student| self.lacks_work(student))
+    }
+
+    /// Returns whether a student's row would have an empty cell or a zero for a lesson, only
+    /// because the codes at hand have no work in that lesson.
+    fn lacks_work(&self, student: &Student) -> bool {
+        let is_missing = |flag: &Flag| matches!(flag, Flag::NoWork(_) | Flag::OtherWork);
+        self.has_points(student) && student.flags.iter().any(is_missing)
+    }
+
+    /// Returns whether a student gets no row in this format, so that a mark that the LMS already
+    /// has stays as it is.
+    ///
+    /// A worksheet shows its existing grades. No other export does, so any lesson without work may
+    /// have a mark from an earlier import.
+    fn protects_earlier_mark(&self, student: &Student, lms: Lms) -> bool {
+        if lms == Lms::MoodleWorksheet {
+            self.keeps_grade(student)
+        } else {
+            !self.replaces_grades && self.lacks_work(student)
+        }
+    }
+
+    /// Returns the notes on the students who have no work in one of the marked lessons.
+    fn missing_work_notes(&self, lms: Lms) -> Vec<String> {
+        let mut notes = Vec::new();
+        if lms != Lms::MoodleWorksheet && !self.replaces_grades {
+            if let Some(names) = self.names(|student| self.lacks_work(student)) {
+                notes.push(t!(
+                    "These students are left out of the gradebook, because they have no work in one of the marked lessons, and an import could overwrite an earlier mark for that lesson: {some}.",
+                    some = names
+                ));
+            }
+            return notes;
+        }
+        let has_empty_cell = |student: &Student| {
+            let mut flags = student.flags.iter();
+            self.has_points(student) && flags.any(|flag| matches!(flag, Flag::NoWork(_)))
+        };
+        if lms != Lms::MoodleWorksheet
+            && let Some(names) = self.names(has_empty_cell)
+        {
+            notes.push(t!(
+                "These students have an empty cell for a lesson without work, and its import can erase an earlier mark: {some}.",
+                some = names
+            ));
+        }
+        let has_only_other_work = |student: &Student| {
+            self.has_points(student) && student.flags.contains(&Flag::OtherWork)
+        };
+        if let Some(names) = self.names(has_only_other_work) {
+            notes.push(t!(
                 "No points, because the code has no step of what is marked: {some}.",
                 some = names
-            )
-        });
-        version_note.into_iter().chain(edit_note).chain(other_work)
+            ));
+        }
+        notes
     }
 
     /// Returns the students who get a row in this format.
@@ -129,7 +171,7 @@ t!("The lesson has changed since these students answered. Mark them with the ear
         let fits = self.fits(lms);
         students
             .filter(|student| self.has_points(student) && fits(student))
-            .filter(|student| lms != Lms::MoodleWorksheet || !self.keeps_grade(student))
+            .filter(|student| !self.protects_earlier_mark(student, lms))
             .collect()
     }
 

@@ -107,7 +107,7 @@ impl Gradebook {
     /// Writes CSV with a row for each student. A row has the student's identity and points by
     /// chapter, and also the total and the flags if the format has room for them.
     ///
-    /// A student without points has no row: see [`Self::import_notes`].
+    /// Not every student has a row: see [`Self::import_notes`].
     #[must_use]
     pub fn students_csv(&self, lms: Lms) -> String {
         let students = self.imported(lms);

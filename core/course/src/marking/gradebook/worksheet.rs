@@ -22,7 +22,8 @@ impl Gradebook {
     }
 
     /// Replaces the grades that a worksheet already has. By default their students get no row,
-    /// because the instructor may have set those grades by hand.
+    /// because the instructor may have set those grades by hand. In the other formats, this method
+    /// includes the students with [missing work](Self::has_missing_work).
     pub const fn replace_grades(&mut self) {
         self.replaces_grades = true;
     }
