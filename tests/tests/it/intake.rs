@@ -360,7 +360,11 @@ fn mail_is_decoded_and_its_sender_is_the_student() {
     assert_eq!(found("a.eml", &forwarded), ANONYMOUS[..2]);
     let start = "From j@uni.example Mon Oct 12 09:14:00 2026\n";
     let mailbox = format!("{start}{base64}\n{start}{forwarded}");
+    let with_mark = format!("\u{feff}{mailbox}");
+    assert_eq!(found("a", with_mark), [own, ANONYMOUS[0], ANONYMOUS[1]]);
     assert_eq!(found("a", mailbox), [own, ANONYMOUS[0], ANONYMOUS[1]]);
+    let without_mime = format!("\u{feff}From: j@uni.example\n\n{b}\n");
+    assert_eq!(found("A.EML", without_mime), ["j@uni.example||Jörg Müßig"]);
     let attached = format!(
         "From: j@uni.example\nContent-Type: multipart/mixed; boundary=x\n\n--x\n\nSee file\n--x\n\
          Content-Disposition: attachment; filename=c.txt\n\n{b}\n--x--\n"

@@ -14,8 +14,15 @@ use std::borrow::Cow;
 /// The maximum number of MIME parts in one mail.
 const MAX_PARTS: usize = 2_000;
 
+/// Removes the byte order mark that some editors write, which would hide the first header.
+fn without_byte_order_mark(bytes: &[u8]) -> &[u8] {
+    bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(bytes)
+}
+
 /// Returns whether a file is a mail or a mailbox, judging by its name and the headers at its start.
 pub(super) fn is_mail(file: &str, bytes: &[u8]) -> bool {
+    let file = file.to_ascii_lowercase();
+    let bytes = without_byte_order_mark(bytes);
     // The headers end at the first empty line, which is looked for in the first 32 KiB.
     let start = String::from_utf8_lossy(&bytes[..bytes.len().min(1 << 15)]).to_ascii_lowercase();
     let head: Vec<&str> = start.lines().take_while(|line| !line.is_empty()).collect();
@@ -28,6 +35,7 @@ pub(super) fn is_mail(file: &str, bytes: &[u8]) -> bool {
 
 /// Returns the submissions in a message, or in each message of a mailbox.
 pub(super) fn read(reader: &mut FileReader, file: &str, bytes: &[u8]) -> Vec<Submission> {
+    let bytes = without_byte_order_mark(bytes);
     // Only a mailbox begins with `From` and a space.
     if !bytes.starts_with(b"From ") {
         return message(reader, file, bytes);
