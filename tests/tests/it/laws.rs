@@ -66,7 +66,7 @@ const COPIES: &[&str] = &[
     "too long for the replays",
     "Theory guarantees this property",
     "A correct program keeps",
-    "is not guaranteed here",
+    "does not guarantee it under",
     "was not checked.",
     "No property could be checked",
     "holds in the whole run",
@@ -86,6 +86,7 @@ const COPIES: &[&str] = &[
     "bandwidth was limited",
     "The system had {some}",
     "The system had only {some}",
+    "The system had no {some}",
     "No processor or uplink",
     "No request was sent",
     "The generals are in round",
@@ -153,6 +154,9 @@ impl Court {
         let text = template.text.as_str();
         if template.file == templates::MISDEEDS {
             return Some(&causes::MISDEED);
+        }
+        if template.file == templates::SUMMARIES {
+            return Some(&results::SUMMARY);
         }
         let own = laws().find(|law| self.has(law.templates, template));
         own.or_else(|| {

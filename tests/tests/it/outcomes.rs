@@ -202,7 +202,7 @@ fn pbft_has_each_kind_with_its_reason() {
         (
             json!({ "script": idle }),
             "not-attacked",
-            "Replica 3 was a traitor, but never deviated",
+            "Replica 3 was set up as a traitor and counts as faulty, but followed",
         ),
         (silent(6, 4..6), "tolerated", "All 5 requests"),
         (

@@ -69,6 +69,8 @@ pub struct Cue {
     pub again: &'static str,
     /// The name of the leader change that the event represents, for a table. May be empty.
     pub means: &'static str,
+    /// The sentence with which the ending of a run says that the event occurred. May be empty.
+    pub summary: &'static str,
     /// Whether the event is mentioned only if no other event with its role explains what happens.
     pub is_minor: bool,
     /// Returns the node that a given node has not heard from when its timer expires.
@@ -87,6 +89,7 @@ impl Cue {
             waits_for_more: "",
             again: "",
             means: "",
+            summary: "",
             is_minor: false,
             missed: |_, _| None,
         }
@@ -188,6 +191,16 @@ impl Cue {
     #[must_use]
     pub const fn means(self, means: &'static str) -> Self {
         Self { means, ..self }
+    }
+
+    /// Sets the sentence with which the ending of a run says how the system coped with its faults.
+    ///
+    /// Only the cue of a rule can have a summary, and only in a system that is no consensus
+    /// protocol. The sentence is in the past tense and has no fields. It must be true however often
+    /// the rule was applied, and whether or not it solved the problem.
+    #[must_use]
+    pub const fn summary(self, summary: &'static str) -> Self {
+        Self { summary, ..self }
     }
 
     /// Returns the kind of event that the cue describes.

@@ -9,6 +9,7 @@
 pub(super) mod bottleneck;
 mod bystanders;
 pub(super) mod causes;
+mod coping;
 pub(super) mod diagnosis;
 pub(super) mod factors;
 mod first_cause;
@@ -47,6 +48,8 @@ pub(crate) struct Evidence {
 pub(crate) struct EventFindings {
     /// The system's own reason.
     pub(super) own: Option<Reason>,
+    /// The English sentences that say how a system without reasons of its own coped with the faults.
+    pub(super) coping: Vec<&'static str>,
     /// The witness of the violated property, which may be `progress`, in a sentence.
     pub(super) witness: Option<String>,
     /// What the work waits for, in a sentence of the system.
@@ -223,7 +226,7 @@ impl Evidence {
         }
         event_findings.bottleneck = bottleneck::find_bottleneck(world, &run).await;
         // Ask the system to explain the result: why requests failed, what the remaining work waits
-        // for, or why consensus held.
+        // for, why consensus held, or how the faults were handled.
         if let (Finding::RequestsFailed, Some(first_failure)) =
             (&finding, run.requests.first_failure)
         {
@@ -249,6 +252,10 @@ impl Evidence {
             if budget.afford(world) {
                 event_findings.own = (explainer.held)(world).await;
             }
+        } else if matches!(kind, OutcomeKind::Tolerated | OutcomeKind::Unguaranteed)
+            && !run.is_calm()
+        {
+            event_findings.coping = coping::summaries(world, &spare_trials).await;
         }
         let mut evidence = Self::new(world, run, finding, event_findings, &trials).await;
         // Look for a timeout that is shorter than a round trip, in the simplest variant of the run

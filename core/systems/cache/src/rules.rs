@@ -77,10 +77,16 @@ declare!(
         .source(STALE)
         .narrated(true)
         .term("Stale-if-error")
-        .cue(Cue::detection(
-            "{Who} {who:waits|wait} for the origin.",
-            "Timeout. {Who} {who:serves|serve} an expired entry instead.",
-        ));
+        .cue(
+            Cue::detection(
+                "{Who} {who:waits|wait} for the origin.",
+                "Timeout. {Who} {who:serves|serve} an expired entry instead.",
+            )
+            .summary(
+                "When the origin did not answer in time, an edge cache served an expired entry \
+                 instead.",
+            ),
+        );
 
     pub(crate) const NOTHING: &Rule = Rule::new(text!("nothing"), Request)
         .description("{Who} {who:times|time} out on the origin and {who:has|have} no valid entry.")
@@ -129,10 +135,13 @@ declare!(
         .narrated(true)
         .term("Client failover")
         .caption(text!("Timeout: {who} {who:tries|try} another server."))
-        .cue(Cue::detection(
-            "{Who} {who:has|have} no reply yet.",
-            "Timeout. {Who} {who:tries|try} another server.",
-        ));
+        .cue(
+            Cue::detection(
+                "{Who} {who:has|have} no reply yet.",
+                "Timeout. {Who} {who:tries|try} another server.",
+            )
+            .summary("When a client got no response in time, it tried another server."),
+        );
 
     pub(crate) const GIVE_UP: &Rule = Rule::new(text!("give-up"), Request)
         .description("{Who} {who:times|time} out on the origin and {who:gives|give} up.")

@@ -46,10 +46,16 @@ declare!(
         .narrated(true)
         .term("Routing around a failure")
         .caption(text!("Detour: {value} does not answer {who}."))
-        .cue(Cue::detection(
-            "{Who} {who:waits|wait} for the next hop to answer.",
-            "Timeout. {Who} {who:seeks|seek} another route.",
-        ));
+        .cue(
+            Cue::detection(
+                "{Who} {who:waits|wait} for the next hop to answer.",
+                "Timeout. {Who} {who:seeks|seek} another route.",
+            )
+            .summary(
+                "When the next hop of a lookup did not answer in time, the node looked for \
+                 another route.",
+            ),
+        );
 
     pub(crate) const LOOKUP_FAILED: &Rule = Rule::new(text!("lookup-failed"), Number)
         .description("{Who} {who:fails|fail} to find the owner of key {slot}.")
@@ -71,10 +77,16 @@ declare!(
         .source(ZAVE)
         .narrated(true)
         .term("Successor failure")
-        .cue(Cue::detection(
-            "{Who} {who:waits for its|wait for their} successor to answer.",
-            "Timeout. {Who} {who:drops its|drop their} successor.",
-        ));
+        .cue(
+            Cue::detection(
+                "{Who} {who:waits for its|wait for their} successor to answer.",
+                "Timeout. {Who} {who:drops its|drop their} successor.",
+            )
+            .summary(
+                "When the successor of a node did not answer in time, the node moved on to the \
+                 next in its successor list.",
+            ),
+        );
 
     pub(crate) const CLOSER_SUCCESSOR: &Rule = Rule::new(text!("closer-successor"), State)
         .description(

@@ -64,10 +64,13 @@ declare!(
         )
         .source(FILE_WRITE)
         .term("Pipeline replacement")
-        .cue(Cue::detection(
-            "{Who} {who:waits|wait} for a DataNode to store a block.",
-            "Timeout. {Who} {who:asks|ask} for other DataNodes.",
-        ));
+        .cue(
+            Cue::detection(
+                "{Who} {who:waits|wait} for a DataNode to store a block.",
+                "Timeout. {Who} {who:asks|ask} for other DataNodes.",
+            )
+            .summary("When the write of a block timed out, the writer asked for other DataNodes."),
+        );
 
     pub(crate) const ANEW: &Rule = Rule::new(text!("anew"), Request)
         .description(
@@ -182,9 +185,15 @@ declare!(
         .narrated(true)
         .term("Speculative execution")
         .caption(text!("Speculation: a slow task gets a second attempt."))
-        .cue(Cue::recovery(
-            "{Who} {who:starts|start} a second attempt of a slow task: speculative execution.",
-        ));
+        .cue(
+            Cue::recovery(
+                "{Who} {who:starts|start} a second attempt of a slow task: speculative execution.",
+            )
+            .summary(
+                "When a task was slow, the NameNode started a second attempt (speculative \
+                 execution).",
+            ),
+        );
 
     pub(crate) const FIRST_COUNTS: &Rule = Rule::new(text!("first-counts"), View)
         .description("{Who} accepts the first attempt to finish and kills the other.")
@@ -195,7 +204,10 @@ declare!(
         .description("{Who} schedules a task for re-execution.")
         .source(MAP_REDUCE)
         .term("Task re-execution")
-        .cue(Cue::recovery("The lost tasks are scheduled again."));
+        .cue(
+            Cue::recovery("The lost tasks are scheduled again.")
+                .summary("When a task failed or was lost, the NameNode scheduled it again."),
+        );
 
     pub(crate) const DEAD: &Rule = Rule::new(text!("dead"), State)
         .description("{Who} has received no heartbeat from a DataNode within the timeout.")
@@ -211,9 +223,12 @@ declare!(
         .description("{Who} schedules a new replica of an under-replicated block.")
         .source(GFS)
         .term("Re-replication")
-        .cue(Cue::recovery(
-            "{Who} {who:orders|order} new copies of the under-replicated blocks.",
-        ));
+        .cue(
+            Cue::recovery("{Who} {who:orders|order} new copies of the under-replicated blocks.")
+                .summary(
+                    "When a block had too few replicas, the NameNode ordered another replica.",
+                ),
+        );
 
     pub(crate) const SPREAD: &Rule = Rule::new(text!("spread"), Number)
         .description(
@@ -240,9 +255,12 @@ declare!(
         .source(HDFS)
         .narrated(true)
         .term("Leaving safe mode")
-        .cue(Cue::recovery(
-            "{Who} {who:knows|know} where the blocks are, and {who:leaves|leave} safe mode.",
-        ));
+        .cue(
+            Cue::recovery(
+                "{Who} {who:knows|know} where the blocks are, and {who:leaves|leave} safe mode.",
+            )
+            .summary("The NameNode waited in safe mode for the DataNodes to report their blocks."),
+        );
 
     pub(crate) const TAKE_OVER: &Rule = Rule::new(text!("take-over"), State)
         .description(
@@ -252,10 +270,16 @@ declare!(
         .source(QJM)
         .narrated(true)
         .term("NameNode failover")
-        .cue(Cue::detection(
-            "{Who} {who:hears|hear} nothing from the active NameNode.",
-            "Timeout. {Who} {who:starts|start} a failover.",
-        ));
+        .cue(
+            Cue::detection(
+                "{Who} {who:hears|hear} nothing from the active NameNode.",
+                "Timeout. {Who} {who:starts|start} a failover.",
+            )
+            .summary(
+                "When the standby NameNode heard nothing from the active one, it started a \
+                 failover.",
+            ),
+        );
 
     pub(crate) const STEP_DOWN: &Rule = Rule::new(text!("step-down"), State)
         .description("{Who} {who:learns|learn} of a newer epoch and {who:steps|step} down.")

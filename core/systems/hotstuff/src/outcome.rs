@@ -89,12 +89,12 @@ fn awaited(world: &dyn World) -> Option<String> {
             .lacks_consecutive_views(&|node| NodeCondition::of(world, node).is_correct());
     let template = match world.node_status(leader) {
         _ if is_chain_interrupted && most_advanced.context.settings.phases == 3 => {
-            "Blocks are certified, but none is committed: that takes four views in a row with \
-                working leaders, and the rotation never has four."
+            "Blocks get a quorum of votes, but none is committed: that takes four views in a row \
+                with working leaders, and the rotation never has four."
         }
         _ if is_chain_interrupted => {
-            "Blocks are certified, but none is committed: that takes three views in a row with \
-                working leaders, and the rotation never has three."
+            "Blocks get a quorum of votes, but none is committed: that takes three views in a row \
+                with working leaders, and the rotation never has three."
         }
         status if !status.honest => {
             "The replicas wait for their leader, {who}, which is a traitor[; each failed leader has \

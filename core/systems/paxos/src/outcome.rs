@@ -107,8 +107,18 @@ fn leadership(past: &dyn World, event: &Event) -> Option<Leadership> {
     }
 }
 
-/// Explains why a decision is still missing, if retries are off or proposers keep preempting each
-/// other.
+/// Returns whether no value is chosen and all proposers are up but idle, after some have crashed.
+fn is_abandoned_after_restart(world: &dyn World) -> bool {
+    let proposers = || world.scenario().membership.nodes_of(PROPOSERS).map(NodeId);
+    let mut nodes = world.node_states::<Node>().unwrap_or_default().iter();
+    (world.checker::<Agreement>()).is_some_and(|agreement| agreement.chosen == 0)
+        && !nodes.any(|node| matches!(&node.role, Role::Proposer(proposer) if proposer.is_busy()))
+        && proposers().all(|node| world.node_status(node).up)
+        && proposers().any(|node| world.node_status(node).crashes > 0)
+}
+
+/// Explains why a decision is still missing, if retries are off, a proposer has lost its value in a
+/// crash, or proposers keep preempting each other.
 fn awaited(world: &dyn World) -> Option<String> {
     let scenario = world.scenario();
     if settings::read(&scenario.settings, &scenario.membership)
@@ -119,6 +129,12 @@ fn awaited(world: &dyn World) -> Option<String> {
             t!("The retry timeout is off, so a proposer whose ballot fails does not try again.")
                 .into(),
         );
+    }
+    if is_abandoned_after_restart(world) {
+        let why = t!(
+            "A proposer does not store its value on disk, so it does not try again after a restart."
+        );
+        return Some(why.into());
     }
     let proposers = waiting(world);
     let ballots = world.checker::<Agreement>()?.ballots;

@@ -3,6 +3,7 @@
 //! A sentence about a fault must fit actions that have acted, with their nodes and times, and the
 //! trace must show the effect that it claims.
 
+use super::quorums::has_its_sizes;
 use super::run::Run;
 use super::statement::{Law, Statement, law};
 use super::templates::sentences;
@@ -31,7 +32,7 @@ pub(super) const LAWS: &[Law] = &[
     law(
         &[
             "crashed at {time}[ and",
-            "down from the start",
+            "crashed at the start",
             "crashed at {time} and restarted",
         ],
         |said| {
@@ -148,6 +149,9 @@ pub(super) const LAWS: &[Law] = &[
         let longest = said.run.scenario().latency.upper_bound().unwrap();
         blames(said, "latency") && said.text("time").ends_with(&duration(longest))
     }),
+    law(&["The quorum size was"], |said| {
+        blames(said, "quorum") && has_its_sizes(said)
+    }),
     law(&["The rule “{title}” was removed"], |said| {
         let scenario = said.run.scenario();
         let mut rules = registry::system(scenario.spec.name).removable().iter();
@@ -201,7 +205,7 @@ fn told(said: &Statement<'_>, types: &[&str]) -> Vec<FaultInjection> {
         let is_from_start = ["time", "start", "since"]
             .iter()
             .all(|name| said.field(name).is_none());
-        let has_times = said.template.contains("{since}") || said.contains("from the start");
+        let has_times = said.template.contains("{since}") || said.contains("at the start");
         let lasts = action.fault.has_duration;
         ["time", "start", "since"]
             .iter()

@@ -184,7 +184,7 @@ pub(super) const LIES: &[Law] = &[
                 event.node == said.node("who") && said.agrees("round", label.view.into())
             })
     }),
-    law(&["gave up on the leader, {who}"], |said| {
+    law(&["gave up on {who} as their leader"], |said| {
         let is_faulty = |at| {
             !said.run.is_honest(said.node("who"))
                 || !said.run.state(at).joins(said.node("who"), said.node("who"))

@@ -4,6 +4,7 @@ use super::run::Run;
 use super::statement::{Law, Statement, law};
 use quorumscope_engine::analysis::no_effect;
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::declarations::cue::Sign;
 use quorumscope_engine::model::parameter::Value;
 use quorumscope_engine::network::latency::Latency;
 use quorumscope_engine::registry;
@@ -11,6 +12,16 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::{DropReason, EventKind};
 use quorumscope_explain::outcome::{self, timeouts};
 use quorumscope_testkit::read;
+
+/// The law of a cue's summary: the run applies the cue's rule, and the run without faults does not.
+pub(super) const SUMMARY: Law = law(&[], |said| {
+    let mut cues = outcome::story::cues(said.run.scenario()).iter();
+    let cue = cues.find(|cue| cue.summary == said.sentence);
+    let Some(Sign::Rule(rule)) = cue.map(|cue| cue.sign) else {
+        return false;
+    };
+    said.run.uses(rule).next().is_some() && said.run.baseline().uses(rule).next().is_none()
+});
 
 pub(super) const LAWS: &[Law] = &[
     law(
@@ -137,7 +148,7 @@ pub(super) const LAWS: &[Law] = &[
         };
         said.run.is_done() && results(said.run) == results(said.run.baseline())
     }),
-    law(&["but never deviated"], |said| {
+    law(&["but followed the protocol"], |said| {
         let who = said.nodes("who");
         who.iter().all(|node| !said.run.is_honest(*node))
             && !said.run.events().iter().any(|event| match &event.kind {

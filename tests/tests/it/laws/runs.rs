@@ -52,6 +52,10 @@ const RARE: &[(&str, &str)] = &[
     ("?gap=0&requests=96&concurrency=2&latency=5", ""),
     ("?preset=delegation&call_timeout_ms=100", ""),
     (
+        "?protocol=paxos",
+        r#"{"at_ms": 45, "do": "crash", "node": 3}, {"at_ms": 112, "do": "restart", "node": 3}"#,
+    ),
+    (
         "?preset=with-a-default",
         r#"{"at_ms": 3000, "do": "isolate", "node": 0}"#,
     ),

@@ -157,6 +157,15 @@ pub(super) const LAWS: &[Law] = &[
     law(&["retry timeout is off"], |said| {
         said.run.uses("retry").next().is_none()
     }),
+    law(&["does not store its value on disk"], |said| {
+        let ballots = |run: &Run| run.reached("preparing").count();
+        let has_restarted = |node: NodeId| {
+            let status = said.run.world.node_status(node);
+            status.up && status.crashes > 0
+        };
+        (said.run.reached("preparing")).any(|(event, _)| has_restarted(event.node))
+            && ballots(&said.run.longer(4)) == ballots(said.run)
+    }),
     law(&["keep preempting each other"], |said| {
         let ballots = Vec::from_iter(said.run.reached("preparing").map(|(event, _)| event.node));
         let turns = ballots.windows(2).filter(|pair| pair[0] != pair[1]);

@@ -18,6 +18,9 @@ pub(super) const CUES: &str = "the cues";
 /// The name that is reported in place of a file for a behaviour's sentence.
 pub(super) const MISDEEDS: &str = "the behaviours";
 
+/// The name that is reported in place of a file for a cue's summary, which appears in endings.
+pub(super) const SUMMARIES: &str = "the summaries";
+
 /// Only digits can fill these fields, which keeps a match from taking words for them.
 const NUMBERS: &[&str] = &[
     "count", "n", "quorum", "asked", "round", "slot", "more", "fewer", "open", "outages", "failed",
@@ -102,6 +105,8 @@ pub(super) fn all() -> Vec<Template> {
     let cues = quorumscope_systems::ALL
         .iter()
         .flat_map(|system| system.vocabulary.cues);
+    let summaries = cues.clone().filter(|cue| !cue.summary.is_empty());
+    all.extend(summaries.map(|cue| Template::new(cue.summary, SUMMARIES)));
     let texts = cues.flat_map(|cue| {
         [
             cue.waits,

@@ -42,7 +42,7 @@ fn a_crash_can_cost_the_quorum_and_an_omission_is_an_effect() {
         &document,
         "stuck",
         &json!([0, 1]),
-        "Replica 1 was down from the start.",
+        "Replica 1 crashed at the start.",
     );
     assert_eq!(report_on(&document)["no_effect"], json!([]));
     let holds = |value: &Value| outcome::bound(&*run(&read(value))).unwrap().holds;
@@ -67,7 +67,7 @@ fn no_cure_is_claimed_that_another_fault_would_spoil() {
         &three,
         "no-quorum",
         &json!([0, 1, 2]),
-        "Replicas 0, 1 and 2 were down from the start.",
+        "Replicas 0, 1 and 2 crashed at the start.",
     );
 }
 

@@ -123,6 +123,42 @@ fn a_job_that_survives_a_crash_tells_its_cost() {
 }
 
 #[test]
+fn an_ending_says_how_the_system_coped_with_a_fault() {
+    for (query, said) in [
+        ("?preset=worker-blinks", "the NameNode scheduled it again."),
+        ("?preset=tokyo-goes-dark", "it tried another server."),
+        ("?preset=chord-failures", "looked for another route."),
+    ] {
+        check(query, &[], "tolerated", said, &[]);
+    }
+}
+
+#[test]
+fn a_lone_attack_is_explained_by_the_fault_that_occurred() {
+    for (fault, said) in [
+        (at(413, "pause", 0), "a pause or a wrong clock can keep"),
+        (at(443, "crash", 1), "A crash can make a general miss"),
+    ] {
+        check("?protocol=armies", &[fault], "violated", said, &["is lost"]);
+    }
+}
+
+#[test]
+fn a_restarted_proposer_is_said_not_to_try_again() {
+    let script = [at(45, "crash", 3), at(112, "restart", 3)];
+    let said = "does not try again after a restart";
+    check("?protocol=paxos", &script, "stuck", said, &[]);
+}
+
+#[test]
+fn a_setting_that_is_a_cause_is_named_in_plain_words() {
+    let said = "The system had no load balancers.";
+    check("?preset=pick-a-machine", &[], "requests-failed", said, &[]);
+    let said = "The quorum size was 2.";
+    check("?preset=votes-for-both", &[], "violated", said, &[]);
+}
+
+#[test]
 fn a_finished_job_whose_output_is_not_read_says_so() {
     let query = "?preset=parallelism&n=3&replication=1";
     let script = [slow(1000, 1, 600), slow(1000, 2, 600)];

@@ -192,7 +192,7 @@ fn a_result_that_counts_the_live_nodes_is_followed_by_the_crash() {
         query,
         &crash,
         "tolerated",
-        "Node 1 was down from the start",
+        "Node 1 crashed at the start",
         &[],
     );
 }

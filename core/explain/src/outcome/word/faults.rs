@@ -471,7 +471,7 @@ fn crash_template(fault: &Fault) -> &'static str {
         "{Who} crashed at {time} and restarted at {end}, with data missing from \
         {who:its disk|their disks}."
     } else if fault.action.at == Time::ZERO {
-        "{Who} {who:was|were} down from the start[ until {end}]."
+        "{Who} crashed at the start[ and restarted at {end}]."
     } else {
         "{Who} crashed at {time}[ and restarted at {end}]."
     }

@@ -87,6 +87,7 @@ fn add_mechanism(draft: &mut Draft, evidence: &Evidence) {
     if draft.notes.is_empty() && matches!(finding, Finding::Tolerated) {
         draft.add(voters(run));
     }
+    draft.add(seen.coping.iter().map(|summary| String::from(t(summary))));
 }
 
 /// Adds the sentences that say why the good result proves less than it seems to.
@@ -185,7 +186,7 @@ fn unguaranteed(run: &Record, property: Option<&Property>) -> Vec<String> {
     if let Some(property) = property.filter(|_| attack.is_none()) {
         let some = run.setup.spec.property_title(property.name);
         let caveat = t!(
-            "“{some}” was not violated in this run, but it is not guaranteed here.",
+            "“{some}” was not violated in this run, but theory does not guarantee it under these conditions.",
             some
         );
         return Vec::from_iter([caveat].into_iter().chain(broken_assumption(run, property)));
@@ -261,7 +262,7 @@ pub(super) fn failover(run: &Record) -> Vec<String> {
         [] | [_] => (
             first_failover,
             &[
-                "{New} took over from {old} as the {leader}, in {term} {round}[ of height {height}] \
+                "{New} took over from {old} as the {leader}[ of block {height}], in {term} {round} \
                 at {time}.",
             ],
         ),
@@ -278,7 +279,7 @@ pub(super) fn failover(run: &Record) -> Vec<String> {
 }
 
 const LAST_CHANGE: &str =
-    "The last to take over was {new}, in {term} {round}[ of height {height}] at {time}.";
+    "The last to take over was {new}[, for block {height}], in {term} {round} at {time}.";
 
 /// Says how near the run came to losing its quorum, if any voter was missing.
 fn voters(run: &Record) -> Option<String> {
@@ -310,7 +311,8 @@ fn idle_traitors(run: &Record) -> Option<String> {
     );
     idle.sort_unstable();
     idle.dedup();
-    let template = "{Who} {who:was a traitor|were traitors}, but never deviated from the protocol.";
+    let template = "{Who} {who:was set up as a traitor and counts|were set up as traitors and count} \
+        as faulty, but followed the protocol in this run.";
     (!idle.is_empty()).then(|| say(template, &fields(&run.setup).nodes("who", &idle)).text)
 }
 

@@ -33,8 +33,12 @@ pub(super) fn paths(causes: &[Cause]) -> impl Iterator<Item = &str> {
 pub(super) fn sentence(run: &Record, path: &str) -> String {
     let setup = &run.setup;
     if let Some(role) = role_at(setup, path) {
+        let count = setup.membership.count(role);
         let some = size(setup, role);
-        return if setup.membership.count(role) < setup.spec.roles[role].default_count {
+        return if count == 0 {
+            let some = t(setup.spec.roles[role].nouns());
+            t!("The system had no {some}.", some)
+        } else if count < setup.spec.roles[role].default_count {
             t!("The system had only {some}.", some)
         } else {
             t!("The system had {some}.", some)
@@ -43,6 +47,7 @@ pub(super) fn sentence(run: &Record, path: &str) -> String {
     let title = title(setup, path);
     match (name(path), value(run, path)) {
         ("latency", Some(time)) => t!("The latency was {time}.", time),
+        ("quorum", Some(quorum)) if path == "quorum" => t!("The quorum size was {quorum}.", quorum),
         (costs::PROCESSING, _) => t!("Each message took time to process.").into(),
         (costs::BANDWIDTH, _) => t!("The bandwidth was limited.").into(),
         (removable::SETTING, _) if let Some(title) = removed_rule(setup) => {

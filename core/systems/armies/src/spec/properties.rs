@@ -8,7 +8,7 @@ use super::stages::index::ATTACKS;
 use crate::node::{FIRST, other};
 use crate::rules::GRAY;
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::check::assumptions::FaultAssumptions;
+use quorumscope_engine::check::assumptions::{FaultAssumptions, FaultEffect};
 use quorumscope_engine::check::property::{
     CheckContext, Checker, ClaimFilter, Evaluation, EvaluationContext, Guarantee, Property,
     RunStatus, Witness,
@@ -64,9 +64,28 @@ fn guarantee(faults: &FaultAssumptions) -> Guarantee {
     if !is_in_time(faults, Span::ZERO) {
         Guarantee::Never(t!("At this latency, the last message can arrive after dawn.").into())
     } else if faults.disturbed || faults.faulty_clocks + faults.ever_crashed() > 0 || faults.lost {
-        Guarantee::NotNow(t!("If the last message is lost, one general may attack alone, and more acknowledgements cannot prevent that.").into())
+        Guarantee::NotNow(threat(faults).into())
     } else {
         Guarantee::Promised
+    }
+}
+
+/// Returns a sentence that says how the faults of the run can lead to a lone attack.
+fn threat(faults: &FaultAssumptions) -> &'static str {
+    if faults.may_have(FaultEffect::Loss) {
+        t!(
+            "If the last message is lost, one general may attack alone, and more acknowledgements cannot prevent that."
+        )
+    } else if faults.ever_crashed() > 0 || faults.lost {
+        t!(
+            "A crash can make a general miss a message or the attack itself, and then the other may attack alone."
+        )
+    } else if faults.may_have(FaultEffect::Delay) || faults.faulty_clocks > 0 {
+        t!(
+            "A late message, a pause or a wrong clock can keep one general in camp while the other attacks."
+        )
+    } else {
+        t!("The protocol guarantees agreement only in a run without faults.")
     }
 }
 

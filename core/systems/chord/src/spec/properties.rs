@@ -116,7 +116,7 @@ fn ring_guarantee(faults: &FaultAssumptions) -> Guarantee {
     let is_held_up = faults.may_have(FaultEffect::Duplication) && faults.is_fifo;
     Guarantee::NotNow(
         if faults.may_have(FaultEffect::Loss) || faults.may_have(FaultEffect::Delay) || is_held_up {
-            t!("Messages may be lost or late, so a live node may be treated as dead.").into()
+            t!("A node that is paused, or whose messages are lost or late, may be treated as dead although it is alive.").into()
         } else if faults.may_have(FaultEffect::Departure) {
             t!("A member has left, and the proof covers only joins and crashes.").into()
         } else if faults.may_have(FaultEffect::LossOfSuccessors) {

@@ -163,12 +163,12 @@ fn eventual_accuracy_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
             if assumptions.faulty_clocks == 0 && !assumptions.may_have(FaultEffect::Ongoing) =>
         {
             Guarantee::NotNow(
-                t!("After a fault, false suspicions may continue for a while, and the run could end before they stop.")
+                t!("A restart, or a lost or late message, can cause a false positive, and the run could end before it is corrected.")
                     .into(),
             )
         }
         (true, 0) if assumptions.faulty_clocks == 0 => Guarantee::NotNow(
-            t!("It is guaranteed only once no more messages are lost or late.").into(),
+            t!("False positives can recur for as long as messages are lost or late.").into(),
         ),
         (true, 0) => Guarantee::NotNow(t!("Clock drift distorts intervals and timeouts.").into()),
         (true, _) => {

@@ -23,9 +23,7 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
         _ if live < run.nodes.len() => {
             text!("{count} of {all:# live node|# live nodes} {count:has|have} seen every update")
         }
-        _ => text!(
-            "{count} of {all} nodes {count:has|have} seen every update[, since round {round}]"
-        ),
+        _ => text!("{count} of {all} nodes {count:has|have} seen every update[ by round {round}]"),
     };
     Some(say(template, &fields).text)
 }

@@ -45,9 +45,9 @@ const ORPHANS: Defence = (
 // This sentence gives no view. Each block takes a view, so readers would mistake the high number
 // for a count of failed leaders.
 const FAILOVER: Defence = (
-    "The replicas gave up on the leader, {who}, and {new} took over.",
+    "The replicas gave up on {who} as their leader, and {new} took over.",
     "A leader is replaced once a quorum of {quorum} replicas has timed out, and the new leader \
-        continues from the newest certified block that they report.",
+        builds on the newest block for which they can show a quorum of votes.",
     Premise::Rules,
 );
 

@@ -61,7 +61,7 @@ fn a_leader_that_crashes_while_sending_costs_one_doubling_and_no_other_turn() {
     );
     assert!(longest_timeout(&*world) <= Some(2000));
     assert_eq!(latencies(&*world).len(), 2);
-    assert_outcome(&*world, "tolerated", "gave up on the leader, replica 0,");
+    assert_outcome(&*world, "tolerated", "gave up on replica 0 as their leader");
 }
 
 #[test]

@@ -116,7 +116,7 @@ fn a_dead_leader_is_replaced_in_view_5() {
     assert_eq!(applications(&*world, "next-view")[0], (1020, 3, 5));
     assert_eq!(log(&*world, 1), ["5:c4#1"]);
     assert_eq!(latencies(&*world), [1110.0]);
-    assert_outcome(&*world, "tolerated", "gave up on the leader, replica 0,");
+    assert_outcome(&*world, "tolerated", "gave up on replica 0 as their leader");
 }
 
 #[test]

@@ -87,7 +87,7 @@ pub(super) fn alert(run: &Run<'_>) -> Option<Text> {
     is_stuck(run).then(|| {
         let reason = match algorithm(run) {
             Algorithm::TokenRing => t!("The token is lost"),
-            _ => t!("A permission to enter will never arrive"),
+            _ => t!("A node waits for a permission that will never arrive"),
         };
         Text::from(reason).or(t!("Stalled"))
     })

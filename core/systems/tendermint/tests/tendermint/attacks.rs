@@ -77,7 +77,7 @@ fn each_outcome_has_its_reason() {
         (
             later,
             "tolerated",
-            "Validator 3 took over from validator 2 as the proposer, in round 1 of height 3",
+            "Validator 3 took over from validator 2 as the proposer of block 3, in round 1",
         ),
         (
             preset("lock"),

@@ -103,7 +103,7 @@ fn playback_rests_where_the_new_leader_serves_and_then_goes_on() {
         page.try_out(title);
         let (_, says) = page.told().expect(system);
         assert!(
-            (says.contains("took over from") || says.contains("gave up on the leader"))
+            (says.contains("took over from") || says.contains("as their leader"))
                 && !page.state.view.is_over(),
             "{says}"
         );
