@@ -12,7 +12,7 @@ const PAIRS: [[&str; 2]; 3] = [["x", "y"], ["dx", "dy"], ["width", "height"]];
 /// A paragraph that begins with one of these words makes its reader search for the subject.
 const PRONOUNS: [&str; 4] = ["It", "Its", "They", "Their"];
 
-/// These words point back to earlier text, so only a later paragraph of a comment may begin with one.
+/// Words that point back to earlier text, which may begin only a later paragraph of a comment.
 const BACK_REFERENCES: [&str; 4] = ["That", "These", "Those", "One"];
 
 fn all_sources() -> Vec<Source> {
