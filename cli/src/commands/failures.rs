@@ -181,7 +181,9 @@ fn strip(table: &FailureTable, row: &Row) -> String {
     }
     let place = |at| ((table.place(at) * STRIP as f32) as usize).min(STRIP - 1);
     let mut signs = ['.'; STRIP];
-    if let Some(crash_like) = table.same.as_ref().filter(|_| row.is_like_crash) {
+    if let Some(crash_like) = table.same.as_ref()
+        && row.is_like_crash
+    {
         signs[place(crash_like.start)..=place(crash_like.end)].fill('~');
     }
     for heard in &row.heard {

@@ -269,7 +269,9 @@ impl Args {
         if let Some(label) = shrinking.allowance() {
             eprintln!("{label}");
         }
-        if let Some(example) = example.filter(|_| !self.all) {
+        if let Some(example) = example
+            && !self.all
+        {
             self.explain(&example, main);
         }
         Ok(())

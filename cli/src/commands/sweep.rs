@@ -201,7 +201,9 @@ impl Args {
             .metrics()
             .iter()
             .find_map(|metric| sweep.caveat(metric));
-        if let Some(caveat) = caveat.filter(|_| !self.metric.is_empty()) {
+        if let Some(caveat) = caveat
+            && !self.metric.is_empty()
+        {
             style::warn(&format!("{caveat} Set processing_ms."));
         }
         if interrupt::requested() {

@@ -169,7 +169,9 @@ fn check(scenario: &Scenario) -> Option<String> {
         let property = status.promise;
         let name = property.name;
         let is_guaranteed = assumptions.guarantee(property).is_guaranteed();
-        if let Some(witness) = status.witnesses.first().filter(|_| is_guaranteed) {
+        if let Some(witness) = status.witnesses.first()
+            && is_guaranteed
+        {
             return Some(format!("{name}: {}", witness.says));
         }
         if name == registry::system(world.scenario().spec.name).decision_property()

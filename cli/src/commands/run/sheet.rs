@@ -77,7 +77,9 @@ impl Sheet {
             .take(max_lines)
             .map(|line| line.trim_end_matches(DOT.trim_end()).replace(GLUE, " "));
         let mut lines: Vec<String> = lines.collect();
-        if let Some(last_line) = lines.last_mut().filter(|_| is_cut) {
+        if let Some(last_line) = lines.last_mut()
+            && is_cut
+        {
             while display_width(last_line) >= width {
                 last_line.pop();
             }

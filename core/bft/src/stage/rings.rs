@@ -97,7 +97,9 @@ pub fn with_cells<S: Server>(
     if let Some(Row::Cells(row)) = card.rows.into_iter().next() {
         rings.cells = row.cells;
         // A client's ring has the colour of the replies that fill it.
-        if let Some(leading) = rings.cells.first().filter(|_| !is_server) {
+        if let Some(leading) = rings.cells.first()
+            && !is_server
+        {
             rings.value.hue = Some(leading.hue);
         }
         // A traitor's false answer is the point of its picture, so the note replaces any other.

@@ -41,7 +41,9 @@ pub fn card<S: Server>(run: &Observer<'_, Node<S>>, node: NodeId, mut card: Card
     }
     // The node is a client. A warning in its tag, such as "retrying", is kept.
     let tally = run.node(node).session().and_then(Session::tally);
-    if let Some(tally) = tally.as_ref().filter(|_| card.tag.tone != Tone::Warn) {
+    if let Some(tally) = tally.as_ref()
+        && card.tag.tone != Tone::Warn
+    {
         card.tag = client_tag(Operations::of(run.world), tally);
     }
     card.rows = match tally {
@@ -83,7 +85,9 @@ pub fn label(world: &dyn World, transit: &Transit) -> Option<MessageLabel> {
 #[must_use]
 pub fn state<S: Server>(run: &Observer<'_, Node<S>>, node: NodeId, mut state: Value) -> Value {
     let service = run.node(node).service();
-    if let Some(service) = service.filter(|_| run.world.scenario().stores_keys()) {
+    if let Some(service) = service
+        && run.world.scenario().stores_keys()
+    {
         let names = Operations::of(run.world);
         let mut values = Map::new();
         for entry in service.store.entries() {

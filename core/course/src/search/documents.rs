@@ -265,7 +265,9 @@ fn name_presets(documents: &mut [SearchDocument], analyzer: &Analyzer, systems: 
             (preset.title, analyzer.english),
             (t(preset.title), analyzer.own),
         ] {
-            if let Some((topic, _)) = title.split_once(": ").filter(|_| document.is_simplest) {
+            if let Some((topic, _)) = title.split_once(": ")
+                && document.is_simplest
+            {
                 document.names.push(analyzer.stems(topic, stemmer));
             }
         }

@@ -303,7 +303,9 @@ impl<P: Protocol> PlainRun<P> {
         self.step_node(client, Input::Request(op));
         self.hosts[client.index()].awaited = number;
         let next_interval = self.workload.inter_arrival_time(client, number + 1);
-        if let Some(interval) = next_interval.filter(|_| requests_left > 0) {
+        if let Some(interval) = next_interval
+            && requests_left > 0
+        {
             self.push(interval, PlainItem::Request(client));
         }
     }

@@ -120,7 +120,9 @@ impl ElectionSchedule<'_> {
 
     /// Adds requests, or a change of the initial membership by one server.
     fn give_work(&mut self, leader: u16) {
-        if let Some(count) = self.members.filter(|_| !self.rng.one_in(4)) {
+        if let Some(count) = self.members
+            && !self.rng.one_in(4)
+        {
             let changed = self.any_server();
             // Flip the membership of the `changed` server, and keep the others as they were at the
             // start.

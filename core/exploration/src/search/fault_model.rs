@@ -267,7 +267,9 @@ impl FaultModel {
             };
             model.set(class, count.max(model.limit(class)));
             // A restarted node no longer counts as down.
-            if let Some(node) = node.filter(|_| action.fault.name == names::RESTART) {
+            if let Some(node) = node
+                && action.fault.name == names::RESTART
+            {
                 affected[FaultClass::Crashes as usize].remove(&node);
             }
         }

@@ -85,7 +85,9 @@ impl Placement<'_> {
     /// Completes an action on messages, usually limited to the trigger's kind. The action covers
     /// either the trigger's instant or a longer period.
     fn on_messages(&mut self, mut action: Value) -> Vec<Value> {
-        if let Some(kind) = self.trigger.kind.filter(|_| !self.rng.one_in(4)) {
+        if let Some(kind) = self.trigger.kind
+            && !self.rng.one_in(4)
+        {
             action["kinds"] = json!([kind]);
         }
         let start = self.trigger.at.0 / 1000;

@@ -342,7 +342,9 @@ impl Trial {
     fn draw(&mut self, last: Option<&AppliedMove>) -> Option<(Move, Trigger, Span)> {
         let rng = &mut self.rng;
         // Deep bugs need the same fault injected into successive leaders.
-        if let Some(last) = last.filter(|_| rng.one_in(3)) {
+        if let Some(last) = last
+            && rng.one_in(3)
+        {
             return Some((last.kind, self.reached.next_like(&last.trigger)?, last.span));
         }
         // Pick the event from a window that begins at the last move, or at time zero.

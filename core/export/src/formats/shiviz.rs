@@ -105,7 +105,9 @@ fn entries(diagram: &Diagram<'_>, mut descriptions: BTreeMap<EventId, String>) -
     for message in &diagram.messages {
         let transit = &message.arrow.transit;
         by_id.entry(transit.message).or_insert(message);
-        if let Some(end) = message.end.filter(|_| message.arrow.lost.is_none()) {
+        if let Some(end) = message.end
+            && message.arrow.lost.is_none()
+        {
             let from = names::brief(world, transit.from);
             let ms = message.arrow.ended.ms();
             let description = format!("receives {} from {from} at {ms} ms", message.description());

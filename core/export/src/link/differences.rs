@@ -25,7 +25,9 @@ pub fn differences(from: &Scenario, to: &Scenario) -> Vec<(String, String)> {
         let differs = field
             .role(spec)
             .map_or(old[field.name] != new[field.name], is_resized);
-        if let Some(word) = field.words.first().filter(|_| differs) {
+        if let Some(word) = field.words.first()
+            && differs
+        {
             add(word, field.value_in(to));
         }
     }

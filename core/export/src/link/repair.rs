@@ -214,7 +214,9 @@ fn encoded_links(text: &str) -> Vec<String> {
         let word = rest.split(is_end).next().unwrap_or_default();
         // If the payload was itself a query parameter, the parameters after it are moved into the
         // query.
-        if let Some((_, later_parameters)) = word.split_once('&').filter(|_| sign != "#") {
+        if let Some((_, later_parameters)) = word.split_once('&')
+            && sign != "#"
+        {
             query = [
                 query.as_str(),
                 if query.is_empty() { "?" } else { "&" },

@@ -76,7 +76,9 @@ pub(super) fn place(root: &mut Node, spec: &'static Spec) -> Result<Faults, Sour
         let is_moved = field
             .and_then(|(section, key)| move_to(root, section, key, &entry, spec))
             .is_some();
-        if let Some(all) = root.entries_mut().filter(|_| !is_moved) {
+        if let Some(all) = root.entries_mut()
+            && !is_moved
+        {
             all.push(entry);
         }
     }

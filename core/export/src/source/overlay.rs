@@ -151,7 +151,9 @@ pub(super) fn resize(preset: &mut Value, fields: &[Entry], is_retry: bool) -> Op
 pub(super) fn lay(root: &mut Node, fields: &[Entry]) -> Result<(), SourceError> {
     // `n` and `nodes` mean the same, so a new value of either replaces both.
     let is_size = |entry: &Entry| spelling::find(&entry.key, &["n", "nodes"]).is_some();
-    if let Some(earlier) = root.entries_mut().filter(|_| fields.iter().any(is_size)) {
+    if let Some(earlier) = root.entries_mut()
+        && fields.iter().any(is_size)
+    {
         earlier.retain(|entry| !is_size(entry));
     }
     for entry in fields {

@@ -162,7 +162,9 @@ pub(super) fn action(action: &mut Node, spec: &'static Spec) -> Option<()> {
         let meant = FIELDS
             .iter()
             .find(|synonym| same(synonym.0, key) && parameter(synonym.1).is_some());
-        if let Some((_, name)) = meant.filter(|_| parameter(key).is_none()) {
+        if let Some((_, name)) = meant
+            && parameter(key).is_none()
+        {
             *key = (*name).into();
         }
         let is_list =

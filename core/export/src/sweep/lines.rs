@@ -262,7 +262,9 @@ fn curve(frame: &Frame, points: &[&Point], predict: Prediction) -> String {
     for (index, (x, point)) in frame.xs.iter().zip(points).enumerate() {
         let near = &points[index.saturating_sub(1)..points.len().min(index + 2)];
         let is_alone = near.iter().filter_map(predicted).count() == 1;
-        if let Some(value) = predicted(point).filter(|_| is_alone) {
+        if let Some(value) = predicted(point)
+            && is_alone
+        {
             theory += &format!("M{:.1} {:.1}h23", x - 11.5, frame.y(value));
         }
     }

@@ -140,7 +140,9 @@ impl Node {
             Route::Recursive { .. } => &[],
         };
         let hop = self.next_hop(request.key, dead);
-        if let Some(hop) = hop.filter(|_| request.is_reported()) {
+        if let Some(hop) = hop
+            && request.is_reported()
+        {
             let rule = match (hop.is_owner, self.context.settings.uses_fingers) {
                 (true, _) => rules::SUCCESSOR_OWNS,
                 (false, true) => rules::CLOSEST_FINGER,

@@ -218,7 +218,9 @@ impl Replica {
             out.record_rule(rules::REFUSE, self.lock.label());
             self.history.refused = Some((block.clone(), self.lock.clone()));
         }
-        if let Some(justify) = block.justify.as_ref().filter(|_| self.is_chained()) {
+        if let Some(justify) = block.justify.as_ref()
+            && self.is_chained()
+        {
             self.update(justify, out);
         }
     }

@@ -60,7 +60,9 @@ fn wrong_vector(violation: &Violation<'_>, node: NodeId, event: &StampedEvent) -
     // event to that past.
     let mut follow = |node: NodeId, event: &StampedEvent| {
         let is_past = event.number <= history[node.index()].into();
-        if let Some((from, number)) = event.send.filter(|_| is_past) {
+        if let Some((from, number)) = event.send
+            && is_past
+        {
             history[from.index()] = history[from.index()].max(number);
         }
     };

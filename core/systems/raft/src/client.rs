@@ -76,7 +76,9 @@ impl Client {
         let should_follow = from == self.leader.presumed()
             && leader != from
             && self.redirects < self.context.membership.servers();
-        if let Some(op) = self.current.filter(|_| should_follow) {
+        if let Some(op) = self.current
+            && should_follow
+        {
             self.leader.follow(leader);
             self.redirects += 1;
             self.send_request(op, out);

@@ -117,7 +117,9 @@ impl Replica {
             }
         }
         let settings = &self.context.settings;
-        if let Some(interval) = settings.anti_entropy_interval.filter(|_| self.is_home()) {
+        if let Some(interval) = settings.anti_entropy_interval
+            && self.is_home()
+        {
             out.set_timer(Timer::AntiEntropy, interval);
         }
         if !self.hints.is_empty() {

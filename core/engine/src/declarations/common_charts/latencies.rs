@@ -44,7 +44,9 @@ pub fn latencies(world: &dyn World, theory: Option<Theory<'_>>) -> Plot {
         points,
     }];
     let mut caption_text = caption(&sorted);
-    if let Some((name, longer)) = theory.filter(|_| !sorted.is_empty()) {
+    if let Some((name, longer)) = theory
+        && !sorted.is_empty()
+    {
         // A bin's predicted share is the difference between the tails at its two edges, and is
         // drawn at the bin's middle.
         let share = |bin: usize| {

@@ -208,7 +208,9 @@ impl Run {
         let now = self.state.now;
         let mut arrival = self.state.network.arrive(now, &packet, waited);
         // On FIFO channels, a message must not overtake those that are already in the buffer.
-        if let Some(channels) = self.state.channels.as_mut().filter(|_| !waited) {
+        if let Some(channels) = self.state.channels.as_mut()
+            && !waited
+        {
             self.state.network.keep_buffers();
             arrival = channels.behind_buffered(to, now, arrival);
         }

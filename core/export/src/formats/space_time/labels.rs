@@ -127,7 +127,9 @@ pub(super) fn of_marks(diagram: &Diagram<'_>, with_timestamps: bool) -> Vec<Labe
             _ => Font::PLAIN.with_face(Face::Italic),
         };
         let mut lines = vec![(text, font)];
-        if let Some(stamps) = mark.timestamps.as_ref().filter(|_| with_timestamps) {
+        if let Some(stamps) = mark.timestamps.as_ref()
+            && with_timestamps
+        {
             lines.push((
                 stamps.lamport.to_string(),
                 Font::PLAIN.with_face(Face::Bold),

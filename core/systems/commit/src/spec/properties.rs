@@ -158,7 +158,9 @@ impl Checker for Agreement {
         let opponent = self.first[1 - side]
             .iter()
             .find(|opponent| **opponent != node);
-        if let Some(&opponent) = opponent.filter(|_| !self.is_violated) {
+        if let Some(&opponent) = opponent
+            && !self.is_violated
+        {
             self.is_violated = true;
             // The evidence names the node that committed first.
             let nodes = if side == 0 {

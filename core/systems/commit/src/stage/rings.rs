@@ -74,7 +74,9 @@ fn ring(tally: &Tally) -> Ring {
 fn note(run: &Run<'_>, id: NodeId) -> Text {
     let node = run.node(id);
     let phase = capital(t(node.phase.name()));
-    if let Some(tally) = node.tally.as_ref().filter(|_| node.is_collecting()) {
+    if let Some(tally) = node.tally.as_ref()
+        && node.is_collecting()
+    {
         let held = tally.heard.count();
         let needed = tally.needed;
         let text = match node.timer {

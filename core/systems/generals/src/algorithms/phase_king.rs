@@ -180,7 +180,9 @@ impl PhaseKing {
                 self.adopt_king_value(king_value.unwrap_or(Order::Retreat), round, out);
             }
             (Step::King, _) => {
-                if let Some(king_value) = king_value.filter(|_| !self.strong_majority) {
+                if let Some(king_value) = king_value
+                    && !self.strong_majority
+                {
                     let support = self.phases.last().map_or(0, |phase| phase.count);
                     skipped!(
                         context,

@@ -203,7 +203,9 @@ pub(super) fn oral(run: &Run<'_>, general: &General, tree: &Tree) -> Received {
             } else {
                 "–".into()
             };
-        } else if let Some(order) = heard.order.filter(|_| is_resolved) {
+        } else if let Some(order) = heard.order
+            && is_resolved
+        {
             let order = t(order.name());
             cell.description = t!("majority on {sender}: {order}", sender, order);
         } else {

@@ -235,7 +235,9 @@ impl Journal {
             return true;
         }
         let peer = self.peers.iter_mut().find(|peer| peer.node == from);
-        if let Some(peer) = peer.filter(|_| epoch == self.edit_log.epoch) {
+        if let Some(peer) = peer
+            && epoch == self.edit_log.epoch
+        {
             peer.acked = acked;
             // A peer that is not in sync reports no edits, and needs the whole log.
             if acked == 0 {

@@ -78,7 +78,9 @@ fn proposal(phase: Phase, block: &Rc<Block>, out: &mut Statements<'_>) {
 fn vote(voter: NodeId, phase: Phase, block: &Rc<Block>, out: &mut Statements<'_>) {
     let (kind, after_gap) = kinds_of(phase);
     out.add(about(voter, kind, block));
-    if let Some(kind) = after_gap.filter(|_| block.follows_gap()) {
+    if let Some(kind) = after_gap
+        && block.follows_gap()
+    {
         out.add(about(voter, kind, block));
     }
 }

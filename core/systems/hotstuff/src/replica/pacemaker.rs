@@ -182,7 +182,9 @@ impl Replica {
         out: &mut Out<Node>,
     ) {
         let is_sender_behind = timeout.executed < self.executed();
-        if let Some(qc) = self.commit_qc.as_ref().filter(|_| is_sender_behind) {
+        if let Some(qc) = self.commit_qc.as_ref()
+            && is_sender_behind
+        {
             out.record_rule(rules::CATCH_UP, view_label(qc.view()));
             out.send(from.sender(), Msg::Decide(qc.clone()));
         }

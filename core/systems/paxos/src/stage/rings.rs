@@ -175,7 +175,9 @@ fn of_learner(run: &Run<'_>, learner: &Learner) -> Rings {
         rings.rounds.push(ring);
     }
     let is_counting = rings.rounds.iter().any(|ring| !ring.is_closed);
-    if let Some(Some(value)) = learner.decided.slots.last().filter(|_| !is_counting) {
+    if let Some(Some(value)) = learner.decided.slots.last()
+        && !is_counting
+    {
         let name = value.shown();
         rings.note =
             Text::from(t!("Learned {some}", some = name)).or(format!("✓ {}", short(*value)));

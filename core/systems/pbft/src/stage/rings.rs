@@ -57,7 +57,9 @@ fn of_replica(run: &Run<'_>, replica: &Replica) -> Rings {
     let last_executed = replica.last_executed;
     let mut later_slots = replica.log.iter_after(last_executed);
     let unfinished = later_slots.find(|(_, slot)| slot.accepted.is_some());
-    if let Some((sequence, _)) = unfinished.filter(|_| replica.active) {
+    if let Some((sequence, _)) = unfinished
+        && replica.active
+    {
         return of_request(run, replica, sequence).unwrap_or_default();
     }
     // Keep showing the closed ring of VIEW-CHANGEs until the new view has a request to show.

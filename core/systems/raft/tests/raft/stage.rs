@@ -61,7 +61,9 @@ fn the_second_row_counts_votes_and_copies_and_stops_in_a_crash() {
             } else if let Some(votes) = details.summary.votes {
                 assert_eq!(text.full, format!("{} of 3 votes", votes.held));
                 seen[1] += 1;
-            } else if let Some(entry) = open.filter(|_| details.summary.leads) {
+            } else if let Some(entry) = open
+                && details.summary.leads
+            {
                 let copies = entry.votes[0].1.len();
                 let expected = format!("Entry {} · {copies} of 3 copies", entry.slot);
                 assert_eq!(text.full, expected);

@@ -118,7 +118,9 @@ pub(super) async fn explain(world: &dyn World) -> Option<Reason> {
     let contest = reader
         .contests
         .first(&|digest| named(replayed.as_ref(), digest));
-    if let Some(((round, slot), sides)) = contest.filter(|_| has_liar) {
+    if let Some(((round, slot), sides)) = contest
+        && has_liar
+    {
         let heading = t!(
             "Prevotes at height {slot} in round {round}, from",
             slot,

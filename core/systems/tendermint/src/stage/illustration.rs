@@ -154,7 +154,9 @@ fn rounds(validator: &Validator) -> Vec<(Height<'_>, u32, bool)> {
     let mut entries = Vec::from_iter(numbers.map(|number| (shown, number, is_pinned(number))));
     if shown.round == 0 && shown.number < validator.height {
         entries.push((Height::current(validator), 0, false));
-    } else if let Some(previous) = Height::previous(validator).filter(|_| shown.round == 0) {
+    } else if let Some(previous) = Height::previous(validator)
+        && shown.round == 0
+    {
         entries.insert(0, (previous, previous.round, false));
     }
     entries

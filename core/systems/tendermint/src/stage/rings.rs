@@ -91,7 +91,9 @@ fn of_round(run: &Run<'_>, validator: &Validator) -> Option<Rings> {
     let has_nil_quorum = |ring: &Ring| ring.is_closed && ring.label.digest == NIL;
     let note = if rounds.iter().any(has_nil_quorum) {
         Text::from(t!("Quorum for nil")).or("nil")
-    } else if let Some(why) = round.why_nil.as_ref().filter(|_| precommitted == NIL) {
+    } else if let Some(why) = round.why_nil.as_ref()
+        && precommitted == NIL
+    {
         Text::from(format!("nil · {}", why_nil(run.world, why).short)).or("nil")
     } else {
         Text::default()

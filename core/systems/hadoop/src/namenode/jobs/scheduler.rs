@@ -23,7 +23,9 @@ impl NameNode {
                 let next = self.next_task(datanode, reduce);
                 // Remember when no map task was local to this DataNode, which shortens its next
                 // search.
-                if let Some(info) = self.datanodes.info_mut(datanode).filter(|_| !reduce) {
+                if let Some(info) = self.datanodes.info_mut(datanode)
+                    && !reduce
+                {
                     let is_local = next.is_some_and(|(distance, ..)| distance == 0);
                     info.no_local_task_at = (!is_local).then_some(self.locality_version);
                 }

@@ -153,7 +153,9 @@ impl Checker for LivenessChecker {
         let healthy_since = self.healthy_since.filter(|_| self.replicas.none_missing());
         // Look for overdue jobs only while the cluster is healthy. Violations that were found
         // earlier are kept.
-        if let Some(healthy_since) = healthy_since.filter(|_| self.overdue.is_empty()) {
+        if let Some(healthy_since) = healthy_since
+            && self.overdue.is_empty()
+        {
             let nodes = (0..).map(NodeId).zip(present.request_counts);
             let nodes = nodes.filter(|(node, _)| !self.down.contains(node));
             let mut waits = false;

@@ -283,7 +283,9 @@ pub(super) fn voted_out(world: &dyn World) -> Option<AccountStep> {
     let mut fields = about_late(world)?;
     let mut at = new_view.at + world.scenario().latency.sampled_mean();
     // A request may also commit in the old view, while the replicas leave it.
-    if let Some((answered, _)) = request.response.filter(|_| views > 0) {
+    if let Some((answered, _)) = request.response
+        && views > 0
+    {
         let time = duration(answered.since(request.at));
         fields = fields.number("views", views).text("time", time);
         at = answered;
