@@ -84,7 +84,9 @@ pub(crate) fn prerequisites(startup: &Startup) -> &'static [Id] {
     // If the initial run is about to be replaced, the user must not act on it.
     if startup.parser_failed {
         &[Id::Links]
-    } else if let Some((name, _)) = options.lesson.as_ref().filter(|_| !options.locked) {
+    } else if let Some((name, _)) = options.lesson.as_ref()
+        && !options.locked
+    {
         match name.as_str() {
             TOUR => &[Id::Links, Id::Screen],
             _ => &[Id::Links, Id::Lesson],

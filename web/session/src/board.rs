@@ -243,7 +243,9 @@ impl Board {
                 .collect();
         }
         let build_tally = hooks::installed().build_tally;
-        if let Some(build) = build_tally.filter(|_| active.viewpoint.is_none()) {
+        if let Some(build) = build_tally
+            && active.viewpoint.is_none()
+        {
             board.tally = build(world, present, board.conflict.as_ref());
         }
         if active.viewpoint.is_none() && !board.cards.is_empty() && board.staging.suits_schematic()
@@ -524,7 +526,9 @@ impl Present {
                         (old.key, old.hue, old.fill) == (cell.key, cell.hue, cell.fill)
                             && old.text.full == cell.text.full
                     };
-                    if let Some(key) = cell.key.filter(|_| !cells(old).iter().any(same)) {
+                    if let Some(key) = cell.key
+                        && !cells(old).iter().any(same)
+                    {
                         let cell = (slot, row, key);
                         changes.push(Change { cell, at: now });
                     }

@@ -324,7 +324,9 @@ impl Conflict {
             let is_shown = shown_topic == Some(statement.topic) || is_sequel;
             self.add_statement(world, values, present, statement, is_shown);
         }
-        if let Some((_, sequence)) = topic.filter(|_| violation.is_none()) {
+        if let Some((_, sequence)) = topic
+            && violation.is_none()
+        {
             self.add_executions(log, present, sequence);
             self.is_settled = statements::is_over(world, present);
             self.slot = self.is_settled.then_some(sequence);

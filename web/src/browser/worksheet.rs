@@ -66,7 +66,9 @@ async fn try_evaluate(step: &Rc<Step>, solved: bool) -> Result<WorksheetStep, So
     // On a solved worksheet, the author's solution replaces the first run, if there is a solution.
     let original = finish(Evaluation::new(step, &scenarios)).await?;
     let mut explained = original.clone();
-    if let Some(solution) = step.solution()?.filter(|_| solved) {
+    if let Some(solution) = step.solution()?
+        && solved
+    {
         explained = finish(Evaluation::of_attempt(step, &solution)?).await?;
         scenarios[0] = solution;
     }

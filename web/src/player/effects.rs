@@ -86,7 +86,9 @@ impl App {
 /// Returns the notice for a system that has failed to load.
 fn system_load_error(absent: Absent) -> Notice {
     let (Absent::System(system) | Absent::Whole(system)) = absent;
-    if let Some(reason) = sandbox::unavailable().filter(|_| system == sandbox::SYSTEM) {
+    if let Some(reason) = sandbox::unavailable()
+        && system == sandbox::SYSTEM
+    {
         return load_error(&t!("Labs are not available: {reason}.", reason));
     }
     if system == quorumscope_systems::polyfills::NAME {

@@ -47,7 +47,9 @@ fn run(step: &Step) -> Result<Value> {
         page["before"] = second.before.into();
     }
     // Only the app can hide a run's faults.
-    if let Some(first) = scenarios.first().filter(|_| !step.hides_faults()) {
+    if let Some(first) = scenarios.first()
+        && !step.hides_faults()
+    {
         let extras = LinkExtras {
             moment: step.literal_start_ms().map(|ms| Time(ms * 1000)),
             ..LinkExtras::default()

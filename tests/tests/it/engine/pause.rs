@@ -174,7 +174,9 @@ fn busy_nodes() -> Vec<(Scenario, NodeId, Time)> {
             let node = NodeId(role.start);
             let own = world.event_log().events.iter();
             let steps = Vec::from_iter(own.filter(|event| event.node == node && is_step(event)));
-            if let Some(middle) = steps.get(steps.len() / 2).filter(|_| !role.is_empty()) {
+            if let Some(middle) = steps.get(steps.len() / 2)
+                && !role.is_empty()
+            {
                 all.push((scenario.clone(), node, middle.at));
             }
         }

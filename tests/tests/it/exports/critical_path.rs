@@ -312,7 +312,9 @@ fn assert_covered(scenario: &Scenario) -> usize {
         let response = record.response.map(|response| response.0);
         assert_eq!(path.as_ref().map(|_| end), response, "{}", context());
         // The page indexes only the time of one request.
-        if let Some(at) = response.filter(|_| count < 10) {
+        if let Some(at) = response
+            && count < 10
+        {
             assert_eq!(Paths::between(&*world, record.at, at).of(record), path);
         }
         count += usize::from(path.is_some());

@@ -85,7 +85,9 @@ impl Survey {
         let agrees = |cell: &Cell| self.is_tolerated(*cell) == self.is_within_bound(*cell);
         // If every measured cell agrees with theory, state the formula and the smallest n for each
         // f above 0.
-        if let Some(formula) = self.formula().filter(|_| cells.iter().all(agrees)) {
+        if let Some(formula) = self.formula()
+            && cells.iter().all(agrees)
+        {
             let smallest = |f| Some(t!("n = {n} for f = {f}", n = self.smallest(f)?, f));
             let sizes = Vec::from_iter(self.map.traitors().skip(1).filter_map(smallest));
             return t!(

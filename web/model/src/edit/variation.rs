@@ -265,7 +265,9 @@ fn with_system(first: &Scenario, name: &str) -> Result<VariedScenario, Problem> 
             (first_parameter.name, first_parameter.value_type)
                 == (parameter.name, parameter.value_type)
         });
-        if let Some(value) = first.workload.0.get(parameter.name).filter(|_| is_shared) {
+        if let Some(value) = first.workload.0.get(parameter.name)
+            && is_shared
+        {
             scenario.workload.0.insert(parameter.name, value.clone());
         }
     }

@@ -192,7 +192,9 @@ impl FailureTable {
         // Draw the timeline, which grows during the row's own step.
         let timeline = grid.cell(line, 1);
         let is_conclusion = step >= self.rows.len();
-        if let Some(band) = self.band(row, timeline).filter(|_| is_conclusion) {
+        if let Some(band) = self.band(row, timeline)
+            && is_conclusion
+        {
             let band = grid.scene.rounded_rect(band, 0.0, Some(Ink::Kind(1)), None);
             band.faded(0.3);
         }

@@ -124,7 +124,9 @@ fn full_story(world: &dyn World, judgement: &Judgement, stories: &[Story]) -> St
         beats.truncate(index + 1);
     }
     let mut sentences = Vec::from_iter(beats.into_iter().map(Beat::caption));
-    if let Some(index) = judgement.property.filter(|_| violation.is_none()) {
+    if let Some(index) = judgement.property
+        && violation.is_none()
+    {
         let witness = &world.properties()[index].witnesses[0];
         sentences.push(format!("{}.", capital(&witness.says)));
     } else if let Some((deposed_leader, at)) = judgement.deposed.first()
@@ -236,7 +238,9 @@ async fn describe_recovery(
 ) -> String {
     // If no property was checked, the system's own conclusion is used.
     let is_unchecked = world.properties().iter().all(|status| !status.checked);
-    if let Some(result) = world.visuals().conclusion().filter(|_| is_unchecked) {
+    if let Some(result) = world.visuals().conclusion()
+        && is_unchecked
+    {
         return result;
     }
     // Matches the replacement of the faulty node, if that node has never crashed.

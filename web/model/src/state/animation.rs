@@ -124,7 +124,9 @@ impl Camera {
             if self.state.playback.is_playing() {
                 self.add(FRAME_MS);
                 played_ms += FRAME_MS;
-            } else if let Some(action) = self.next_action().filter(|_| is_resting) {
+            } else if let Some(action) = self.next_action()
+                && is_resting
+            {
                 follow::follow(&mut self.state, Cue::Action(action));
                 self.settle().await;
                 played_ms += FRAME_MS;

@@ -91,7 +91,9 @@ pub(super) fn restore_side_panel(state: &mut State) {
 pub(super) fn restore_bottom_panel(state: &mut State) {
     let saved =
         saved_code(state, &bottom_key(state)).and_then(|code| BottomPanel::from_code(&code));
-    if let Some(panel) = saved.filter(|_| !state.ui.bottom.panel.has_own_runs()) {
+    if let Some(panel) = saved
+        && !state.ui.bottom.panel.has_own_runs()
+    {
         state.ui.bottom.show(panel);
     }
 }

@@ -253,7 +253,9 @@ pub fn merge(progress: &mut Progress, mut imported: Progress, lessons: &Curricul
             // Try the imported solution, and put the earlier one back if the imported one also
             // lacks the personal seed.
             let earlier = progress.steps.insert(name.clone(), record);
-            if let Some(earlier) = earlier.filter(|_| lacks_seed(progress, &name)) {
+            if let Some(earlier) = earlier
+                && lacks_seed(progress, &name)
+            {
                 progress.steps.insert(name, earlier);
             }
         }

@@ -95,16 +95,28 @@ impl Request {
             Some(twin) => twins::find_steps(self, twin).await,
             None => {
                 let mut account = self.account().await;
-                if account.source == PointSource::Inferred && self.original.is_none() {
+                if account.source == PointSource::Inferred && self.is_title_true() {
                     add_title(&mut account.point, &self.run);
                 }
                 KeyInstant::of_account(&account, &self.run)
             }
         };
-        if let Some(caption) = self.caption.as_deref().filter(|_| self.original.is_none()) {
+        if let Some(caption) = self.caption.as_deref()
+            && self.original.is_none()
+        {
             instant.sentence = caption.into();
         }
         instant
+    }
+
+    /// Returns whether the run's title may stand in the figure's sentence.
+    ///
+    /// The title describes the author's run, and often tells its fault, as in "The primary
+    /// crashes". Such a title would read as a false statement at a moment before that fault.
+    fn is_title_true(&self) -> bool {
+        let script = &self.run.script;
+        let is_before_action = |moment: Time| script.iter().any(|action| action.at > moment);
+        self.original.is_none() && !self.moment.is_some_and(is_before_action)
     }
 
     /// Builds the account of the first run. If the reader has changed the run, the author's notes

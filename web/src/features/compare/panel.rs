@@ -109,7 +109,9 @@ fn VariationSelect(props: &VariationSelectProps) -> Html {
         groups.push(group.into());
     }
     // The URL may name a variation that is not in the list.
-    if let Some(chosen) = chosen.filter(|_| !is_listed) {
+    if let Some(chosen) = chosen
+        && !is_listed
+    {
         all.push((chosen.to_string().into(), title(scenario, chosen).into()));
         groups.push(t!("As given in the URL").into());
     }

@@ -67,7 +67,9 @@ pub(super) fn Finder(
     use_effect_with(stage, {
         let pane = pane.clone();
         move |stage| {
-            if let Some(pane) = pane.cast::<Element>().filter(|_| stage.is_some()) {
+            if let Some(pane) = pane.cast::<Element>()
+                && stage.is_some()
+            {
                 pane.scroll_into_view();
             }
         }

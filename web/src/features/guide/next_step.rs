@@ -31,7 +31,9 @@ pub(crate) fn has_suggestion(context: &PageContext) -> bool {
 /// counterpart or else the first experiment.
 pub(crate) fn next(context: &PageContext) -> Html {
     let view = &context.view;
-    if let Some(preset) = view.preset.filter(|_| is_read_only(context)) {
+    if let Some(preset) = view.preset
+        && is_read_only(context)
+    {
         return html! { <p><b>{ t!("Watch for:") }{ " " }</b>{ glossed(t(preset.watch)) }</p> };
     }
     let counterpart = view

@@ -23,7 +23,9 @@ pub(super) fn Heading(props: &Props) -> Html {
     use_effect_with(props.takes_focus, {
         let heading = heading.clone();
         move |takes_focus| {
-            if let Some(heading) = heading.cast::<HtmlElement>().filter(|_| *takes_focus) {
+            if let Some(heading) = heading.cast::<HtmlElement>()
+                && *takes_focus
+            {
                 scroll_to_top(&heading);
                 focus(&heading);
             }

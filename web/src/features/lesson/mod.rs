@@ -303,7 +303,9 @@ fn follow_link(context: &PageContext) -> Callback<MouseEvent> {
     let act = context.act.clone();
     Callback::from(move |event: MouseEvent| {
         let opens_new_tab = event.ctrl_key() || event.meta_key() || event.shift_key();
-        if let Some(page) = target(&event).filter(|_| !opens_new_tab) {
+        if let Some(page) = target(&event)
+            && !opens_new_tab
+        {
             event.prevent_default();
             act.emit(Change::Study(CourseAction::Open(page)).into());
         }

@@ -64,7 +64,9 @@ fn Search(context: &PageContext) -> Html {
         let field = field.clone();
         move || {
             let has_just_opened = show(&dialog, open);
-            if let Some(field) = field.cast::<HtmlInputElement>().filter(|_| has_just_opened) {
+            if let Some(field) = field.cast::<HtmlInputElement>()
+                && has_just_opened
+            {
                 let _ = field.focus();
                 field.select();
             }

@@ -40,7 +40,9 @@ pub(super) fn use_job(empty: Option<&Results>, is_open: bool) -> SweepJob {
         state: use_mut_ref(|| None),
         redraw: use_force_update(),
     };
-    if let Some(empty) = empty.filter(|_| is_open) {
+    if let Some(empty) = empty
+        && is_open
+    {
         let document = Rc::new(empty.sweep().to_value());
         if job.key().as_ref() != Some(&document) {
             let results = empty.clone();

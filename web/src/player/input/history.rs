@@ -138,7 +138,10 @@ fn is_news(event: &Event, returned_to: &Cell<Vec<String>>) -> bool {
     let is_news = !followed_addresses.contains(&url);
     returned_to.set(followed_addresses);
     // The event comes after the change, so a pending write may have replaced the new address since.
-    if let Some(history) = window::history().filter(|_| is_news && url != window::address()) {
+    if let Some(history) = window::history()
+        && is_news
+        && url != window::address()
+    {
         drop(history.replace_state_with_url(&wasm_bindgen::JsValue::NULL, "", Some(&url)));
     }
     is_news

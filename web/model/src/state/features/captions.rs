@@ -272,7 +272,9 @@ fn passage(state: &State, captioner: &mut Captioner) -> Option<(Caption, f64)> {
     let stories = stories::shown_stories(state);
     let may_tell =
         state.playback.is_playing() && ui.allows(Fact::Outcome) && ui.place.study.is_none();
-    if let Some(account) = accounts::shown_account(state).filter(|_| may_tell) {
+    if let Some(account) = accounts::shown_account(state)
+        && may_tell
+    {
         let delay = track.scenario.latency.sampled_mean();
         return written::caption(account, stories, &track.present, delay);
     }

@@ -52,7 +52,9 @@ fn check(start: &Scenario) {
             expected,
             "{place}"
         );
-        if let Some(same) = table.same.as_ref().filter(|_| row.is_like_crash) {
+        if let Some(same) = table.same.as_ref()
+            && row.is_like_crash
+        {
             let within = |compared: &crate::failure_table::Row| {
                 Vec::from_iter(
                     compared

@@ -42,7 +42,9 @@ pub(super) async fn compared(
     if !is_demo && fails_more {
         return parts.pop();
     }
-    if let Some(property) = violated(&*worlds[0]).filter(|_| !is_demo) {
+    if let Some(property) = violated(&*worlds[0])
+        && !is_demo
+    {
         metrics.retain(|metric| counts_violations(metric));
         if metrics.is_empty() {
             // A figure's sentence has already told the violation.

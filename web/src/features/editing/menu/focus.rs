@@ -16,7 +16,9 @@ pub(super) fn focused() -> Option<HtmlElement> {
 pub(super) fn restore(before: Option<HtmlElement>) {
     let is_focus_lost = focused()
         .is_none_or(|current| current.matches("body, [data-parked], .deeds *") == Ok(true));
-    if let Some(before) = before.filter(|_| is_focus_lost) {
+    if let Some(before) = before
+        && is_focus_lost
+    {
         focus(&before);
     }
 }
