@@ -149,6 +149,18 @@ fn a_figure_at_a_moment_has_the_written_step_of_that_moment() {
 }
 
 #[test]
+fn a_title_does_not_tell_a_fault_before_it_happens() {
+    let run = preset("crashed-backup");
+    let crash_at = run.script[0].at;
+    let has_title = |moment| {
+        let found = finish(KeyInstant::of(&run, Some(moment), None));
+        found.sentence.starts_with("A backup crashes. ")
+    };
+    assert!(!has_title(Time(crash_at.0 - 1)));
+    assert!(has_title(crash_at));
+}
+
+#[test]
 #[ignore = "slow tier"]
 fn the_times_of_no_strip_run_backwards() {
     for preset in sample::presets() {
