@@ -22,10 +22,19 @@ const LAST_STEP = 999;
 const TURNS = new Map([
   ['PageDown', 1], ['ArrowRight', 1], ['ArrowDown', 1], [' ', 1], ['PageUp', -1], ['ArrowLeft', -1], ['ArrowUp', -1],
 ]);
-const ENGLISH = { back: 'Previous step', forward: 'Next step', close: 'Close', notLoaded: 'The live figure could not be loaded.' };
+const ENGLISH = {
+  back: 'Previous step', forward: 'Next step', close: 'Close', notLoaded: 'The live figure could not be loaded.',
+  notMoved: 'The picture shows the run before the figure changes it.',
+};
 const TEXTS = new Map([
-  ['de', { back: 'Voriger Schritt', forward: 'Nächster Schritt', close: 'Schließen', notLoaded: 'Die interaktive Abbildung konnte nicht geladen werden.' }],
-  ['es', { back: 'Paso anterior', forward: 'Paso siguiente', close: 'Cerrar', notLoaded: 'No se pudo cargar la figura interactiva.' }],
+  ['de', {
+    back: 'Voriger Schritt', forward: 'Nächster Schritt', close: 'Schließen', notLoaded: 'Die interaktive Abbildung konnte nicht geladen werden.',
+    notMoved: 'Das Bild zeigt den Lauf, bevor die Abbildung ihn ändert.',
+  }],
+  ['es', {
+    back: 'Paso anterior', forward: 'Paso siguiente', close: 'Cerrar', notLoaded: 'No se pudo cargar la figura interactiva.',
+    notMoved: 'La imagen muestra la ejecución antes de que la figura la cambie.',
+  }],
 ]);
 const DIALOG_STYLE = [
   'dialog { all: initial; position: fixed; inset: 0; display: grid; grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);',
@@ -295,7 +304,10 @@ class Presentation {
    */
   #load(index, step) {
     if (this.#loaded.has(index)) return;
-    const options = { parent: this.#dialog, step, notice: this.#texts.notLoaded };
+    const { notLoaded, notMoved } = this.#texts;
+    // The still shows the author's run, while the heading may state what only a further position shows.
+    const notice = this.#slides[index].hasPositions ? `${notLoaded} ${notMoved}` : notLoaded;
+    const options = { parent: this.#dialog, step, notice };
     this.#loaded.set(index, new ShownSlide(this.#slides[index], options, {
       onChange: () => index === this.#index && this.#followSlide(),
       onKey: (key) => this.#hearReturnedKey(index, key),

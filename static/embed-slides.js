@@ -4,6 +4,7 @@
  * @typedef {object} Slide
  * @property {HTMLElement} original the element in the text
  * @property {string} heading
+ * @property {boolean} hasPositions whether the figure moves its controls after its last step, as the parameter `then` asks
  * @property {() => HTMLElement} copy makes a figure of the same run that belongs to no page yet
  */
 
@@ -29,7 +30,7 @@ export function slidesOf(page, pageOf) {
   for (const node of page.querySelectorAll('h1, h2, h3, h4, h5, h6, quorumscope-run')) {
     if (!(node instanceof HTMLElement) || node.closest(`${CONCEALED}, ${DECKS}`)) continue;
     if (node instanceof HTMLHeadingElement) heading = headingText(node);
-    else if (isPresentable(node)) slides.push({ original: node, heading, copy: () => copyOf(node, pageOf(node)) });
+    else if (isPresentable(node)) slides.push({ original: node, heading, hasPositions: hasParameter(node, 'then'), copy: () => copyOf(node, pageOf(node)) });
   }
   return slides;
 }
@@ -43,8 +44,17 @@ function headingText(heading) {
 
 /** @param {Element} element */
 function isPresentable(element) {
+  return element.hasAttribute('figure') || !NO_FIGURE.some((name) => hasParameter(element, name));
+}
+
+/**
+ * Returns whether an element gives a parameter, as an attribute or in the link of its scenario.
+ * @param {Element} element
+ * @param {string} name
+ */
+function hasParameter(element, name) {
   const query = new URLSearchParams(element.getAttribute('scenario')?.replaceAll('&amp;', '&').replace(/^[^?]*\?/, ''));
-  return element.hasAttribute('figure') || !NO_FIGURE.some((name) => element.hasAttribute(name) || query.has(name));
+  return element.hasAttribute(name) || query.has(name);
 }
 
 /**

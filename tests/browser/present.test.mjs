@@ -155,7 +155,7 @@ for (const [part, pattern] of [['program', /\.wasm$/], ['page', /preset=parallel
     assert.match(await still.getByRole('img').getAttribute('src'), /still\.svg$/);
     await turn(page, 'PageDown', '3.1');
     await turn(page, 'PageUp', '2.1');
-    await still.getByText('could not be loaded').waitFor();
+    await still.getByText('The live figure could not be loaded.', { exact: true }).waitFor();
     isDown = false;
     await page.context().setOffline(true);
     await page.context().setOffline(false);
@@ -218,7 +218,7 @@ test('a figure that cannot load at a further position returns to it with the net
   let isDown = true;
   await page.route(/\.wasm$/, (route) => (isDown ? route.abort() : route.continue()));
   await page.goto(`${page.url()}?quorumscope-present=1.5`);
-  await page.locator('dialog .still:not([hidden])').first().waitFor();
+  await page.locator('dialog .still:not([hidden])').getByText('The picture shows the run before the figure changes it.').waitFor();
   assert.equal(place(page), '1.5');
   isDown = false;
   await page.context().setOffline(true);
