@@ -34,7 +34,8 @@ test('the primer leads to a topic, whose Use gives the line that Share gives', a
 
   const full = await openPage({ path: '?preset=scaling&autoplay=0' });
   for (const name of ['Share', 'Markdown']) await full.getByRole('button', { name, exact: true }).click();
-  await full.getByLabel('This moment').uncheck();
+  // A figure cannot open at the start of its run, so the dialog does not promise that moment.
+  await full.getByRole('checkbox', { name: 'This moment', checked: false, disabled: true }).waitFor();
   assert.equal(await full.locator('#share-text[aria-busy=false]').inputValue(), line);
   assert.equal(await full.getByRole('button', { name: 'Save the picture' }).count(), 0);
   await full.getByRole('button', { name: 'Close' }).click();

@@ -244,7 +244,9 @@ fn checkbox(
 /// Renders the checkboxes for the state that the link restores.
 pub(super) fn boxes(sharing: &ShareState, snapshot: &ViewSnapshot) -> Html {
     let chosen = &sharing.chosen;
-    let moment = chosen.has_moment(snapshot);
+    // A link omits a moment at the start of the run, and a figure then opens at its key moment.
+    let is_omitted = chosen.is_figure() && snapshot.shown.moment.is_none();
+    let moment = chosen.has_moment(snapshot) && !is_omitted;
     let is_markup = chosen.is_markup();
     let autoplays = chosen.frame().is_some_and(|frame| frame.autoplay);
     let at = if autoplays || chosen.is_figure() {
@@ -257,7 +259,7 @@ pub(super) fn boxes(sharing: &ShareState, snapshot: &ViewSnapshot) -> Html {
         "share-moment",
         at,
         moment,
-        chosen.has_note(),
+        chosen.has_note() || is_omitted,
         |chosen, on| chosen.moment = Some(on),
     );
     if chosen.is_figure() {
