@@ -99,14 +99,32 @@ pub(crate) fn outside_ellipse(
     let other_notes = layout.notes.iter().flatten().filter(|note| **note != place);
     obstacles.extend(other_notes.map(|note| note.area));
     obstacles.extend(layout.nodes.iter().map(|other| other.bounds()));
+    // The note may enter the empty corners of its own node's bounds.
+    obstacles.retain(|obstacle| !obstacle.contains(node.at));
     // Move the note outwards until it is clear of the neighbours, and so of the spokes that lead to
     // them.
     let size = (WIDTHS[1], ROW_HEIGHT * rows as f32);
-    let mut candidates = [0.0, 0.4, 0.8].into_iter().flat_map(|shift_in_radii| {
+    let candidates = [0.0, 0.4, 0.8].into_iter().flat_map(|shift_in_radii| {
         let down = outward_y * (size.1 / 2.0 + shift_in_radii * node.radius);
         [1.0, -1.0].map(|side| NotePosition::Side(side, down).place(node, size, stage))
     });
-    candidates.find(|note| is_free(note.area, layout, &obstacles))
+    candidates
+        .map(|note| close_to_outline(note, node))
+        .find(|note| is_free(note.area, layout, &obstacles))
+}
+
+/// Slides a note at the side of a node horizontally, until it is `GAP` away from the round outline.
+///
+/// The outline curves away from a note that stands above or below the node's middle. Without this
+/// correction, the note could be nearer to a neighbour than to its own node.
+fn close_to_outline(mut note: NotePlace, node: NodePlace) -> NotePlace {
+    let reach = node.radius + GAP;
+    let middle = note.area.center();
+    // The vertical distance from the node's centre to the nearer edge of the note.
+    let rise = ((middle.y - node.at.y).abs() - note.area.h / 2.0).clamp(0.0, reach);
+    let slack = reach - (reach * reach - rise * rise).sqrt();
+    note.area.x += slack.copysign(node.at.x - middle.x);
+    note
 }
 
 /// Returns how many rows the note of each server should have.
@@ -229,5 +247,34 @@ impl NotePosition {
         area.x = area.clamp_to(stage).x;
         let align = Align::Middle;
         NotePlace { area, align }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::geometry::at;
+
+    #[test]
+    fn a_lifted_note_stays_as_near_to_its_node_as_a_level_one() {
+        let node = NodePlace {
+            at: at(200.0, 100.0),
+            radius: 40.0,
+            outward: (0.0, -1.0),
+            card: None,
+        };
+        let stage = rect(0.0, 0.0, 400.0, 200.0);
+        for side in [1.0, -1.0] {
+            for down in [0.0, -9.5, -25.5, -41.5, 41.5] {
+                let place = NotePosition::Side(side, down).place(node, (112.0, ROW_HEIGHT), stage);
+                let area = close_to_outline(place, node).area;
+                let nearest = at(
+                    node.at.x.clamp(area.x, area.right()),
+                    node.at.y.clamp(area.y, area.bottom()),
+                );
+                let gap = nearest.distance(node.at) - node.radius;
+                assert!((gap - GAP).abs() < 0.01, "{gap} at ({side}, {down})");
+            }
+        }
     }
 }
