@@ -61,7 +61,8 @@ pub(super) fn draw(
     let (columns, rows) = grid_size;
     let endings = latest(service, node.ids, columns, rows);
     let pitch = (node.bounds.h - HEADER - 4.0) / rows.max(1) as f32;
-    // The box grows with its results, but always has a row ready for the first.
+    // The box grows with its results, and keeps one row ready for the first result. On a stage
+    // that is too low for any row, `rows` is 0 and the box shows only its name.
     let rows = rows.min(endings.len().div_ceil(columns).max(1));
     let bounds = match rows {
         0 => node.bounds,
