@@ -13,7 +13,8 @@ pub struct Card {
     /// crash.
     pub tag: Text,
     /// Whether other nodes depend on this one, as on a leader or a coordinator. Such a card has a
-    /// strong outline.
+    /// strong outline. A crash must not change this field: the page marks a crashed node itself,
+    /// and hides that mark in an exercise.
     pub central: bool,
     /// The rows, most important first. The UI shows the system's
     /// [`summary_rows`](crate::model::spec::Spec::summary_rows), or as many of them as

@@ -40,7 +40,7 @@ pub(super) fn card(run: &Run<'_>, node: NodeId) -> Card {
     };
     Card {
         tag,
-        central: is_up && leads,
+        central: leads,
         rows: vec![
             vote_gauge(run.world, node, status(run, replica)),
             certificates(run, replica),

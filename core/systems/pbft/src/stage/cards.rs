@@ -122,7 +122,7 @@ fn replica_card(run: &Run<'_>, node: NodeId, replica: &Replica) -> Card {
     };
     Card {
         tag: role(replica),
-        central: is_up && replica.active && replica.is_primary(),
+        central: replica.active && replica.is_primary(),
         rows: vec![
             completed_prepares(run, node, replica)
                 .unwrap_or_else(|| vote_gauge(run.world, node, status)),

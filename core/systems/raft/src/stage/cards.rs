@@ -36,7 +36,7 @@ fn server_card(run: &Run<'_>, node: NodeId, server: &Server) -> Card {
     }
     Card {
         tag: role(server),
-        central: up && server.is_leader(),
+        central: server.is_leader(),
         rows,
         ..run.card(node)
     }

@@ -47,7 +47,7 @@ pub(super) fn card(run: &Run<'_>, node: NodeId) -> Card {
     let proposer = run.membership().short(validator.proposer());
     Card {
         tag: tag.or(brief).toned(tone),
-        central: is_up && validator.is_proposer(),
+        central: validator.is_proposer(),
         rows: vec![
             progress(run, validator),
             values(run, validator, BEHIND),

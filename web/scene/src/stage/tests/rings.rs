@@ -357,3 +357,31 @@ fn a_timeout_has_a_pie_only_after_a_quarter_of_its_time() {
     }
     assert!(seen[0] > 3 && seen[1] > 3, "{seen:?}");
 }
+
+#[test]
+fn in_an_exercise_a_leader_keeps_its_crown_when_it_crashes() {
+    let exercise = |document: Value| {
+        let mut session = open(document);
+        session.conceal(Concealment::Secret);
+        at_ms(&mut session, 1_004)
+    };
+    let crowns = |present: &Present| {
+        let (_, scene) = legibility::render(present, STAGES[0]);
+        scene
+            .signs()
+            .filter(|(_, sign)| *sign == Sign::Symbol(Symbol::Crown))
+            .count()
+    };
+    let mut crowns_seen = 0;
+    for spec in systems_with_rings() {
+        let intact = exercise(json!({ "protocol": spec.name }));
+        let Some(leader) = intact.actors.iter().find(|actor| actor.summary.leads) else {
+            continue;
+        };
+        let crash = json!({ "at_ms": 1_003, "do": "crash", "node": leader.id.0 });
+        let crashed = exercise(json!({ "protocol": spec.name, "script": [crash] }));
+        assert_eq!(crowns(&crashed), crowns(&intact), "{}", spec.name);
+        crowns_seen += crowns(&crashed);
+    }
+    assert!(crowns_seen >= 2);
+}
