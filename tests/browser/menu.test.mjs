@@ -48,6 +48,16 @@ test('a click, a right click and a key open one and the same menu of a node', as
   }
 });
 
+test('a click on a node that is still selected after its crash offers the restart', async () => {
+  const page = await openPage({ path: PAUSED, calm: true });
+  const node = page.locator('.stage [data-node="0"]');
+  await node.click();
+  await item(page, 'Crash').click();
+  await node.click();
+  await item(page, 'Restart').click();
+  await lastFault(page, 'restart');
+});
+
 test('keys move through the menu and its submenus, and a press elsewhere closes it and keeps its focus', async () => {
   const page = await openPage({ path: PAUSED });
   await openMenu(page, 1);

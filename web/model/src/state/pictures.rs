@@ -72,10 +72,16 @@ impl Pictures {
 }
 
 /// Returns the target after `last`, so that repeated clicks cycle through overlapping targets.
+///
+/// The cycle leaves out the links under a node. Every link of a round node ends at its centre, so a
+/// click on a selected node would otherwise select a hidden link instead of opening the node's menu.
 pub(super) fn next_target(targets: &[Target], last: Option<Target>) -> Option<Target> {
     let last_index = last.and_then(|last| targets.iter().position(|target| *target == last));
     let next = last_index.map_or(0, |index| (index + 1) % targets.len());
-    targets.get(next).copied()
+    match (*targets.first()?, *targets.get(next)?) {
+        (node @ Target::Node(_), Target::Link(..)) => Some(node),
+        (_, target) => Some(target),
+    }
 }
 
 /// Returns the version of the space-time diagrams, which changes when they must be repainted.
@@ -87,4 +93,26 @@ pub fn diagram_version(state: &State) -> u64 {
     let is_halved = state.playback.is_advancing() && state.track.scenario.servers() > SMALL_CLUSTER;
     // Clearing the lowest bit makes the version change only in every second frame.
     state.pictures.version & !u64::from(is_halved)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use quorumscope_engine::model::protocol::NodeId;
+
+    #[test]
+    fn repeated_clicks_on_a_node_never_select_a_link_under_it() {
+        let node = Target::Node(NodeId(0));
+        let cell = Target::Cell(NodeId(0), 1);
+        let link = Target::Link(NodeId(0), NodeId(1));
+        let crossing_link = Target::Link(NodeId(2), NodeId(3));
+        assert_eq!(next_target(&[node, link], Some(node)), Some(node));
+        assert_eq!(next_target(&[node, cell, link], Some(node)), Some(cell));
+        assert_eq!(next_target(&[node, cell, link], Some(cell)), Some(node));
+        assert_eq!(
+            next_target(&[link, crossing_link], Some(link)),
+            Some(crossing_link)
+        );
+        assert_eq!(next_target(&[], Some(node)), None);
+    }
 }
