@@ -232,6 +232,21 @@ fn fails_after_fault(world: &dyn World, faulty: &FailedNodes<'_>) -> bool {
     failures.any(|(at, _)| Some(at) >= first_fault)
 }
 
+/// Returns whether requests had already failed under an earlier fault when the present faults began.
+/// A caption about the present faults would then blame them for those failures too.
+fn failed_under_earlier_fault(world: &dyn World, faulty: &FailedNodes<'_>) -> bool {
+    let nodes = (0..world.nodes() as u16).map(NodeId);
+    let Some(first_fault) = nodes.filter_map(|node| faulty.since(node)).min() else {
+        return false;
+    };
+    let has_earlier_fault = world
+        .begun_actions()
+        .iter()
+        .any(|begun| begun.action.is_failure() && begun.action.at < first_fault);
+    let mut failures = issued_requests(world).filter_map(|request| request.failed);
+    has_earlier_fault && failures.any(|(at, _)| at < first_fault)
+}
+
 /// Returns whether a load balancer uses its servers in turn and never checks their health.
 fn is_blind(world: &dyn World) -> bool {
     let scenario = world.scenario();

@@ -137,6 +137,22 @@ fn after_each_crash_requests_fail_exactly_if_the_capacity_is_below_the_load() {
 }
 
 #[test]
+fn an_overload_is_not_blamed_for_the_failures_of_an_earlier_outage() {
+    let preset = presets::find("scaling").unwrap().scenario();
+    let mut document = scaling().sliders[0].with(&preset, 3).to_value();
+    document["until_ms"] = json!(25_000);
+    document["script"] = json!([
+        { "do": "crash", "node": 0 },
+        { "at_ms": 9_000, "do": "restart", "node": 0 },
+        { "at_ms": 12_000, "do": "request", "per_client": 15 },
+        { "at_ms": 12_000, "do": "crash", "node": 1 },
+    ]);
+    let ending = super::experiments::ending(&Scenario::from_value(&document).unwrap());
+    assert!(ending.contains("requests failed"), "{ending}");
+    assert!(!ending.contains("cannot keep up"), "{ending}");
+}
+
+#[test]
 fn in_every_demo_the_load_keeps_its_rate_after_a_late_crash() {
     let mut tested = 0;
     for demo in demos() {

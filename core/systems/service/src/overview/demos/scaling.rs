@@ -1,7 +1,9 @@
 //! The demo of scaling, which compares the load with the capacity that more servers or more cores
 //! provide.
 
-use super::{CRASH_BALANCER, FAILED, ONE_TO_EIGHT, after_fault, first_request};
+use super::{
+    CRASH_BALANCER, FAILED, ONE_TO_EIGHT, after_fault, failed_under_earlier_fault, first_request,
+};
 use crate::spec::settings;
 use crate::{BALANCERS, SERVERS};
 use quorumscope_engine::analysis::requests::Requests;
@@ -163,7 +165,7 @@ fn conclusion(world: &dyn World) -> Option<String> {
     let healthy = faulty.healthy(SERVERS);
     let load = Rates::of(scenario, healthy)?;
     let is_overloaded = load.capacity < load.rate;
-    if faulty.has_client() {
+    if faulty.has_client() || failed_under_earlier_fault(world, &faulty) {
         None
     } else if faulty.has(BALANCERS) {
         after_fault(world, &faulty)
