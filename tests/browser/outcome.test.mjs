@@ -34,6 +34,13 @@ test('on a phone, the verdict leads to the reason, which fits for a hundred repl
   await accessible(page);
 }));
 
+test('after a partition has healed, the row of voters says that it shows an earlier moment', async () => {
+  const page = await openPage({ path: '?preset=cut-off-minority&autoplay=0', calm: true });
+  await page.keyboard.press('End');
+  await page.locator('.roll .boxes .unreachable').waitFor();
+  assert.equal(await page.locator('.roll figcaption').innerText(), 'At the worst moment');
+});
+
 test('a long name of a voter keeps its beginning, and ends in an ellipsis', async () => {
   const page = await openPage({ path: '?names=Wolfeschlegel,Schwarzenberger&f=2&behaviour=silent&autoplay=0', calm: true });
   await page.locator('.phase-bar .verdict').click();

@@ -6,6 +6,7 @@ use quorumscope_engine::{t, text};
 use quorumscope_explain::outcome::OutcomeKind;
 use quorumscope_explain::outcome::figure::{Presence, VoterRoll};
 use quorumscope_model::view::View;
+use quorumscope_session::present::{Actor, Present};
 use yew::prelude::*;
 
 /// The most voters whose names are shown, and the most that get a box each.
@@ -44,7 +45,7 @@ pub(super) fn roll(view: &View, roll: &VoterRoll, kind: OutcomeKind) -> Html {
     let is_past = kind == OutcomeKind::Recovered
         || roll.members.iter().any(|(node, presence)| {
             let actor = view.present.actors.get(node.index());
-            actor.is_some_and(|actor| actor.status.up == (*presence == Presence::Down))
+            actor.is_some_and(|actor| contradicts_stage(*presence, actor, &view.present))
         });
     let caption = match kind {
         OutcomeKind::Recovered => t!("During the outage"),
@@ -58,5 +59,19 @@ pub(super) fn roll(view: &View, roll: &VoterRoll, kind: OutcomeKind) -> Html {
             <p class="line">{ t!("quorum: {needed} of {all}", needed = roll.needed, all = n) }</p>
             <ul>{ for present().map(key) }</ul>
         </figure>
+    }
+}
+
+/// Returns whether the stage shows a voter in another state than the row does.
+fn contradicts_stage(presence: Presence, actor: &Actor, present: &Present) -> bool {
+    let status = &actor.status;
+    let may_be_unreachable = status.silent
+        || actor.is_paused
+        || present.is_partitioned()
+        || !present.impairments.is_empty();
+    match presence {
+        Presence::Correct | Presence::Traitor => !status.up,
+        Presence::Down => status.up,
+        Presence::Unreachable => !status.up || !may_be_unreachable,
     }
 }
