@@ -181,6 +181,25 @@ fn beside_two_bars_of_means_a_run_without_added_faults_has_its_own_bar() {
 }
 
 #[test]
+fn the_curve_says_whether_it_leaves_out_one_fault_or_several() {
+    let mut document = presets::find("scaling").unwrap().scenario().to_value();
+    let crash = |node: u16| json!({ "at_ms": 500, "do": "crash", "node": node });
+    for (script, name) in [
+        (json!([crash(1)]), "without the fault"),
+        (json!([crash(1), crash(0)]), "without the faults"),
+    ] {
+        document["script"] = script;
+        let run = Scenario::from_value(&document).unwrap();
+        let sweep = demo::curve::SWEEPS[0];
+        let runs = (sweep.runs)(&run);
+        let ChartShape::Curves(shape) = (sweep.plot)(&run, &runs, &[]).shape else {
+            panic!("another chart");
+        };
+        assert_eq!(shape.curves[0].key.name, name);
+    }
+}
+
+#[test]
 fn the_chart_follows_the_setting_that_a_remedy_raises() {
     let delegation = demos().find(|demo| demo.name == "delegation").unwrap();
     let mut page = Page::of_demo(delegation);

@@ -146,6 +146,21 @@ impl SliderResults<'_> {
         }
     }
 
+    /// Returns the name of a curve that leaves out the added faults. The plural matters, because the
+    /// line above the caption says "without the fault" for a run that lacks only the latest one.
+    fn name_without_faults(&self) -> &'static str {
+        let failures = |run: &Scenario| {
+            let script = run.script.iter();
+            script.filter(|action| action.is_failure()).count()
+        };
+        let kept = without_added_faults(self.scenario).map_or(0, |run| failures(&run));
+        if failures(self.scenario) > kept + 1 {
+            text!("without the faults")
+        } else {
+            text!("without the fault")
+        }
+    }
+
     /// Builds the measured curve, the prediction if there is one, and a mark for the present run.
     fn curves(&self) -> Curves {
         let value = self.slider.value(self.scenario);
@@ -162,7 +177,7 @@ impl SliderResults<'_> {
         let theory = curve(PREDICTED, Stroke::Theory, predicted.collect());
         let key = if self.has_added_faults {
             Key {
-                name: text!("without the fault"),
+                name: self.name_without_faults(),
                 ..MEASURED
             }
         } else {
