@@ -13,9 +13,9 @@ async function pressMessage(page, press) {
     const { x, y, width, height } = await page.locator(`.actor[data-node="${id}"]`).boundingBox();
     return [x + width / 2, y + height / 2];
   }));
-  for (const part of [0.5, 0.42, 0.58]) {
-    for (const aside of [0, 12, -12]) {
-      await press(from[0] + (to[0] - from[0]) * part + aside, from[1] + (to[1] - from[1]) * part + aside);
+  for (const part of [0.37, 0.42, 0.32]) {
+    for (const aside of [-8, 0, 8]) {
+      await press(from[0] + (to[0] - from[0]) * part, from[1] + (to[1] - from[1]) * part + aside);
       if (await page.getByRole('menu', { name: /^Actions: PREPARE/ }).count()) return;
       await page.keyboard.press('Escape');
     }

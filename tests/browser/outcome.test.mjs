@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { showBelow } from './controls.mjs';
 import { accessible, fitsSideways, inEachFont, openPage } from './harness.mjs';
+import { linkTo } from './scenarios.mjs';
 
 const FORK = '?n=4&f=2&behaviour=two-faced&autoplay=0';
 const PHONE = { width: 390, height: 844, touch: true };
@@ -42,7 +43,8 @@ test('after a partition has healed, the row of voters says that it shows an earl
 });
 
 test('a long name of a voter keeps its beginning, and ends in an ellipsis', async () => {
-  const page = await openPage({ path: '?names=Wolfeschlegel,Schwarzenberger&f=2&behaviour=silent&autoplay=0', calm: true });
+  const script = [0, 1].map((node) => ({ at_ms: 0, do: 'crash', node }));
+  const page = await openPage({ path: `?autoplay=0${linkTo({ names: ['Wolfeschlegel', 'Schwarzenberger'], script })}`, calm: true });
   await page.locator('.phase-bar .verdict').click();
   const box = await page.locator('.roll .boxes i', { hasText: 'Schwarzenberger' }).evaluate((element) => {
     const text = document.createRange();

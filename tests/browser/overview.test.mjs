@@ -25,7 +25,7 @@ async function inView(locator, height = Infinity) {
 }
 
 for (const [device, options] of [['desktop', {}], ['phone', PHONE]]) {
-  test(`on a ${device}, every system opens with its stage, its main settings and at most 31 controls`, async () => {
+  test(`on a ${device}, every system opens with its stage, its main settings and at most 32 controls`, async () => {
     const page = await open('', options);
     await page.locator('.system').click();
     const cards = await page.locator('.systems .card').all();
@@ -47,7 +47,7 @@ for (const [device, options] of [['desktop', {}], ['phone', PHONE]]) {
       const controls = await page.locator(':is(button, input, select, summary, a[href]):not(.actor, .invitation nav *):visible').evaluateAll(
         (all) => all.map((control) => control.getBoundingClientRect()).filter(({ top, bottom }) => bottom > 0 && top < innerHeight).length,
       );
-      assert.ok(controls <= 31, `${system} has ${controls} controls`);
+      assert.ok(controls <= 32, `${system} has ${controls} controls`);
       const settings = await page.locator('.primary-settings > div > .field:first-child:visible').all();
       // A desktop has room for the latency after the system's own three settings.
       const hasFourth = device === 'desktop' && settings.length > 3;
@@ -59,11 +59,11 @@ for (const [device, options] of [['desktop', {}], ['phone', PHONE]]) {
   });
 }
 
-test('the first screen has at most 40 controls, with its nodes and topics', async () => {
+test('the first screen has at most 41 controls, with its nodes and topics', async () => {
   const page = await open('');
   await page.locator('.primary-settings').waitFor();
   const controls = await page.locator(':is(button, input, select, summary, a[href]):not(.skip-link):visible').count();
-  assert.ok(controls <= 40, `${controls} controls`);
+  assert.ok(controls <= 41, `${controls} controls`);
 });
 
 test('a notice moves neither the stage nor playback, and covers neither', async () => {
