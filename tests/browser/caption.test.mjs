@@ -15,7 +15,7 @@ test('before the first timeout, the caption claims no messages', async () => {
 test('a late event has its time in seconds, like the clock', async () => {
   const page = await openPage({ calm: true, path: linkTo({ until_ms: 30_000, script: [{ at_ms: 20_000, do: 'crash', node: 3 }] }) });
   await page.keyboard.press('End');
-  await becomes(() => page.locator('.caption .says').innerText(), 'All 5 requests were answered.');
+  await becomes(() => page.locator('.caption .says').innerText(), 'All 5 requests were answered. Replica 3 crashed at 20 s.');
   assert.equal(await page.locator('.caption .when').innerText(), '20 s');
 });
 

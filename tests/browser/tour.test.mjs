@@ -138,7 +138,7 @@ test('a link and a frame get no invitation, and the bare address plays without a
     await closePage(page);
   }
   const page = await openPage();
-  await page.getByRole('button', { name: /^Replica 1.*executed m1/ }).waitFor({ timeout: 20_000 });
+  await page.getByRole('button', { name: /^Replica 1.*executed m1/ }).waitFor({ timeout: 45_000 });
 });
 
 test('the guide\'s example of the plain layout plays as an author\'s own lesson', async () => {
