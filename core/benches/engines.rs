@@ -3,7 +3,7 @@
 //!
 //! The ratio between a system's two rows is the overhead.
 
-mod allocator;
+mod setup;
 
 use criterion::{Criterion, criterion_group, criterion_main};
 use quorumscope_engine::model::protocol::Protocol;

@@ -4,7 +4,7 @@
 //!
 //! Quote ratios between rows of one run, not seconds: machines differ.
 
-mod allocator;
+mod setup;
 
 use criterion::measurement::{Measurement, WallTime};
 use criterion::{Criterion, criterion_group, criterion_main};

@@ -2,7 +2,7 @@
 //!
 //! Quote ratios between rows of one run, not seconds: machines differ.
 
-mod allocator;
+mod setup;
 
 use criterion::{BenchmarkId, Criterion, Throughput, criterion_group, criterion_main};
 use quorumscope_engine::audit;

@@ -1,6 +1,6 @@
 //! The speed of a user's JavaScript under wasmi, and with the feature `jit` also under wasmtime.
 
-mod allocator;
+mod setup;
 
 use criterion::{Criterion, Throughput};
 use quorumscope_sandbox::{Address, Host, Input, Limits, Now, Process, Program, Start};

@@ -1,6 +1,6 @@
 //! Measures the cost of saving and restoring a snapshot of a run.
 
-mod allocator;
+mod setup;
 
 use criterion::{Criterion, criterion_group, criterion_main};
 use quorumscope_engine::base::time::Time;

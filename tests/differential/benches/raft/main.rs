@@ -7,6 +7,9 @@
 #[cfg(not(all(target_os = "macos", target_arch = "aarch64")))]
 mod both;
 
+// The engine finds the systems through a symbol of this crate, which is linked only if it is named.
+use quorumscope_systems as _;
+
 /// Does nothing on targets where the `raft` crate does not build.
 fn main() {
     #[cfg(not(all(target_os = "macos", target_arch = "aarch64")))]
