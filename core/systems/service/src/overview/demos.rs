@@ -131,7 +131,8 @@ fn after_fault(world: &dyn World, faulty: &FailedNodes<'_>) -> Option<String> {
     let mut script = world.scenario().script.iter();
     let has_wear = script.any(|action| action.fault.name == names::WEAR);
     if faulty.has(BALANCERS) && !lost_servers_first(world, faulty) {
-        (failed > 0 && faulty.healthy(BALANCERS) == 0).then(|| {
+        let is_only_cause = !failed_under_server_fault(world, faulty);
+        (failed > 0 && faulty.healthy(BALANCERS) == 0 && is_only_cause).then(|| {
             t!(
                 "Every request needs the load balancer: {failed} of {asked} requests {failed:fails|fail}",
                 failed,
@@ -199,6 +200,20 @@ fn lost_servers_first(world: &dyn World, faulty: &FailedNodes<'_>) -> bool {
                 .since(server)
                 .is_some_and(|at| Some(at) < first_balancer_fault)
     })
+}
+
+/// Returns whether requests had already failed under a server's fault when a load balancer first
+/// had a fault. A caption about the load balancer would then blame it for those failures too.
+fn failed_under_server_fault(world: &dyn World, faulty: &FailedNodes<'_>) -> bool {
+    let first_fault = |role| {
+        let nodes = world.scenario().membership.nodes_of(role).map(NodeId);
+        nodes.filter_map(|node| faulty.since(node)).min()
+    };
+    let (Some(start), Some(end)) = (first_fault(SERVERS), first_fault(BALANCERS)) else {
+        return false;
+    };
+    let mut failures = issued_requests(world).filter_map(|request| request.failed);
+    failures.any(|(at, _)| (start..end).contains(&at))
 }
 
 /// Returns whether each server has a fault of its links, which leaves the server itself healthy.

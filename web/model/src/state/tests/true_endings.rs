@@ -153,6 +153,21 @@ fn an_overload_is_not_blamed_for_the_failures_of_an_earlier_outage() {
 }
 
 #[test]
+fn a_load_balancer_is_not_blamed_for_the_failures_of_an_earlier_server_crash() {
+    let preset = presets::find("scaling").unwrap().scenario();
+    let mut document = scaling().sliders[0].with(&preset, 3).to_value();
+    document["until_ms"] = json!(25_000);
+    document["script"] = json!([
+        { "do": "crash", "node": 1 },
+        { "at_ms": 12_000, "do": "request", "per_client": 15 },
+        { "at_ms": 12_000, "do": "crash", "node": 0 },
+    ]);
+    let ending = super::experiments::ending(&Scenario::from_value(&document).unwrap());
+    assert!(ending.contains("requests failed"), "{ending}");
+    assert!(!ending.contains("needs the load balancer"), "{ending}");
+}
+
+#[test]
 fn in_every_demo_the_load_keeps_its_rate_after_a_late_crash() {
     let mut tested = 0;
     for demo in demos() {
