@@ -80,14 +80,14 @@ for (const [query, options] of [
 
 test('the step\'s own run is on the stage before the player', SHIPPED, async () => {
   const { page, release } = await openHolding(/split_player/, '?chapter=raft&step=1');
-  await page.waitForFunction(() => globalThis.drawn.has('Server 4'));
-  assert.equal(await page.evaluate(() => globalThis.drawn.has('Replica 0')), false);
+  await page.waitForFunction(() => globalThis.drawn.has('S4'));
+  assert.equal(await page.evaluate(() => globalThis.drawn.has('R0')), false);
   await release();
 });
 
 test('a link\'s run is on the stage before its system\'s declarations, and the player waits for them', SHIPPED, async () => {
   const { page, release } = await openHolding(/split_whole_raft/, '?protocol=raft&autoplay=0');
-  await page.waitForFunction(() => globalThis.drawn.has('Server 4'));
+  await page.waitForFunction(() => globalThis.drawn.has('S4'));
   await release();
   await button(page, 'Crash the leader').waitFor();
 });

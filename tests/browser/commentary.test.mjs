@@ -157,7 +157,9 @@ test('the event log finds a node by its name and by its number', async () => {
 test('commentary and names survive a fault, a resize and undo, and are in the address', async () => {
   const page = await openPage({ path: address('t=0.3') });
   const kept = async (fits) => {
-    const { title, description, names, notes } = await scenarioOf(page, fits);
+    const run = await scenarioOf(page, fits);
+    // The address keeps the notes that a change has outdated beside its scenario.
+    const { title, description, names, notes } = { ...run, ...run.view?.annotated };
     assert.deepEqual({ title, description, names, notes, script: LESSON.script }, LESSON);
   };
   await openPanel(page, 'Faults');
