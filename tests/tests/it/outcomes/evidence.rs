@@ -379,8 +379,8 @@ fn a_fault_that_has_ended_is_not_said_to_go_on() {
         "?protocol=detector&seed=815",
         &[at(323, "restart", 1)],
         "unguaranteed",
-        "may continue for a while",
-        &["no more messages"],
+        "could end before it is corrected",
+        &["for as long as messages"],
     );
 }
 

@@ -83,7 +83,7 @@ fn a_count_of_traitors_is_explained_by_the_one_that_was_idle() {
     let idle = json!({ "do": "corrupt", "node": 2, "behaviour": "equivocate" });
     let query = "?n=4&f=1&attack=replay";
     let script = [idle];
-    for said in ["2 traitors could", "Replica 2 was a traitor, but never"] {
+    for said in ["2 traitors could", "Replica 2 was set up as a traitor"] {
         check(query, &script, "unguaranteed", said, &[]);
     }
 }
