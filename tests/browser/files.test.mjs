@@ -160,7 +160,7 @@ test('of two runs side by side, pictures and films show both, and data is of the
   await dialog.getByLabel('Diagrams and data of').selectOption({ label: 'Raft consensus' });
   assert.match(await text(/^Scenario/), /"protocol": "raft"/);
   assert.equal(await chart.count(), 0, 'the chart that is open is not of that run');
-  assert.match(await text(/^Stage \(SVG\)/), />R3<[^]*>S3<[^]*>Raft consensus at /);
+  assert.match(await text(/^Stage \(SVG\)/), />R3<[^]*>S3<[^]*>Raft consensus · Time: /);
   await dialog.getByRole('textbox', { name: 'Until' }).fill('100');
   const { bytes } = await saved(page, dialog, /^GIF/);
   assert.ok(Math.abs(bytes.readUInt16LE(6) - 2 * width) < 4, 'the film is as wide as both stages');

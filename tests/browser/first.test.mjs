@@ -35,7 +35,7 @@ for (const [name, path, options] of [
   test(`nodes stand where the run will have them, ${name}`, async () => {
     const [page, go] = await early(path, options);
     await page.locator('.still:visible').waitFor();
-    const first = await middles(page, '.still:visible > rect[rx="7"]');
+    const first = await middles(page, '.still:visible > path[fill="var(--node)"]');
     go();
     await hasStarted(page);
     assert.equal(await page.locator('.stills').count(), 0);
