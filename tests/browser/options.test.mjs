@@ -90,7 +90,8 @@ test('reveal=0 keeps its secret: nothing in the page tells what was done, and no
       const said = names.flatMap((one) => ['aria-label', 'title', 'href'].map((name) => one.getAttribute(name) ?? ''));
       return `${document.querySelector('#page').textContent} ${said.join(' ')}`;
     });
-    assert.doesNotMatch(told, /traitor|Byzantine|two-faced|equivocat|\bliar|\bbroke|\bviolat|\blies\b|Two of four|#s=/i);
+    // The protocol's own name is the same with and without traitors.
+    assert.doesNotMatch(told, /traitor|(?<!Practical )Byzantine|two-faced|equivocat|\bliar|\bbroke|\bviolat|\blies\b|Two of four|#s=/i);
     assert.equal(await page.locator('.scrub .tick').count(), 0);
     assert.ok((await page.locator('.caption').innerText()).length > 10, 'what happens is told');
     await accessible(page);

@@ -90,7 +90,7 @@ test('the mark shows on a phone and in frames; read-only pages and exercises can
 
 test('side by side, only the broken run is marked', async () => {
   const page = await openPage({ path: `?beside=broken:beat-truncates${linkTo({ protocol: 'raft' })}`, calm: true });
-  await page.getByRole('img', { name: `Broken protocol. Removed rule: ${TITLE}` }).waitFor();
+  await page.getByRole('img', { name: 'Broken protocol. Removed rule: Truncation only on conflict' }).waitFor();
   assert.equal(await banner(page).count(), 0);
 });
 
