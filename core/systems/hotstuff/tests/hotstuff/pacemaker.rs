@@ -77,7 +77,11 @@ fn a_dead_leader_fails_two_views_but_doubles_the_timeout_once() {
         (slow, longest_timeout(&*world)),
         (vec![2120.0; 3], Some(2000))
     );
-    assert_outcome(&*world, "tolerated", "replica 1, and replica 2 took over");
+    assert_outcome(
+        &*world,
+        "tolerated",
+        "their leader, and replica 2 took over",
+    );
 }
 
 #[test]
